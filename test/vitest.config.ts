@@ -17,7 +17,7 @@ const common = { root, setupFiles: ["test/seed.ts"], testTimeout: 120_000, pool:
 export default defineConfig({
   test: {
     root,
-    globalSetup: ["test/build.ts"],
+    globalSetup: ["test/global-setup.ts"],
     reporters: ["default", `${import.meta.dirname}/closing-line.ts`],
     maxWorkers: "100%",
     projects: [

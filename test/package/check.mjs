@@ -1,6 +1,6 @@
 // Installs the package into an empty project outside the checkout, where none of its development tools are found, runs
 // its program, and compiles and runs another that uses the library. What is built is packed as it is; an argument, such as
-// git+file:///path/to/a/clone, is installed instead.
+// git+file:///path/to/a/clone, is installed instead. It is also installed globally, with a temporary prefix.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -37,10 +37,15 @@ const compilerOptions = {
 
 try {
   writeFileSync(join(project, "package.json"), '{ "private": true, "type": "module" }');
-  run("npm", ["install", "--no-audit", "--no-fund", process.argv[2] ?? pack()]);
+  const install = ["install", "--no-audit", "--no-fund", process.argv[2] ?? pack()];
+  run("npm", install);
 
   const golden = readFileSync(join(root, "fixtures/golden/no-quorum.txt"), "utf8");
   assert.equal(run("npx", ["--no", "zk-elect", "simulate", "no-quorum"]), golden);
+
+  const prefix = join(project, "global");
+  run("npm", [...install, "--global", "--install-links", "--prefix", prefix]);
+  assert.equal(run(join(prefix, "bin/zk-elect"), ["simulate", "no-quorum"]), golden);
 
   writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions }));
   copyFileSync(join(root, "test/package/program.mts"), join(project, "program.mts"));

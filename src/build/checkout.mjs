@@ -1,0 +1,88 @@
+// @ts-check
+// Installs the dependencies of a checkout and builds it, each only if needed. This file runs before anything is
+// installed, so it may import only Node's own modules.
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+/** The files and folders from which dist/ is made. */
+const buildInputs = ["src", "bin", "fixtures/scenarios", "package.json", "package-lock.json", "tsconfig.json"];
+
+/** Holds the fingerprint of the inputs of the last complete build. */
+const stampFile = "dist/.built-from";
+
+/**
+ * Returns true if every required package of the lock file is installed in its locked version.
+ *
+ * @param {string} root
+ */
+export function isInstalled(root) {
+  const read = (/** @type {string} */ file) => JSON.parse(readFileSync(join(root, file), "utf8"));
+  return Object.entries(read("package-lock.json").packages).every(([folder, { version, optional }]) => {
+    if (folder === "" || optional) return true;
+    const manifest = join(folder, "package.json");
+    return existsSync(join(root, manifest)) && read(manifest).version === version;
+  });
+}
+
+/**
+ * Returns a hash of the name, size and modification time of every build input.
+ *
+ * @param {string} root
+ */
+function fingerprint(root) {
+  const hash = createHash("sha256");
+  const add = (/** @type {string} */ path) => {
+    const stats = statSync(join(root, path));
+    if (stats.isDirectory()) for (const name of readdirSync(join(root, path)).sort()) add(join(path, name));
+    else hash.update(`${path} ${stats.size} ${stats.mtimeMs}\n`);
+  };
+  for (const path of buildInputs) add(path);
+  return hash.digest("hex");
+}
+
+/**
+ * Returns true if no build input has changed since `setUp` last built the checkout.
+ *
+ * @param {string} root
+ */
+export function isBuilt(root) {
+  const stamp = join(root, stampFile);
+  return existsSync(stamp) && readFileSync(stamp, "utf8") === fingerprint(root);
+}
+
+/**
+ * Runs npm in the checkout, and throws if it fails. Its output goes to stderr, so `npm start` can be piped.
+ *
+ * @param {string} root
+ * @param {string[]} args
+ */
+function runNpm(root, args) {
+  // During `npm install --global GIT_URL`, these variables would make the inner install global too.
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^npm_config_(global|prefix|location)$/i.test(name),
+  );
+  const { status } = spawnSync("npm", args, {
+    cwd: root,
+    env: Object.fromEntries(inherited),
+    stdio: ["ignore", 2, 2],
+    shell: process.platform === "win32", // npm is a batch file there.
+  });
+  if (status !== 0) throw new Error(`\`npm ${args.join(" ")}\` failed`);
+}
+
+/**
+ * Installs the dependencies if any is missing, then builds if the source has changed.
+ *
+ * @param {string} root
+ * @param {typeof runNpm} npm
+ */
+export function setUp(root, npm = runNpm) {
+  if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
+  if (isBuilt(root)) return;
+  // Taken first, so that an edit during the build causes another build.
+  const inputs = fingerprint(root);
+  npm(root, ["run", "--silent", "build"]);
+  writeFileSync(join(root, stampFile), inputs);
+}
