@@ -159,7 +159,7 @@ async function* joined(first: readonly Uint8Array[], rest: AsyncIterator<Uint8Ar
 }
 
 /** Longest text of a configuration, in bytes: more is something else. */
-const maxConfig = 1 << 20;
+export const maxConfig = 1 << 20;
 
 /** For the encoding that a file begins with. A byte-order mark stays: the server reads it, too. */
 function decoderOf(head: Uint8Array) {

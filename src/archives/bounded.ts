@@ -4,9 +4,9 @@ import { InputError } from "../problems/input-error.ts";
 import { unpacked } from "./unpacked.ts";
 
 /** So much, in bytes, may come of anything that is packed. */
-const harmless = 256 << 20;
+export const harmless = 256 << 20;
 /** Beyond that no more than so many times what it is packed: logs become 10 to 50 times as much. */
-const mostTimes = 250;
+export const mostTimes = 250;
 
 /** Whether something unpacks to more than logs do. */
 export function isTooMuch(made: number, packed: number): boolean {

@@ -35,7 +35,7 @@ type Kind = "file" | "directory";
 /** So many bytes tell what a file is. */
 export const headBytes = 1 << 16;
 /** Directories within each other, as no system has them. */
-const deepest = 64;
+export const deepest = 64;
 
 /** Programs, pages and pictures, of which nobody wants to know how they begin. */
 const ofNoUse = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;

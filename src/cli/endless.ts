@@ -2,7 +2,7 @@ import { hasText } from "../encoding.ts";
 import { NoText } from "./io.ts";
 
 /** So much is read before something is given up that may never end, in bytes: a log can begin with zeros where its file was cut. */
-const patience = 64 << 20;
+export const patience = 64 << 20;
 
 /**
  * The same bytes of what may have no end, such as a device or a pipe.

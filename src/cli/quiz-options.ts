@@ -22,7 +22,7 @@ export function withQuizOptions(command: Command): Command {
 }
 
 /** Nobody answers more at a time. */
-const mostQuestions = 1000;
+export const mostQuestions = 1000;
 
 function parseQuestions(text: string): number {
   const count = /^\d{1,9}$/.test(text) ? Number(text) : 0;

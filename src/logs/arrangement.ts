@@ -19,7 +19,7 @@ const maxLines = 400;
 /** No terminal is narrower. */
 const leastWidth = 40;
 /** A log with the newest line first is held as a whole, up to so many bytes. */
-const maxReversed = 256 << 20;
+export const maxReversed = 256 << 20;
 
 /** The bytes of a log with its lines as they were written. */
 export interface Arranged {

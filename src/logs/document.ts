@@ -2,7 +2,7 @@
 import { hasText, jsonTime } from "./json-line.ts";
 
 /** Larger ones are read line by line, as they are. */
-const maxLength = 64 << 20;
+export const maxLength = 64 << 20;
 const deepest = 12;
 
 /** Whether a text begins as a document does, and not with one object a line. */

@@ -6,7 +6,7 @@ import { calledIn, sidOfName } from "./server-name.ts";
 import type { Zone } from "./zone.ts";
 
 /** More streams in one log are not told apart: so many names are junk. */
-const maxWriters = 1000;
+export const maxWriters = 1000;
 
 /** When a line was written: as it shows it, and as in `LogRecord`. */
 export interface Time {

@@ -4,8 +4,8 @@ import { Streams } from "./streams.ts";
 import type { Timed } from "./timed.ts";
 
 /** So many records are read ahead, to find out who is who and whose clock is wrong; at most, and of each log. */
-const windowOfAll = 200_000;
-const windowOfOne = 20_000;
+export const windowOfAll = 200_000;
+export const windowOfOne = 20_000;
 /**
  * Later on so many of each are enough; more would outlive the collections of short-lived objects. Half of them wait for the next
  * ones: what a server says next shows whether it is gone.

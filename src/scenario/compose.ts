@@ -119,7 +119,7 @@ interface Service {
 const slot = /\{\{ *\.Task\.Slot *\}\}/g;
 
 /** More tasks than anybody runs are not looked at. */
-const maxTasks = 100;
+export const maxTasks = 100;
 
 /** Each service; of those that number their tasks (`{{.Task.Slot}}`) each task. */
 function withTasks(services: Record<string, unknown>): Service[] {

@@ -36,7 +36,7 @@ export class JsonSyntaxError extends Error {
   }
 }
 
-const maxDepth = 64;
+export const maxDepth = 64;
 /** With comments, as editors allow them. */
 const blank = /(?:[ \t\r\n]|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
 const stringToken = /"(?:(?:[^"\\\p{Cc}]|[\x7f-\x9f])+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4})*"/uy;

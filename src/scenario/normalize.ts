@@ -96,7 +96,7 @@ export function clusterIn(description: Description, parts: DescriptionParts): Cl
 }
 
 /** Nobody reads more, and to find the place of each takes its time. */
-const mostFaults = 100;
+export const mostFaults = 100;
 
 function throwAny(description: Description, findings: readonly Finding[]): void {
   // What nobody wrote is wrong where something else is.

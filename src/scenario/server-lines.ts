@@ -13,7 +13,7 @@ import { orderFault, orderOf, votesAs } from "./votes.ts";
 
 /** What is a description already, or longer than such texts are. */
 const described = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
-const maxLength = 100_000;
+export const maxLength = 100_000;
 
 /** What may stand between two servers, the surest first. */
 const signs = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;

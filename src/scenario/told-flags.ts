@@ -356,7 +356,7 @@ function flagsTold(facts: readonly Fact[], known?: Known): Told | undefined {
 }
 
 /** No text says more. */
-const mostFacts = 200;
+export const mostFacts = 200;
 
 /** @throws {InputError} where there are too many: who leaves some of them out answers another question */
 export function factsOf(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {

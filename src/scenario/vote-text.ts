@@ -9,7 +9,7 @@ import { headingIn, headingPattern, numbersOf, orderFault, orderOf, votePattern,
 import { hasWeight, withDigits } from "./words-of-weight.ts";
 
 /** Articles have no more to say in one place. */
-const maxLength = 10_000;
+export const maxLength = 10_000;
 
 /**
  * The servers that the votes propose; undefined where there are none, or where the words around them say more than who they are.

@@ -17,9 +17,9 @@ export interface YamlText {
 type Yaml = typeof import("./yaml-parser.ts");
 
 /** More than any description needs, and few enough for a parser that recurses. */
-const maxDepth = 64;
+export const maxDepth = 64;
 /** An alias that stands for aliases for aliases can make gigabytes out of a line. */
-const maxAliases = 1000;
+export const maxAliases = 1000;
 
 export async function readYaml(text: string): Promise<YamlText> {
   const deep = tooDeep(text);

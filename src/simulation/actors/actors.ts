@@ -26,7 +26,7 @@ import { Timers } from "./timers.ts";
 /** Sets what timers draw apart from what the network draws. */
 const seedOfTimers = 0x7135;
 /** Inputs handled in one simulation; a protocol that never comes to rest is stopped there. */
-const maxInputs = 5_000_000;
+export const maxInputs = 5_000_000;
 
 /**
  * How long, in ms, a server that was paused goes on as before until it handles what it missed. Its threads run again all

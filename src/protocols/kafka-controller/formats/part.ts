@@ -24,8 +24,8 @@ import type { Options, Partition } from "../rules/options.ts";
 import { commandFaults } from "./commands.ts";
 
 /** More would take long, and tell no more. */
-const maxPartitions = 10_000;
-const maxName = 249;
+export const maxPartitions = 10_000;
+export const maxName = 249;
 
 const sid = integer(0, maxSid, "sid");
 const sids = list(sid, ["sidList", "[1, 2, 3]"], maxServers);

@@ -8,7 +8,7 @@ import type { RaftOptions } from "../rules/server.ts";
 const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 
 /** A minute: more than that is no election timeout. */
-const maxTimeout = 60_000;
+export const maxTimeout = 60_000;
 const timeout = integer(1, maxTimeout, "milliseconds");
 const range = v.strictTuple([timeout, timeout], expected(["latencyRange"]));
 const yesOrNo = v.boolean(expected(["either", "true", "false"]));

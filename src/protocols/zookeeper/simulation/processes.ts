@@ -10,8 +10,8 @@ import type { Reporter } from "./report.ts";
 import { isSettled } from "./settled.ts";
 
 /** Inputs that one step may take: beyond what waiting long needs, and what many servers tell each other. */
-const inputsPerStep = 2_000_000;
-const inputsPerPair = 50;
+export const inputsPerStep = 2_000_000;
+export const inputsPerPair = 50;
 
 /** Virtual time, in ms, shared by all that happens in one simulation. */
 export interface Clock {

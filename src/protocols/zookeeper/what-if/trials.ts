@@ -25,7 +25,7 @@ interface Trial {
 }
 
 /** Bounds the search of one server; the built-in scenarios take about ten. */
-const maxRuns = 300;
+export const maxRuns = 300;
 
 /** Runs a scenario with changes, each set of them once. */
 export class Trials {

@@ -1,0 +1,96 @@
+/** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { maxRuns } from "../src/app/compare.ts";
+import { maxConfig } from "../src/app/diagnose-inputs.ts";
+import { harmless, mostTimes } from "../src/archives/bounded.ts";
+import { deepest as maxPathParts } from "../src/archives/contents.ts";
+import { mostMegabytes } from "../src/archives/room.ts";
+import { patience as maxBytesBeforeText } from "../src/cli/endless.ts";
+import { mostQuestions } from "../src/cli/quiz-options.ts";
+import { maxReversed } from "../src/logs/arrangement.ts";
+import { maxLength as maxExportBytes } from "../src/logs/document.ts";
+import { maxLine } from "../src/logs/line-finder.ts";
+import { maxWriters } from "../src/logs/servers.ts";
+import { windowOfAll, windowOfOne } from "../src/logs/timeline.ts";
+import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/part.ts";
+import { maxTimeout } from "../src/protocols/raft/formats/part.ts";
+import { inputsPerPair, inputsPerStep } from "../src/protocols/zookeeper/simulation/processes.ts";
+import { maxRuns as maxTrials } from "../src/protocols/zookeeper/what-if/trials.ts";
+import { maxTasks } from "../src/scenario/compose.ts";
+import { maxDepth as maxJsonDepth } from "../src/scenario/json-text.ts";
+import * as scenario from "../src/scenario/limits.ts";
+import { mostFaults } from "../src/scenario/normalize.ts";
+import { maxLength } from "../src/scenario/read.ts";
+import { longestExercise } from "../src/scenario/sentences/sentence.ts";
+import { maxLength as maxServerList } from "../src/scenario/server-lines.ts";
+import { mostFacts } from "../src/scenario/told-flags.ts";
+import { maxLength as maxVoteList } from "../src/scenario/vote-text.ts";
+import { maxAliases, maxDepth as maxYamlDepth } from "../src/scenario/yaml-text.ts";
+import { maxInputs } from "../src/simulation/actors/actors.ts";
+import { maxEpoch, maxZxid } from "../src/zxid.ts";
+
+/** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
+const enforced: Record<string, readonly (number | bigint)[]> = {
+  servers: [scenario.maxServers],
+  steps: [scenario.maxSteps],
+  "links in one list (`slow`, `cut`)": [scenario.maxLinks],
+  "transactions in one server's `log`": [scenario.maxLog],
+  "sid or group number": [scenario.maxSid],
+  zxid: [maxZxid],
+  epoch: [maxEpoch],
+  seed: [scenario.maxSeed],
+  "one duration, such as `wait`": [scenario.maxMs],
+  "`initLimit` or `syncLimit`": [scenario.maxTicks],
+  "`weight`, `commitLogCount`, or transactions in one `write`": [scenario.maxCount],
+  "Raft's election timeout or heartbeat": [maxTimeout],
+  "Kafka partitions": [maxPartitions],
+  "length of a Kafka partition's name": [maxName],
+  length: [maxLength],
+  "nesting of JSON": [maxJsonDepth],
+  "nesting of YAML": [maxYamlDepth],
+  "expansions of YAML aliases": [maxAliases],
+  "length of a text in sentences": [longestExercise],
+  "facts stated in sentences": [mostFacts],
+  "length of a list with one server per line": [maxServerList],
+  "length of a list of votes": [maxVoteList],
+  "problems listed": [mostFaults],
+  "replicas of a service that uses `{{.Task.Slot}}`": [maxTasks],
+  "events in one step, under ZooKeeper": [inputsPerStep, inputsPerPair],
+  "events in one run, under the other protocols": [maxInputs],
+  "`--runs`": [maxRuns],
+  "`--questions`": [mostQuestions],
+  "simulations tried for one server": [maxTrials],
+  "length of a line": [maxLine],
+  "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
+  "size of a log with the newest line first": [maxReversed],
+  "servers told apart in one file": [maxWriters],
+  "election lines read ahead to find members and clock skew": [windowOfOne, windowOfAll],
+  "size of a configuration file": [maxConfig],
+  "bytes before the first text": [maxBytesBeforeText],
+  "unpacked size": [harmless, mostTimes],
+  "packed data held in memory, of a `.tar.gz` or a pipe": [mostMegabytes * 1e6],
+  "parts of a path": [maxPathParts],
+  // This limit has no constant: test/cli/archives.test.ts checks the behaviour.
+  "archives inside each other": [2],
+};
+
+const units: Record<string, bigint> = { KiB: 1n << 10n, MiB: 1n << 20n, MB: 1_000_000n };
+
+function parseFigures(cell: string): bigint[] {
+  return Array.from(
+    cell.matchAll(/(\d+(?:,\d{3})*)(?: (KiB|MiB|MB))?/g),
+    ([, digits = "", unit = ""]) => BigInt(digits.replaceAll(",", "")) * (units[unit] ?? 1n),
+  );
+}
+
+test("docs/limits.md has one row per limit, with the figures that the program enforces", () => {
+  const page = readFileSync(new URL("../docs/limits.md", import.meta.url), "utf8");
+  const [, , ...rows] = page.split("\n").filter((line) => line.startsWith("|"));
+  const documented = rows.map((row) => {
+    const [, , quantity = "", limit = ""] = row.split("|").map((cell) => cell.trim());
+    return `${quantity}: ${parseFigures(limit).join(", ")}`;
+  });
+  const expected = Object.entries(enforced).map(([quantity, figures]) => `${quantity}: ${figures.join(", ")}`);
+  expect(documented.sort()).toEqual(expected.sort());
+});
