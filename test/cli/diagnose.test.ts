@@ -19,7 +19,8 @@ duplicate-myid/zookeeper-3.log.
   Error, first 09:57:27, last 09:57:30, 5 times
   Effect: Only one of them has a part in elections; the others take each for S2.
   Cure: Correct the myid files (in containers ZOO_MY_ID) so that each id is
-  there once, then restart those that had the wrong one.
+  there once, then restart the servers that had the wrong id, one at a time
+  (while there is a leader, wait for each server to rejoin).
 
 1 problem found in 3 logs of 2 servers and 3 configurations (1 election). As the
 logs end, nobody is shown to lead with a quorum. There is no log of S3.

@@ -4,6 +4,7 @@ import type { Certificate, TlsProblem } from "../../diagnose/findings/connection
 import type { QuorumState } from "../../diagnose/findings/quorum.ts";
 import { withStanding } from "./finding-words.ts";
 import { capital, form, servers } from "./grammar.ts";
+import { oneAtATime } from "./procedures.ts";
 
 const certificates = (of: readonly number[]) =>
   of.length === 0
@@ -48,7 +49,7 @@ export const certificateText = {
     switch (problem) {
       case "time":
         if (begins) return `Set the clocks right on all machines (NTP); if they are, issue ${it} anew.`;
-        return `${ends ? "Renew" : "See when it ends (keytool -list -v), and renew"} ${it} in ssl.quorum.keyStore of ${whose}, then restart ${isOne ? `${whose} alone` : "them one by one"}.`;
+        return `${ends ? "Renew" : "See when it ends (keytool -list -v), and renew"} ${it} in ssl.quorum.keyStore of ${whose}, then restart ${isOne ? `${whose} alone` : `${whose} ${oneAtATime}`}.`;
       case "name":
         return `Issue ${it} anew with the host names of the server lines as subject alternative names, and see that reverse DNS gives these names; or set ssl.quorum.hostnameVerification=false.`;
       case "untrusted":

@@ -1,6 +1,7 @@
 /** Sentences about TLS between servers and their clients. */
 import type { ClientTls } from "../../diagnose/findings/connections.ts";
 import { form, servers } from "./grammar.ts";
+import { restart } from "./procedures.ts";
 
 function timeText({ ends, begins }: ClientTls): string {
   if (begins) return `is valid only from ${begins} on`;
@@ -36,14 +37,14 @@ export const clientTlsText = {
     const who = sids.length === 0 ? "the server" : servers(sids);
     if (by === "client" && problem !== "version") {
       const trust = `put the CA that issued it into the trust store of those clients (zookeeper.ssl.trustStore.location)`;
-      if (problem === "time") return `Renew it in ssl.keyStore.location of ${who}, then restart ${who}.`;
+      if (problem === "time") return `Renew the certificate in ssl.keyStore.location of ${who}, then ${restart(sids)}.`;
       return `See its end, its host names and who issued it (keytool -list -v, ssl.keyStore.location of ${who}): renew it, or ${trust}.`;
     }
     switch (problem) {
       case "time":
         return begins
           ? "Set the clocks right on all machines (NTP); if they are, issue it anew."
-          : "Renew it in the key store of those clients (zookeeper.ssl.keyStore.location), and restart them. The servers need no change.";
+          : "Renew it in the key store of those clients (zookeeper.ssl.keyStore.location), and restart the clients. The servers need no change.";
       case "untrusted":
         return "Put the CA that issued it into ssl.trustStore.location of all servers, or give those clients a certificate of the CA that is there.";
       case "name":

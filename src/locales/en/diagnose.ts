@@ -17,7 +17,6 @@ import {
   behindNoWall,
   duration,
   first,
-  folders,
   leaderName,
   lostFollowers,
   type Sentences,
@@ -34,6 +33,7 @@ import { mishapFindings } from "./mishaps.ts";
 import { inPast } from "./past.ts";
 import { serverFindings, serves, speech } from "./server-findings.ts";
 import { abortCures, settingCures, unfitCure } from "./start-cures.ts";
+import { changeFiles, folders, freeDiskSpace, joinIfUsed, nameServers, oneAtATime, rebuildFrom, rescueOverwritten, restart, restoreLostData, resyncFromLeader } from "./procedures.ts";
 
 const connect: Record<ConnectCause, string> = {
   refused: "the connection is refused",
@@ -58,7 +58,7 @@ const missingCause: Record<MissingCause, string> = {
 
 /** What to do where votes get through in one direction alone. */
 function freed(from: readonly number[], to: readonly number[]): string {
-  return `See that ${servers(from)} can connect to ${servers(to)} at the election port (3888 by default), and the other way round, then restart ${servers(from)}: the old connection is dead. Where a firewall drops idle connections, let it keep them longer, or set the system property zookeeper.tcpKeepAlive=true. No data need be deleted.`;
+  return `See that ${servers(from)} can connect to ${servers(to)} at the election port (3888 by default), and the other way round, then ${restart(from)}: the old connection is dead. Where a firewall drops idle connections, let it keep them longer, or set the system property zookeeper.tcpKeepAlive=true. No data need be deleted.`;
 }
 
 /** "3, 4 and 5 (connection refused)" */
@@ -93,17 +93,21 @@ const databases: Record<DatabaseProblem, string> = {
 const showsReason: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
 /** Of a server that runs alone nobody else has the data. */
-const curedAlone = (problem: DatabaseProblem) => {
-  const last = "without one it can only begin anew with empty folders, and all data are lost";
-  if (problem === "no-snapshot")
-    return `If it was upgraded from 3.4, start it once with snapshot.trust.empty=true; else restore a backup of its ${folders}: ${last}.`;
+const curedAlone = (sids: readonly number[], problem: DatabaseProblem) => {
+  const name = nameServers(sids);
+  const restore = `Replace the version-2 folders of ${name} with those of an earlier backup.`;
   if (problem === "gap")
-    return `Keep a copy of its ${folders}, then start it once with 3.9.3, or the version that it had before: up to 3.9.3 such a log is read to its end, and a new snapshot written. What is missing in it stays lost.`;
-  const isOfLog = problem === "log" || problem === "cut-short";
-  return isOfLog
-    ? `Keep a copy of its ${folders}, then restore a backup. Without one move the last log.* file away, and start it: what was written to that file since the last snapshot is lost (nothing, if it has 0 bytes).`
-    : `Keep a copy of its ${folders}, then restore a backup: ${last}.`;
+    return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${name} to 3.9.3, or to its previous version, for one start.`)}`;
+  const withoutBackup =
+    problem === "log" || problem === "cut-short"
+      ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+      : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  const upgraded = problem === "no-snapshot" ? `${trustEmpty(sids)} ` : "";
+  return `${upgraded}No other server has this data, so restore a backup:${changeFiles(sids, `${restore} ${withoutBackup}`)}`;
 };
+
+const trustEmpty = (sids: readonly number[]) =>
+  `If ${nameServers(sids)} was upgraded from 3.4, start ${nameServers(sids)} once with snapshot.trust.empty=true, and skip the steps below.`;
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return follows[cause];
@@ -165,7 +169,13 @@ const tlsProblems: Partial<Record<TlsProblem, string>> = {
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `; ${need} are needed` : "";
 
-const savedFirst = `Save its ${folders} first: they may hold what the others have lost. If these were emptied by mistake, stop them and give them its data; else start it without its folders, and it copies the leader's data.`;
+/** Returns the fix for servers whose epoch is higher than the leader's. Only the user knows which side has the right data. */
+function chooseSide(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  const [only] = sids.length === 1 ? sids : [];
+  const rebuild = rebuildFrom(only ?? `Of ${name}, choose the server with the newest data. This is the source server.`);
+  return `Do not restart the other servers yet: ${name} could win the election and overwrite their data. If the other servers were emptied or set back by mistake, use procedure A. If their data is right, use B.\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
+}
 
 /** Whether it is the server itself that its list does not have. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
@@ -194,7 +204,7 @@ function zxidText(lost: readonly { readonly sid: number; readonly had: string; r
 /** How servers that run get a vote. */
 const joining = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
   isStatic
-    ? `Then write ${list(sids.map((sid) => `server.${sid}`))} into the zoo.cfg of all servers, and restart them one by one.`
+    ? `Then write ${list(sids.map((sid) => `server.${sid}`))} into the zoo.cfg of all servers, and restart the servers ${oneAtATime}.`
     : `Once there is a leader, add ${servers(sids)} (reconfig -add in zkCli.sh); only then take old servers away, one by one.`;
 
 const among = (ports: readonly number[] | undefined) => (ports?.length ? ` (${list(ports.map(String))})` : "");
@@ -213,11 +223,11 @@ const findings: Sentences = {
       return `A quorum without that data elects a leader without it, and serves as if it had never been written${kept}.`;
     },
     cure: ({ sids, severity, holder }) => {
-      const why = "see whether dataDir is on a disk that does not outlive the process";
-      if (severity !== "error") return `Nothing, if it was emptied on purpose; else ${why}.`;
+      const why = `Check whether dataDir of ${nameServers(sids)} is on a disk that does not outlive the process.`;
+      if (severity !== "error") return `Nothing, if the data was removed on purpose. ${why}`;
       return holder === null
-        ? `Stop ${servers(sids)} before more is written, and give them back their version-2 folders from the old disk or a backup; ${why}.`
-        : `Do not empty S${holder.sid}. Stop all, save the version-2 folders, put a copy of that of S${holder.sid} in place of ${form(sids, "that", "those")} of ${servers(sids)}, and start them; ${why}.`;
+        ? `${why} ${restoreLostData()}`
+        : `Do not empty S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. Writes made since the loss will remain only in the copies:${rebuildFrom(holder.sid)}`;
     },
   },
   overwritten: {
@@ -227,10 +237,10 @@ const findings: Sentences = {
       taken === "0x0"
         ? "What had been written before is gone from the ensemble, as if it had never been."
         : "What had been written since is gone from the ensemble, as if it had never been: a majority was emptied, or got an older copy.",
-    cure: ({ sids, leader, isCut }) =>
-      isCut
-        ? `Stop all servers now. The log of ${servers(sids)} was cut back, so look for a copy of a version-2 folder from before, or for a server that has not followed S${leader} yet.`
-        : `Stop all servers now, and copy the version-2 folder of ${servers(sids)}: its older snapshot.* and log.* files still hold the data. Leave only those in it, start ${servers(sids)} with one emptied server, and then the others.`,
+    cure: (finding) =>
+      finding.isCut
+        ? `The log of ${nameServers(finding.sids)} was truncated, so you need a backup, or a server that has not followed S${finding.leader} yet. Stop such a server now. ${restoreLostData()}`
+        : rescueOverwritten(finding),
   },
   "other-times": {
     what: ({ spans }) =>
@@ -280,10 +290,10 @@ const findings: Sentences = {
         return `Compare server.${peer} in all zoo.cfg files. If the others all have port ${/\d+$/.exec(address)?.[0]}, correct it on S${peer}, and restart S${peer} alone.`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return `See what the name of S${peer} gives on ${servers(all)} (getent hosts NAME). If it is the old address, mend DNS; if the new one, restart ${servers(all)} one by one: Java and older versions keep the address that they found first (networkaddress.cache.ttl). Leave the data as they are.`;
+        return `See what the name of S${peer} gives on ${servers(all)} (getent hosts NAME). If it is the old address, mend DNS; if the new one, ${restart(all)}: Java and older versions keep the address that they found first (networkaddress.cache.ttl). Leave the data as they are.`;
       }
       if (movedTo !== null)
-        return `Check that the name resolves to the new address on ${servers(sids)}, then restart ${form(sids, "it", "them one by one")}: Java and older versions keep the address that they found first (networkaddress.cache.ttl).`;
+        return `Check that the name resolves to the new address on ${servers(sids)}, then ${restart(sids)}: Java and older versions keep the address that they found first (networkaddress.cache.ttl).`;
       if (peerRuns && cause !== "refused" && isMutual(sids, peers))
         return `Something between them drops it: open the election and the quorum port between all (${wallOf(address)}).`;
       if (peerRuns)
@@ -403,7 +413,7 @@ const findings: Sentences = {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
         ? `Write the real address in ${own} of ${verb(sids, "its", "each one's")} own zoo.cfg (with quorumListenOnAllIPs=true if need be), or run 3.5.8, 3.6.1 or later.`
-        : `Check that ${servers(peers)} can connect to S${sids[0]}'s election port (firewall, NAT, network policy). In 3.5.0 to 3.5.7 and 3.6.0 they cannot where ${own} is 0.0.0.0 in its own zoo.cfg: write the real address there. If S${sids[0]} has moved to another address, as a new pod does, restart ${servers(peers)}.`;
+        : `Check that ${servers(peers)} can connect to S${sids[0]}'s election port (firewall, NAT, network policy). In 3.5.0 to 3.5.7 and 3.6.0 they cannot where ${own} is 0.0.0.0 in its own zoo.cfg: write the real address there. If S${sids[0]} has moved to another address, as a new pod does, ${restart(peers)}.`;
     },
   },
   "bad-greeting": {
@@ -464,7 +474,7 @@ const findings: Sentences = {
     effect: () =>
       "It takes each for the other: its votes go to the wrong server, and it follows one that does not lead. So one of them may find no leader.",
     cure: ({ sids, peers }) =>
-      `Correct ${list(peers.map((sid) => `server.${sid}`))} in zoo.cfg of ${first(sids)}, as the others have them, or its /etc/hosts; then restart it.`,
+      `Correct ${list(peers.map((sid) => `server.${sid}`))} in zoo.cfg of ${first(sids)}, as the others have them, or its /etc/hosts; then ${restart(sids)}.`,
   },
   "ids-moved": {
     what: ({ hosts }) =>
@@ -472,7 +482,7 @@ const findings: Sentences = {
     effect: () =>
       "Each takes the address of another server for its own: it cannot listen there, or is taken for that one, and has no part in elections.",
     cure: ({ hosts }) =>
-      `Stop them, write ${list(hosts.map(({ host, wanted }) => `${wanted} into myid on ${host}`))}, and start them again; remove no data. Where disks or volumes changed places, bind each to its own host or pod, or it comes again.`,
+      `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}, write ${list(hosts.map(({ host, wanted }) => `${wanted} into myid on ${host}`))}, and start those servers again; remove no data. Where disks or volumes changed places, bind each to its own host or pod, or it comes again.`,
   },
   "scaled-down": {
     what: ({ set, count, missing }) =>
@@ -494,13 +504,13 @@ const findings: Sentences = {
       how === "unknown"
         ? `Either the file is that of another server, or it was changed, and the server still runs as S${sids[0]}.`
         : `It takes the address and the votes of S${sids[0]} for its own, and nobody is S${file}.`,
-    cure: ({ host, how }) => {
-      const where = host === "" ? "it" : `ZooKeeper on ${host}`;
+    cure: ({ sids, host, how }) => {
+      const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
-        return `Restart ${where}: a server reads myid only when it starts. The file need not be changed.`;
+        return `A server reads myid only at its start, so${where} ${restart(sids)}. The file need not be changed.`;
       return how === "elsewhere"
         ? "See which dataDir the zoo.cfg names with which it was started (ps shows its path): the myid file there counts."
-        : "If the file is its own, and right, restart the server: it reads myid only when it starts.";
+        : `If the file belongs to ${nameServers(sids)} and is right, ${restart(sids)}: a server reads myid only at its start.`;
     },
   },
   "duplicate-sid": {
@@ -526,16 +536,16 @@ const findings: Sentences = {
           ? `Give each container its own ${setup.id}. Where a volume keeps a myid file, correct that, too: an image does not write it anew.`
           : how === "connection"
             ? "Compare the myid files of all servers (in containers ZOO_MY_ID). If each id is there once, it calls itself: the host name of another one has its address there (/etc/hosts, DNS), or another has 0.0.0.0 as its own address, which 3.5.0 to 3.5.7 and 3.6.0 do not bear."
-            : "Correct the myid files (in containers ZOO_MY_ID) so that each id is there once, then restart those that had the wrong one.",
+            : `Correct the myid files (in containers ZOO_MY_ID) so that each id is there once, then restart the servers that had the wrong id, ${oneAtATime}.`,
   },
   "myid-missing": {
     what: ({ sids }) => `${first(sids)} finds no myid file.`,
     effect: () => "It does not start.",
-    cure: ({ cut, swept, variable }) =>
+    cure: ({ sids, cut, swept, variable }) =>
       variable
         ? `The image writes it from ${variable} into its own data folder, and the zoo.cfg that is mounted has another dataDir: set that to the folder of the image (/data in the official one), and mount the volume there.`
         : swept
-          ? "Set dataDir to a folder that stays, and write the server's id into the file myid there: /tmp is emptied when the system starts, and myid and data are gone with it."
+          ? `Set dataDir of ${nameServers(sids)} to a folder that stays, copy the version-2 folder there if it still exists, and write the server's id into the file myid there: /tmp is emptied when the system starts, and myid and data are gone with it.`
           : cut
             ? "Write / or \\\\ in the dataDir of zoo.cfg: a single \\ is lost there, and the path is another one."
             : "Write the server's id into the file myid in its dataDir.",
@@ -546,13 +556,13 @@ const findings: Sentences = {
         ? `${variable} is set to ${field} of the pod, and "${found}" is no number.`
         : `${sids.length === 0 ? "A myid file" : `The myid file of S${sids[0]}`} ${found === "" ? "is empty" : `holds no number: "${found}"`}.`,
     effect: () => "The server does not start.",
-    cure: ({ found, variable, field }) =>
+    cure: ({ sids, found, variable, field }) =>
       field
-        ? `Take the number of the pod (fieldPath: metadata.labels['apps.kubernetes.io/pod-index'], from Kubernetes 1.28 on), or the end of its host name in its start command (\${HOSTNAME##*-}). It counts from 0, and so must the server lines. Then remove the wrong myid from its volume: the image keeps one that is there.`
+        ? `Take the number of the pod (fieldPath: metadata.labels['apps.kubernetes.io/pod-index'], from Kubernetes 1.28 on), or the end of its host name in its start command (\${HOSTNAME##*-}). It counts from 0, and so must the server lines. Then copy the wrong myid file of ${nameServers(sids)} to a safe place, and remove only that file from dataDir: the image does not overwrite an existing one.`
         : found.startsWith("ï»¿")
           ? "Save myid without a byte-order mark (BOM), as echo 1 > myid does."
           : variable
-            ? `Give ${variable} a number, that of its own server line (of a pod its start command can take it from the end of the host name). Then remove the wrong myid from its volume: the image keeps one that is there.`
+            ? `Give ${variable} a number, that of its own server line (of a pod its start command can take it from the end of the host name). Then copy the wrong myid file of ${nameServers(sids)} to a safe place, and remove only that file from dataDir: the image does not overwrite an existing one.`
             : "Write the server's id, digits only and no blank, into the first line of myid.",
   },
   "invalid-config": {
@@ -605,20 +615,20 @@ const findings: Sentences = {
     },
     cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
       if (loner)
-        return `End that one, which somebody may have started by hand (its log is ${loner}), and start ${sids.length === 0 ? "the other" : first(sids)} again. What clients wrote to it is not in the ensemble: copy its data first if they matter.`;
+        return `Stop the stand-alone server, which somebody may have started by hand (its log is ${loner}). What clients wrote there is not in the ensemble, so copy its ${folders} to a safe place. If ${nameServers(sids)} has other folders, just start ${nameServers(sids)}. Continue only if the two share their folders. ${resyncFromLeader(sids)}`;
       if (services)
         return `Name the services in ${services.list}, as containers of one file reach each other by these: ${listFor(services.id, services.names)}. The address of the host is none of theirs.`;
       if (apart)
         return `In ${apart.list} of each container write 0.0.0.0 for its own entry (0.0.0.0:2888:3888), and leave the others: the address of the host is not the container's. Or give each the network of its host (network_mode: host, --network host).`;
       if (unset)
-        return `Give each host its own id (-e ${unset}=N, the number of its own server line), and start its container anew: ${unset} is not set, so that all have the id 1.`;
-      if (serves) return `To restart ${first(sids)}, stop it first (zkServer.sh restart, or its service).`;
+        return `Give each host its own id (-e ${unset}=N, the number of its own server line), and recreate its container, keeping the data volumes: ${unset} is not set, so that all have the id 1.`;
+      if (serves) return `Use zkServer.sh restart, or the service manager, to ${restart(sids)}.`;
       if (swapped)
-        return `Write into ${verb(sids, "its myid file", "the myid file of each")} the number of the server line that has its own address, then restart ${verb(sids, "it", "them")}. Where disks came to other hosts, give each its own again.`;
+        return `Write into ${verb(sids, "its myid file", "the myid file of each")} the number of the server line that has its own address, then restart ${nameServers(sids)}. Where disks came to other hosts, give each its own again.`;
       if (why === "foreign" && sids.length > 1)
         return "Set quorumListenOnAllIPs=true, as in containers and behind NAT. Where each host has its address, their myid files are mixed up: each must have the number of the server line with that address.";
       if (why === "unresolved")
-        return `Restart ${sids.length === 0 ? "it" : servers(sids)} when the ${verb(sids, "name resolves", "names resolve")}: a server keeps what it found at its start. quorumListenOnAllIPs=true, or 3.8.4, 3.9.2 or later, avoids it.${isOfPod(address) ? " Where it never does, this Kubernetes has another domain than the one in that name (search in /etc/resolv.conf of any pod): set clusterDomain to it for ZooKeeper, too (zookeeper.clusterDomain in a chart that contains it)." : ""}`;
+        return `When the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}: a server keeps what it found at its start. quorumListenOnAllIPs=true, or 3.8.4, 3.9.2 or later, avoids it.${isOfPod(address) ? " Where it never does, this Kubernetes has another domain than the one in that name (search in /etc/resolv.conf of any pod): set clusterDomain to it for ZooKeeper, too (zookeeper.clusterDomain in a chart that contains it)." : ""}`;
       if (why === "family")
         return "Take -Djava.net.preferIPv4Stack=true out of the options for its JVM, or write a name or address of IPv4 into the server lines.";
       if (why === "denied" && rootPort(address) !== undefined)
@@ -629,13 +639,13 @@ const findings: Sentences = {
         return "Set another admin.serverPort in zoo.cfg (8080 is the default), or admin.enableServer=false.";
       if (port === "metrics") return "Set another metricsProvider.httpPort in zoo.cfg (7000 is the default).";
       if (port === "client")
-        return "Find what else uses the port (ss -ltnp): a ZooKeeper that runs already, or the one that HBase starts itself (HQuorumPeer in jps; HBASE_MANAGES_ZK=false turns that off). End it, or set another clientPort; then start it again.";
+        return "Find what else uses the port (ss -ltnp): a ZooKeeper that runs already, or the one that HBase starts itself (HQuorumPeer in jps; HBASE_MANAGES_ZK=false turns that off). Stop that process, or set another clientPort; then start the server again.";
       if (why === "other")
-        return `Restart ${sids.length === 0 ? "it" : servers(sids)}: a server does not listen again by itself. If it comes again, mend what the exception names; without one, and with sslQuorum=true, see that the jars of netty are there.`;
+        return `A server does not listen again by itself, so ${restart(sids)}. If it comes again, mend what the exception names; without one, and with sslQuorum=true, see that the jars of netty are there.`;
       return why === "in-use"
-        ? "Find what else uses the port: another server on that host, or one with the same id; then restart it."
+        ? `Find what else uses the port: another server on that host, or one with the same id; then ${restart(sids)}.`
         : isOfPod(address)
-          ? "That address is of another pod, or one that this pod had before. Compare its myid file with its number (by custom pod 0 has the id 1), and correct it; if it is right, delete the pod, so that it starts with its new address."
+          ? `That address is of another pod, or one that this pod had before. Compare its myid file with its number (by custom pod 0 has the id 1), and correct it; if the file is right, delete the pod of ${nameServers(sids)} (keep its volume claim), so that a new pod starts with the new address.`
           : `Set quorumListenOnAllIPs=true, as in containers and behind NAT, or write an address of that host into server.${sids[0] ?? "N"} in zoo.cfg; if that line is meant for another host, its myid is wrong.`;
     },
   },
@@ -648,24 +658,22 @@ const findings: Sentences = {
       problem === "epoch-large"
         ? "It starts, and with it no leader can be followed: the next epoch does not fit into a zxid."
         : "It does not start.",
-    cure: ({ problem, leader, empty, alone }) => {
+    cure: ({ sids, problem, leader, empty, alone }) => {
+      const name = nameServers(sids);
       if (empty)
-        return `Move ${list(empty)} out of its version-2 folder: ${empty.length === 1 ? "it has" : "they have"} 0 bytes, and nothing is lost. Leave all other files there, make room on the disk, and start it.`;
+        return `${list(empty)} ${form(empty, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(empty)} from version-2, and make room on the disk.`)}`;
       if (problem === "too-long")
-        return "Start it with the system property jute.maxbuffer above that length (in SERVER_JVMFLAGS), and then set it alike on all.";
+        return `Start ${name} with the system property jute.maxbuffer above that length (in SERVER_JVMFLAGS), and then set the same value on all servers.`;
       if (problem === "newer")
-        return "Start it with the version again that wrote them: an older one cannot read its transactions.";
+        return `Start ${name} with the version that wrote the data: an older one cannot read its transactions.`;
       if (problem === "mixed-up")
-        return "Keep a copy, then move log.* to the version-2 folder of dataLogDir, and snapshot.* to that of dataDir; or take dataLogDir away again.";
-      if (leader !== undefined)
-        return `Keep a copy of its ${folders}, then start it without them: it copies the data of leader S${leader}.`;
-      if (alone) return curedAlone(problem);
-      const copy = `keep a copy of its ${folders}, and start it without them when a quorum of others is up: it copies the leader's data.`;
-      if (problem === "no-snapshot")
-        return `If it was upgraded from 3.4, start it once with snapshot.trust.empty=true; else restore the snapshot, or ${copy}`;
+        return `Put each file into the right folder:${changeFiles(sids, `On ${name}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
+      if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
+      if (alone) return curedAlone(sids, problem);
+      if (problem === "no-snapshot") return `${trustEmpty(sids)} ${resyncFromLeader(sids)}`;
       return problem === "cut-short"
-        ? `If a log.* file in its version-2 folder has 0 bytes, move that one away; else ${copy}`
-        : capital(copy);
+        ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use B.\nA: Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}\nB: ${resyncFromLeader(sids)}`
+        : resyncFromLeader(sids);
     },
   },
   "no-quorum": {
@@ -783,10 +791,10 @@ const findings: Sentences = {
       if (elected)
         return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers, as the port for elections is (firewall, security group, network policy), and see that each listens there on the address in its server line.`;
       if (elsewhere)
-        return `See which address ${elsewhere.name} has itself, correct it where it differs (/etc/hosts or DNS, on ${servers(sids)} first), and restart ${servers(sids)}.`;
+        return `See which address ${elsewhere.name} has itself, correct it where it differs (/etc/hosts or DNS, on ${servers(sids)} first), and ${restart(sids)}.`;
       if (cause === "no-address")
         return wildcard
-          ? "Write the real address in place of 0.0.0.0 into the server line of each server's own zoo.cfg (with quorumListenOnAllIPs=true if need be), and restart."
+          ? `Write the real address in place of 0.0.0.0 into the server line of each server's own zoo.cfg (with quorumListenOnAllIPs=true if need be), and restart the servers ${oneAtATime}.`
           : `3.6.0 pings its leader before it calls it: run 3.6.1 or later. Until then let pings through (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, write the real address there.`;
       if (cause === "unresolved")
         return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or its entry in /etc/hosts or DNS.`;
@@ -796,17 +804,17 @@ const findings: Sentences = {
       if (cause === "tls")
         return "Set sslQuorum alike on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
       if (cause === "gap")
-        return `Restart ${leaderName(leader)}: what is missing in its memory is read anew from its disk, or another one leads. 3.9.3 leaves such gaps: bring all servers to 3.9.4 or later.`;
+        return `Check that the other servers are a quorum, then restart ${leaderName(leader)}: what is missing in its memory is read anew from its disk, or another one leads. 3.9.3 leaves such gaps: bring all servers to 3.9.4 or later.`;
       if (cause === "other" && reason === "")
         return `See the exception below that line in the log of ${servers(sids)}: it is missing here. Give it, too, and the log of ${leaderName(leader)} at the same time.`;
       if (cause === "other") return "Mend what the exception names; see the leader's log at the same time.";
       if (cause === "leader-older" && newer)
-        return `Save its version-2 folders first: the data there are newer than those of ${leaderName(leader)}. If the others were emptied or set back, stop them, and start them with a copy of these. If its disk is from another ensemble, start it without: it copies the leader's data. Until then restart none of the others: in an election ${servers(sids)} would win, and overwrite theirs.`;
+        return `The data of ${nameServers(sids)} is newer than that of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
         return `${address} is ${servers(sids)} ${form(sids, "itself", "themselves")}: write the real address into server.${leader ?? "N"} in zoo.cfg on all servers. From 3.5.0 to 3.5.7, and in 3.6.0, a server passes 0.0.0.0 on to the others where its own line has that: run a later version, or write the real address there, too.`;
       if (cause === "unreachable")
         return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}, and compare the leader's server line, and the address that its name has, on both.`;
-      if (cause === "leader-older") return savedFirst;
+      if (cause === "leader-older") return chooseSide(sids);
       return "Raise initLimit if the snapshot is large; look for a slow disk or network, and long pauses (GC), on the leader. If small packets come through and large ones do not (ping -M do -s 1472), correct the MTU.";
     },
   },
@@ -847,7 +855,7 @@ const findings: Sentences = {
     cure: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)
-        return `Raise initLimit in the zoo.cfg of all, and restart S${sids[0]}, then the others, one by one: to take over much data, over a slow network or onto a slow disk, ${whom} needs longer.`;
+        return `Raise initLimit in the zoo.cfg of all, and restart S${sids[0]}, then the others, ${oneAtATime}: to take over much data, over a slow network or onto a slow disk, ${whom} needs longer.`;
       if (mutual)
         return `Look at the network between S${sids[0]} and ${whom}: losses, a firewall or VPN that drops connections; or raise syncLimit.`;
       return followers.length + hosts.length > 1
@@ -874,9 +882,9 @@ const findings: Sentences = {
         : severity === "warning"
           ? serves
           : "It does not serve, and does not count towards a quorum.",
-    cure: ({ problem, reason }) =>
+    cure: ({ sids, problem, reason }) =>
       ({
-        full: "Free or add space for dataDir and dataLogDir (df -h; df -i for inodes), then start it; autopurge.purgeInterval has old snapshots and logs removed.",
+        full: freeDiskSpace(sids),
         "read-only": "See in dmesg why the disk became read-only, mend it, and mount it for writing; then start it.",
         sealed:
           "In a container nobody writes to a ConfigMap, nor to the image with readOnlyRootFilesystem: mount a volume there that takes files (emptyDir), or leave out what wants to write.",
@@ -887,7 +895,7 @@ const findings: Sentences = {
             : "Give dataDir and dataLogDir to the user that runs ZooKeeper (chown; in Kubernetes fsGroup), then start it.",
         unreadable:
           "Give dataDir and dataLogDir with all that is in them back to the user that runs ZooKeeper (chown -R), and start it as that user: a start as root leaves files of root there. Remove no data.",
-        gone: "See who removed it: the system empties /tmp. Set dataDir to another folder with its myid file in it, and restart it while a quorum of others is up: it copies the leader's data.",
+        gone: `Find out what removed the folder: the system empties /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`,
         relative:
           "Write the whole path into dataDir (and dataLogDir), such as /var/lib/zookeeper: else it is sought from where the server is started. Give that folder to its user.",
         broken: "Mend the disk, then start it.",
@@ -902,8 +910,8 @@ const findings: Sentences = {
   "ahead-of-leader": {
     what: ({ sids }) => `A follower has newer data than leader S${sids[0]}.`,
     effect: () => "The leader turns it away.",
-    cure: () =>
-      "Elect again with all servers up, so that the newest data wins; data that was restored by hand must be the same everywhere.",
+    cure: ({ sids }) =>
+      `On every server, copy the ${folders} to a safe place. Then, with all servers up, restart ${nameServers(sids)}, so that the server with the newest data is elected. Data that was restored by hand must be the same everywhere.`,
   },
   "members-disagree": {
     what: ({ sids, stranger, how }) => {
@@ -928,23 +936,23 @@ const findings: Sentences = {
         : `Its votes do not count, and the servers count quorums of different ensembles; S${stranger} may be left out, or two leaders be possible.`,
     cure: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `If a reconfiguration removed it on purpose, stop it. Else add it again (reconfig -add in zkCli.sh, at a server that serves), or correct server.${stranger} in its configuration, the dynamic file too, and restart it.`
-        : `Make the server lines equal on all, ${servers(sids)} first, and restart them one by one.`,
+        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again (reconfig -add in zkCli.sh, at a server that serves), or correct server.${stranger} in its configuration, the dynamic file too, and restart S${stranger}.`
+        : `Make the server lines equal on all, ${servers(sids)} first, and restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
     what: ({ sids, leader }) => `${first(sids)} follows S${leader} without a vote: it is not on the list of members.`,
     effect: ({ sids }) => `S${sids[0]} serves clients, and counts neither in elections nor towards a quorum.`,
     cure: ({ sids, isStatic }) =>
       isStatic
-        ? `If it is to vote, write server.${sids[0]} into the zoo.cfg of all servers, and restart them one by one.`
-        : "If it was removed, stop it. If it is to vote, add it: reconfig -add in zkCli.sh.",
+        ? `If S${sids[0]} is to vote, write server.${sids[0]} into the zoo.cfg of all servers, and restart the servers ${oneAtATime}.`
+        : `If S${sids[0]} was removed, stop S${sids[0]}. To give S${sids[0]} a vote, use reconfig -add in zkCli.sh.`,
   },
   "observer-counted": {
     what: ({ sids, leader }) => `${first(sids)} is an observer, and S${leader} takes it for a voting member.`,
     effect: ({ sids }) =>
       `Writes need a quorum in which S${sids[0]} is counted, and it acknowledges none: they stop when fewer servers fail.`,
     cure: ({ sids }) =>
-      `Write :observer at the end of server.${sids[0]} on all servers, and restart them one by one; or let it vote: take that from its own line, and peerType=observer from its zoo.cfg.`,
+      `Write :observer at the end of server.${sids[0]} on all servers, and restart the servers ${oneAtATime}; or let it vote: take that from its own line, and peerType=observer from its zoo.cfg.`,
   },
   "repeated-elections": {
     what: ({ elections, withinMs, triggers: why }) => {
@@ -960,7 +968,8 @@ const findings: Sentences = {
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} ran out of zxids in its epoch.`,
     effect: () => "It resigns so that a new epoch begins: a short election every 4,294,967,295 transactions.",
-    cure: () => "None needed; if it comes at a bad time, restart the leader at a better one before.",
+    cure: () =>
+      "None is needed. To choose the time of the next such election, restart the leader beforehand, while all other servers are up.",
   },
   "voter-left": {
     what: ({ sids }) => `Leader S${sids[0]} gave up, because servers that had voted for it were LOOKING again.`,
@@ -976,8 +985,8 @@ const findings: Sentences = {
         : "Monitoring that asks so gets no answer, and may take a healthy server for dead.",
     cure: ({ commands, variable }) =>
       variable
-        ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the values of the chart, and apply them (helm upgrade)" : "in the environment of each server, and create the containers anew (docker compose up -d, kubectl apply)"}.`
-        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server and restart them one by one, or ask ${commands.includes("srvr") ? "" : "srvr, which is allowed by default, or "}the AdminServer.`,
+        ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the values of the chart, and apply them (helm upgrade)" : "in the environment of each server, and recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
+        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server and restart the servers ${oneAtATime}, or ask ${commands.includes("srvr") ? "" : "srvr, which is allowed by default, or "}the AdminServer.`,
   },
   "client-refused": {
     what: ({ sids, plain, tls }) =>
@@ -1062,7 +1071,8 @@ const findings: Sentences = {
     what: () => "zoo.cfg has line ends of Windows (CRLF).",
     effect: () =>
       "On Linux the server reads it, and zkServer.sh does not: it keeps the process id in a folder of another name, and status and stop fail though the server runs.",
-    cure: () => "Take them away (sed -i 's/\\r$//' zoo.cfg), then start it again, and ask for its status once more.",
+    cure: ({ sids }) =>
+      `Take them away (sed -i 's/\\r$//' zoo.cfg), then ${restart(sids)}, and ask for the status once more.`,
   },
   "misplaced-line": {
     what: ({ keys }) => `${list(keys)} ${form(keys, "stands", "stand")} beside dynamicConfigFile.`,
@@ -1110,10 +1120,13 @@ const findings: Sentences = {
       alone
         ? "Only the last one counts, and a list of one is no ensemble: each server runs alone, with data of its own."
         : `Only the last one counts: the other ${times === 2 ? "server does" : "servers do"} not belong to the ensemble.`,
-    cure: ({ id, times, free }) =>
-      free !== undefined
-        ? `Write server.${free} in the ${free > id ? "second" : "first"} of these lines, alike on all, and ${free} into the myid file of that server.`
-        : `Give each server an id of its own (server.1, server.2${times > 2 ? ", server.3" : ""}, …), alike on all, and write that number into its myid file.`,
+    cure: ({ id, times, free, alone }) => {
+      const fix =
+        free !== undefined
+          ? `Write server.${free} in the ${free > id ? "second" : "first"} of these lines, alike on all, and ${free} into the myid file of that server.`
+          : `Give each server an id of its own (server.1, server.2${times > 2 ? ", server.3" : ""}, …), alike on all, and write that number into its myid file.`;
+      return alone ? joinIfUsed(fix) : fix;
+    },
   },
   "no-server-list": {
     what: ({ hosts, scaled }) =>
@@ -1125,11 +1138,13 @@ const findings: Sentences = {
         ? "They are no ensemble: each has data of its own, and clients meet now one, now another."
         : "They are no ensemble: each has data of its own.",
     cure: ({ hosts, id, list: variable, scaled }) =>
-      scaled
-        ? `${oneByOne(scaled, { id, list: variable })} To try things out one is enough.`
-        : id === ""
-          ? `This image can only run a server alone. Take one that can do more, such as zookeeper:3.9, and give each its own ZOO_MY_ID and all ZOO_SERVERS: ${listFor("ZOO_MY_ID", hosts)}. To try things out one server is enough.`
-          : `Give each its own ${id} (1, 2, …), and all the same ${variable}: ${listFor(id, hosts)}. To try things out one server is enough.`,
+      joinIfUsed(
+        scaled
+          ? `${oneByOne(scaled, { id, list: variable })} To try things out one is enough.`
+          : id === ""
+            ? `This image can only run a server alone. Take one that can do more, such as zookeeper:3.9, and give each its own ZOO_MY_ID and all ZOO_SERVERS: ${listFor("ZOO_MY_ID", hosts)}. To try things out one server is enough.`
+            : `Give each its own ${id} (1, 2, …), and all the same ${variable}: ${listFor(id, hosts)}. To try things out one server is enough.`,
+      ),
   },
   "host-port": {
     what: ({ addresses, port }) =>
@@ -1145,10 +1160,14 @@ const findings: Sentences = {
       wanted.endsWith("_ID")
         ? "Every container runs with the id 1."
         : "Each container runs stand-alone, without the others.",
-    cure: ({ name, wanted, servers }) =>
-      servers
-        ? `Set the same on all: ${wanted}="${listFor(servers.id, servers.places)}". Each keeps its own id.`
-        : `Write ${wanted} in place of ${name}. Where a volume keeps a myid file, correct that, too: an image does not write it anew.`,
+    cure: ({ name, wanted, servers }) => {
+      if (servers)
+        return joinIfUsed(
+          `Set the same on all: ${wanted}="${listFor(servers.id, servers.places)}". Each keeps its own id.`,
+        );
+      const fix = `Write ${wanted} in place of ${name}. Where a volume keeps a myid file, correct that, too: an image does not write it anew.`;
+      return wanted.endsWith("_ID") ? fix : joinIfUsed(fix);
+    },
   },
   "members-differ": {
     what: ({ ids, how, files, ports, renamed = [] }) => {
@@ -1185,11 +1204,11 @@ const findings: Sentences = {
       const [one] = renamed;
       if (how === "id")
         return one && right !== undefined
-          ? `Write ${right} in ${list(files)}, as the others have it, and ${one.other} into the myid file of ${one.host} if it is not there; then restart what you have changed.`
-          : "Make the server lines equal in all files, write each server's number there into its myid file, and restart what you have changed.";
+          ? `Write ${right} in ${list(files)}, as the others have it, and ${one.other} into the myid file of ${one.host} if it is not there; then restart the changed servers ${oneAtATime}.`
+          : `Make the server lines equal in all files, write each server's number there into its myid file, and restart the changed servers ${oneAtATime}.`;
       return right === undefined
         ? "Make the server lines equal in all files."
-        : `Write ${right} in ${list(files)}, as the others have it, and restart ${sids.length === 0 ? "the server that reads it" : servers(sids)}; the others can stay up.`;
+        : `Write ${right} in ${list(files)}, as the others have it, and ${restart(sids)}; the others can stay up.`;
     },
   },
   sidecar: {
@@ -1198,7 +1217,7 @@ const findings: Sentences = {
     effect: () =>
       "ZooKeeper listens for the other servers at the address of its pod alone, and the sidecar (before Istio 1.10) calls it at 127.0.0.1.",
     cure: () =>
-      'Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods; or keep the sidecar away from these ports: traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts: "2888,3888". If that changes nothing, give the log of a server.',
+      `Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods ${oneAtATime}; or keep the sidecar away from these ports: traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts: "2888,3888". If that changes nothing, give the log of a server.`,
   },
   "old-list": {
     what: ({ sids, strangers, how }) =>
@@ -1211,9 +1230,9 @@ const findings: Sentences = {
         : `${form(sids, "It counts", "They count")} ${servers(strangers)} as down, so that a quorum takes more of the others, and ${form(sids, "hears", "hear")} nobody who is new.`,
     cure: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `Restart ${servers(sids)}, ${form(sids, "so that it reads", "one after the other, so that they read")} the new zoo.cfg. The data stay as they are.`
+        ? `To load the new zoo.cfg, ${restart(sids)}. The data stay as they are.`
         : how === "dynamic"
-          ? `Remove ${form(strangers, "it", "them")} in zkCli.sh on a member: reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true a change of zoo.cfg alone does not do that.`
+          ? `Remove ${servers(strangers)} in zkCli.sh on a member: reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true a change of zoo.cfg alone does not do that.`
           : "Upgrade all servers to 3.5.9, 3.6.2 or later, one after the other, the leader last: before that they keep the old list through restarts (ZOOKEEPER-3829). No data and no host name need be changed.",
   },
   "short-ticks": {
@@ -1232,7 +1251,8 @@ const findings: Sentences = {
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "Several servers" : Servers(sids)} are on one host, and keep their data in one folder: ${folder}.`,
     effect: () => "There is one myid file for all, and they overwrite each other's data.",
-    cure: () => "Give each a dataDir of its own, with its own myid file.",
+    cure: ({ sids, folder }) =>
+      `Stop ${sids.length < 2 ? "those servers" : servers(sids)}, and copy ${folder} to a safe place. Give each server its own dataDir (and dataLogDir, if that is set), with its own myid file. Do not start the servers on empty folders unless the data is not needed, or a quorum of other servers has the data.`,
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
@@ -1242,7 +1262,7 @@ const findings: Sentences = {
     effect: () => "Only one can listen there; the other does not start or has no part in elections.",
     cure: ({ lines, port }) =>
       lines
-        ? `Write ${lines.length > 1 ? "each" : "it"} as server.N=HOST:${twoPorts(port)} on all servers, open both ports in their firewalls, then restart them.`
+        ? `Write ${lines.length > 1 ? "each" : "it"} as server.N=HOST:${twoPorts(port)} on all servers, open both ports in their firewalls, then restart the servers ${oneAtATime}.`
         : "Correct the host of one, or give each its own port.",
   },
   "tiny-ensemble": {

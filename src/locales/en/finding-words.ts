@@ -17,9 +17,6 @@ export type Sentences = {
   };
 };
 
-/** A server with one of them alone does not start. */
-export const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
-
 export const Servers = (sids: readonly number[]) =>
   sids.length === 0 ? "A server" : `${form(sids, "Server", "Servers")} ${servers(sids)}`;
 /** The form of a word that goes with these: no server is one that nobody names. */

@@ -30,7 +30,7 @@ export const leftOutFinding: Pick<Sentences, "left-out"> = {
     cure: ({ sids, leader, why }) => {
       switch (why?.is) {
         case "old-list":
-          return `Its list of members is old. Copy the server lines of a server that serves (its newest dynamic file) into the dynamic file of S${sids[0]}, and restart it.`;
+          return `The member list of S${sids[0]} is old. Keep a copy of its dynamic file. Then copy the server lines of a server that serves (its newest dynamic file) into the dynamic file of S${sids[0]}, and restart S${sids[0]}.`;
         case "few":
           return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or see why ${form(why.unheard, "it is", "they are")} not heard. `}The next election mends the rest; a long initLimit delays it: 10 will do as a rule.`;
         case "leads":

@@ -2,6 +2,7 @@
 import { ownLog } from "./doubts.ts";
 import { opened, type Sentences, withStanding } from "./finding-words.ts";
 import { form, list, servers } from "./grammar.ts";
+import { freeDiskSpace, joinIfUsed, oneAtATime } from "./procedures.ts";
 
 /** "S1, S2 and zk3", "a machine" */
 function places(sids: readonly number[], hosts: readonly string[]): string {
@@ -60,14 +61,13 @@ export const machineFindings: Pick<Sentences, Kinds> = {
     what: ({ name, called, own }) => `${name} is looked for at ${called}, and has the address ${list(own)}.`,
     effect: () => "No other server finds it there.",
     cure: ({ name }) =>
-      `Correct the entry of ${name} in /etc/hosts on every machine, and restart the servers. Give virtual machines an address that stays (static, or reserved by DHCP).`,
+      `Correct the entry of ${name} in /etc/hosts on every machine, and restart the servers ${oneAtATime}. Give virtual machines an address that stays (static, or reserved by DHCP).`,
   },
   "disk-full": {
     what: ({ sids, hosts, mounts }) =>
       `Nothing is left on the ${form(mounts, "disk", "disks")} ${list(mounts)} of ${places(sids, hosts)}.`,
     effect: () => "A server that has its data or its log there ends, and does not start again.",
-    cure: () =>
-      "Free or add space, then start it; autopurge.purgeInterval has old snapshots and logs removed. Delete nothing in version-2 by hand but what is older than the last three snapshots.",
+    cure: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
   },
   "unit-returns": {
     what: ({ by }) =>
@@ -93,7 +93,9 @@ export const machineFindings: Pick<Sentences, Kinds> = {
     },
     cure: ({ by, problem }) => {
       if (problem === "nameless")
-        return `Start ${by} with --hostname and a name that the other hosts resolve, then correct its server list.`;
+        return joinIfUsed(
+          `Start ${by} with --hostname and a name that the other hosts resolve, then correct its server list.`,
+        );
       return problem === "together"
         ? "Let one server restart after another, the next only when the one before says leader or follower (echo srvr | nc HOST 2181); a change of the configuration does it to all."
         : `ZooKeeper's own log says why. Give that, too: ${ownLog[by]}.`;

@@ -1,15 +1,17 @@
 /** Sentences about errors after which a server goes on. */
 import type { Mishap } from "../../diagnose/findings/processes.ts";
-import { first, folders, type Sentences } from "./finding-words.ts";
+import { first, type Sentences } from "./finding-words.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
 
 interface Told {
   /** @param who "S1", "A server" */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
-  readonly cure: string;
+  readonly cure: string | ((sids: readonly number[]) => string);
 }
 
-const repair = `Nothing, if it serves. If it does not start, keep a copy of its ${folders}, and start it without them when a quorum of others is up: it copies the leader's data. Files are cut short when a disk is full.`;
+const repair = (sids: readonly number[]) =>
+  `Files are cut short when a disk is full. Nothing is needed if ${nameServers(sids)} serves. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
 
 const mishaps: Readonly<Record<Mishap, Told>> = {
   "members-unwritten": {
@@ -20,12 +22,14 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "members-stale": {
     what: (who) => `${who} is given an older list of members than it has`,
     effect: "A server that came back with old files counts quorums of an ensemble that is no more.",
-    cure: "Compare the zoo.cfg.dynamic files of all servers: give the one with the greatest number at the end of its name to those that lack it, and restart them.",
+    cure: (sids) =>
+      `Compare the zoo.cfg.dynamic files of all servers: find the newest one, with the greatest number at the end of its name. Keep a copy of the old file of ${nameServers(sids)}, put the newest file in its place, and ${restart(sids)}.`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who} cannot write its epoch${about === "" ? "" : ` (${about})`}`,
     effect: "It cannot follow a new leader.",
-    cure: "Let its user write to dataDir, and see whether that disk is full or read-only; then restart it.",
+    cure: (sids) =>
+      `Let the user that runs ${nameServers(sids)} write to dataDir, and see whether that disk is full or read-only; then ${restart(sids)}.`,
   },
   "log-damaged": {
     what: (who) => `A transaction log of ${who} ends too soon`,
@@ -67,7 +71,8 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "settings-lost": {
     what: (_, about) => `The shell cannot read ${about === "" ? "a file with settings" : about}`,
     effect: "The server starts all the same, without the settings that stand there, such as its heap.",
-    cure: "Mend the line that is named, or one above it: a value with blanks stands between two quotation marks, and no blank beside =. Then restart the server.",
+    cure: (sids) =>
+      `Mend the line that is named, or one above it: a value with blanks stands between two quotation marks, and no blank beside =. Then ${restart(sids)}.`,
   },
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
@@ -78,12 +83,12 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "keys-unwatched": {
     what: (who) => `${who} does not notice when its key store or trust store is changed`,
     effect: "It goes on with its old certificate, also when that has expired.",
-    cure: "Let the folder of the stores stay where it is, and its user read it; then restart the server.",
+    cure: (sids) => `Let the folder of the stores stay where it is, and its user read it; then ${restart(sids)}.`,
   },
   "auth-unloaded": {
     what: (who, about) => `${who} cannot load ${about || "a class"}, by which clients are to authenticate`,
     effect: "It starts without it, and turns away who authenticates so.",
-    cure: "Put its jar, and those that it needs, into the folder lib of every server, or correct the name of the class (authProvider.N in zoo.cfg). Then restart the server.",
+    cure: `Put its jar, and those that it needs, into the folder lib of every server, or correct the name of the class (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
   },
   "auth-refused": {
     what: (who, about) => `${who} turns away clients that authenticate${about === "" ? "" : ` by "${about}"`}`,
@@ -99,17 +104,19 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
     what: (who, about) =>
       `${who} cannot remove ${about || "a transaction log"}, which has transactions that the leader discarded`,
     effect: "After its next start it has them again, and other data than the rest.",
-    cure: "Let its user own dataLogDir (chown). Then stop it, move its version-2 away while a quorum of others is up, and start it: it copies the leader's data.",
+    cure: (sids) => resyncFromLeader(sids, { change: "Give dataLogDir to the user that runs ZooKeeper (chown)." }),
   },
   "log-short": {
     what: (who) => `The transaction logs of ${who} end before its last snapshot does`,
     effect: "Logs were lost or moved, or it was killed as it wrote them: it may have other data than the rest.",
-    cure: "See that dataLogDir is the folder that it was. Then stop it, move its version-2 away while a quorum of others is up, and start it: it copies the leader's data.",
+    cure: (sids) =>
+      `Check that dataLogDir of ${nameServers(sids)} is still the same folder as before. ${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who} has not got a transaction that the leader commits`,
     effect: "It may have other data than the rest, and clients read old values there.",
-    cure: "Stop it, move its version-2 away while a quorum of others is up, and start it: it copies the leader's data. Releases before 3.9.4 go on after such a gap: update all servers.",
+    cure: (sids) =>
+      `${resyncFromLeader(sids)}\nReleases before 3.9.4 keep running after such a gap: upgrade all servers, one at a time.`,
   },
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next one is due`,
@@ -137,7 +144,8 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "login-ended": {
     what: (who) => `${who} cannot renew its Kerberos ticket`,
     effect: "When that has expired, nobody can authenticate there any more, and it cannot to others.",
-    cure: "See that it reaches the KDC (kinit with its keytab), that their clocks agree, and that it has a keytab (useKeyTab=true in its JAAS file) and no mere ticket cache. Then restart it.",
+    cure: (sids) =>
+      `See that it reaches the KDC (kinit with its keytab), that their clocks agree, and that it has a keytab (useKeyTab=true in its JAAS file) and no mere ticket cache. Then ${restart(sids)}.`,
   },
   "learner-strange": {
     what: (who) => `Somebody connects to the quorum port of ${who}, and is no server that wants to follow it`,
@@ -151,6 +159,9 @@ export const mishapFindings: Pick<Sentences, "mishap"> = {
     what: ({ sids, what, about, reason }) =>
       `${mishaps[what].what(first(sids), about)}${reason === null ? "" : `: ${reason}`}.`,
     effect: ({ what }) => mishaps[what].effect,
-    cure: ({ what }) => mishaps[what].cure,
+    cure: ({ what, sids }) => {
+      const { cure } = mishaps[what];
+      return typeof cure === "string" ? cure : cure(sids);
+    },
   },
 };

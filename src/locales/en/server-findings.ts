@@ -1,18 +1,17 @@
 /** Sentences about processes, leaders, where servers listen, and what they answer. */
 import type { Speech } from "../../diagnose/findings/connections.ts";
 import type { ExitCode, Killer, PodEnsemble, Unstarted } from "../../diagnose/findings/processes.ts";
-import {
-  duration,
-  first,
-  folders,
-  leaderName,
-  type Sentences,
-  Servers,
-  timeOf,
-  turnedAway,
-  verb,
-} from "./finding-words.ts";
+import { duration, first, leaderName, type Sentences, Servers, timeOf, turnedAway, verb } from "./finding-words.ts";
 import { form, list, plural, servers } from "./grammar.ts";
+import {
+  folders,
+  joinServers,
+  nameServers,
+  oneAtATime,
+  restart,
+  restoreLostData,
+  resyncFromLeader,
+} from "./procedures.ts";
 import { standAlone } from "./stand-alone.ts";
 import { flawCures } from "./start-cures.ts";
 
@@ -136,8 +135,6 @@ const longer =
 const reachedCure =
   "See what stands between its machine and that address: firewall, security group; in Kubernetes kube-proxy on its node, NetworkPolicy, and the endpoints of the Service (kubectl get endpoints).";
 const times = (count: number) => (count > 1 ? ` ${count} times` : "");
-const copies = (sid: number) =>
-  `Stop S${sid}, keep a copy of its ${folders}, and start it without them: it copies the leader's data.`;
 
 export const serverFindings: Pick<Sentences, Kinds> = {
   ended: {
@@ -155,14 +152,14 @@ export const serverFindings: Pick<Sentences, Kinds> = {
             ? "It sends or hears no votes any more: until it is restarted it finds no leader, whoever is up."
             : "The server may go on without it, and not do what it should."
           : "It does not serve, and does not count towards a quorum.",
-    cure: ({ said, flaw }) =>
+    cure: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
         ? "Its JVM crashed: the file hs_err_pid*.log says more. SIGBUS comes as a rule of a full disk, /tmp among them; else update Java."
         : said === null
           ? "See the lines before that one for its last error."
           : flaw === null
             ? "Mend what the exception names, then start it again; the lines before it may say more."
-            : flawCures[flaw],
+            : flawCures[flaw](sids),
   },
   "unknown-error": {
     what: ({ sids, said, reason }) => `${first(sids)} logged an error that is not known here: ${reason ?? said}.`,
@@ -187,7 +184,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
     effect: () => "It can open no TLS connection, so it does not start, or hears nobody.",
     cure: ({ reason }) =>
       /trustAnchors/.test(reason)
-        ? "The trust store holds no certificate that Java trusts, as one made with openssl pkcs12 -nokeys: import that of your CA with keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE, on each server, and restart."
+        ? `The trust store holds no certificate that Java trusts, as one made with openssl pkcs12 -nokeys: import that of your CA with keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE, on each server, and restart the servers ${oneAtATime}.`
         : "Check path, password and type of ssl.quorum.keyStore and ssl.quorum.trustStore (ssl.keyStore for clients), and that its user may read the files.",
   },
   "stopped-outside": {
@@ -248,7 +245,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
         unit: "Correct the unit (systemctl cat): the path of the command, the user or the folder that it names does not exist, or may not be used.",
         evicted:
           "Give its pod requests that fit (memory, ephemeral-storage) and a volume for data and logs, and free the node.",
-        node: "Bring that node back. If it is off for good, delete the pod by force (kubectl delete pod --force): before that no other takes its place.",
+        node: "Bring that node back. Only if the node is switched off for good, delete the pod by force (kubectl delete pod --force), so that a new pod can replace it. Keep the volume claim, which holds the data.",
         memory:
           "Raise the memory limit of its container or machine, or keep the heap well below it (-Xmx in SERVER_JVMFLAGS, or ZK_SERVER_HEAP).",
         probe:
@@ -309,7 +306,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
       `The rolling update was too fast: ${ended} was ended when ${started}, ${plural(age, "second")} old, was not back in the ensemble.`,
     effect: () => "Both were missing at once, and without a quorum nobody is served until one of them is back.",
     cure: () =>
-      "Wait until the pods run: the servers elect a leader by themselves. Delete no data. Before the next update give the StatefulSet a readinessProbe that fails unless srvr answers with a Mode, or set updateStrategy OnDelete and delete one pod after the other, the leader last.",
+      "Wait until the pods run: the servers elect a leader by themselves. Delete no data. Before the next update give the StatefulSet a readinessProbe that fails unless srvr answers with a Mode, or set updateStrategy OnDelete and delete one pod at a time, the leader last, and wait for each to rejoin.",
   },
   "stand-alone": standAlone,
   "no-database": {
@@ -317,7 +314,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
       `${Servers(sids)} may not vote: ${form(sids, "its database is", "their databases are")} empty, and db.autocreate=false lets no server begin like that.`,
     effect: () => "Without their votes nobody is elected, though the servers hear each other.",
     cure: () =>
-      "If there should be data, initialize nothing: see that dataDir is the right folder, and its disk mounted. Only for a new ensemble: stop all, run zkServer-initialize.sh --force --myid=N on each, with its own id (it empties version-2, and allows an empty database once), and start them.",
+      `If there should be data, initialize nothing: see that dataDir is the right folder, and its disk mounted. Only for a new ensemble: stop all servers, and copy their ${folders} to a safe place. Run zkServer-initialize.sh --force --myid=N on each server, with its own id: this empties those folders, and allows an empty database once. Then start all servers.`,
   },
   "no-client-port": {
     what: ({ sids }) =>
@@ -337,7 +334,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   "empty-dynamic": {
     what: ({ sids, file }) => `${file} is empty, and ${first(sids)} takes its server lines from there.`,
     effect: () => "The server knows no members, and does not start.",
-    cure: () => "Copy the file from another server, then start it again.",
+    cure: ({ sids }) => `Copy the dynamic file from a server that is serving, then start ${nameServers(sids)} again.`,
   },
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
@@ -351,8 +348,8 @@ export const serverFindings: Pick<Sentences, Kinds> = {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0
-        ? `Stop S${odd} before more is written. Move its version-2 folder away, and keep it; write the server lines into ${list(lists.files)} as the others have them, and start it: it then takes the data of ${servers(right)}.`
-        : "Stop the leader that should not be there before more is written, and make the server lines, ports included, equal on all servers. Keep a copy of both version-2 folders.";
+        ? `Stop S${odd} now, before more is written. The data of ${servers(right)} will be kept. ${resyncFromLeader([odd], { change: `Write the server lines into ${list(lists.files)} as the other servers have them.` })}`
+        : joinServers("Make the server lines, ports included, equal on all servers.");
     },
   },
   "cannot-commit": {
@@ -375,7 +372,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
       joins && why === "quorum"
         ? "Bring up a quorum without that step: start the servers that are away with their old data and the old list of members, or update the operator whose script asks for the change. Keep all data. From then on delete one pod at a time, and wait until it is ready."
         : {
-            off: "Set reconfigEnabled=true on all servers, and restart them one by one; or change the server lines on all, and restart.",
+            off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
             few: "Leave two voting members at least; with standaloneEnabled=false one is enough.",
             groups: "Give the whole new list: reconfig -members, or -file, in zkCli.sh.",
             auth: "Ask as the super user (zookeeper.DigestAuthenticationProvider.superDigest), or give that user the rights to /zookeeper/config.",
@@ -394,19 +391,19 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   "other-epoch": {
     what: ({ sids, from }) => `S${from} acknowledges another epoch than that of leader S${sids[0]}.`,
     effect: () => "Its acknowledgement does not count, and the leader may miss its quorum.",
-    cure: ({ from }) => `Restart S${from}. If it comes again: ${copies(from)}`,
+    cure: ({ from }) => `First ${restart([from])}. Continue only if the error returns. ${resyncFromLeader([from])}`,
   },
   digest: {
     what: ({ sids }) =>
       `${first(sids)} has other data than its leader after the same transactions: their digests differ.`,
     effect: () => "Clients there read other data than elsewhere, and if it comes to lead, all do.",
-    cure: ({ sids }) => copies(sids[0] ?? 0),
+    cure: ({ sids }) => resyncFromLeader(sids),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
       `S${sids[0]} holds data that its leader had it cut off: it was cut back to zxid ${truncated}, and its snapshot has ${snapshot}.`,
     effect: ({ sids }) => `Clients of S${sids[0]} may see what no other server has (ZOOKEEPER-1549).`,
-    cure: ({ sids }) => copies(sids[0] ?? 0),
+    cure: ({ sids }) => resyncFromLeader(sids),
   },
   paused: {
     what: ({ sids, longestMs, count }) =>
@@ -426,10 +423,10 @@ export const serverFindings: Pick<Sentences, Kinds> = {
       unlisted
         ? "Where its server line has that name, its server listens there alone, and no votes come in."
         : "The other servers cannot connect there, and no votes come in.",
-    cure: ({ reached }) =>
+    cure: ({ sids, reached }) =>
       reached
-        ? "Set quorumListenOnAllIPs=true, or write 0.0.0.0 into its own server line (from 3.5.8 and 3.6.1 on), then restart it. In a Docker swarm endpoint_mode: dnsrr makes the name of a service that of its container."
-        : "Let no server have localhost in its own server line, and correct /etc/hosts, so that a host's own name is not 127.0.1.1 or 127.0.0.1; or set quorumListenOnAllIPs=true. Then restart.",
+        ? `Set quorumListenOnAllIPs=true, or write 0.0.0.0 into its own server line (from 3.5.8 and 3.6.1 on), then ${restart(sids)}. In a Docker swarm endpoint_mode: dnsrr makes the name of a service that of its container.`
+        : `Let no server have localhost in its own server line, and correct /etc/hosts, so that a host's own name is not 127.0.1.1 or 127.0.0.1; or set quorumListenOnAllIPs=true. Then ${restart(sids)}.`,
   },
   "sasl-refused": {
     what: ({ sids, peer, addresses, principal, reason }) =>
@@ -592,10 +589,8 @@ export const serverFindings: Pick<Sentences, Kinds> = {
     },
     effect: () =>
       "Their data are not the same: clients read other data there, and if such a server comes to lead, all do.",
-    cure: ({ sids, hosts }) => {
-      const who = sids.length + hosts.length === 1 ? (hosts[0] ?? `S${sids[0]}`) : "one after the other";
-      return `Ask once more: while somebody writes the numbers may differ for a moment. If they stay so, stop ${who}, keep a copy of its ${folders}, and start it without them: it copies the leader's data.`;
-    },
+    cure: ({ sids, hosts }) =>
+      `Ask again: during writes the numbers may differ for a moment. Continue only if they still differ. ${resyncFromLeader(sids, { hosts })}`,
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
@@ -651,7 +646,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
         "unknown-user":
           "Check the Client part of its JAAS file (java.security.auth.login.config) against the Server part of the servers; with Kerberos, also the keytab, the clocks, and that the server's principal is zookeeper/HOST.",
         "too-new":
-          "Upgrade the servers to 3.5 or later, followers first and the leader last (from 3.4 a server without a snapshot needs snapshot.trust.empty=true once); or take a release of the client's program that still works with these. srvr tells their version.",
+          "Upgrade the servers to 3.5 or later, one at a time, followers first and the leader last (from 3.4 a server without a snapshot needs snapshot.trust.empty=true once); or take a release of the client's program that still works with these. srvr tells their version.",
         forbidden:
           "Let it authenticate as the user that made the znode; getAcl PATH in zkCli.sh says who may do what, and setAcl changes it.",
         paused:
@@ -721,13 +716,13 @@ export const serverFindings: Pick<Sentences, Kinds> = {
           : alone
             ? "It turns them away, and gets nothing of what other servers write."
             : "They are turned away until the server has that zxid.",
-    cure: ({ begun, alone, fresh }) =>
+    cure: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "Restart those clients, whose addresses these lines have (127.0.0.1: an older process on the same machine): they forget what they have seen. If the old data are wanted, stop the server, keep a copy of its dataDir, and give it the former one back."
+        ? `If you do not need the old data, restart the clients at the addresses in these lines (127.0.0.1 is an older process on the same machine), so that they forget the old zxid. Continue only if you need the old data. ${restoreLostData()}`
         : begun
           ? "Ask each server who leads (echo srvr | nc HOST 2181), and see the log of the leader from its election on. If nothing changes, restart the leader while the others run; delete no data."
           : alone
-            ? "If it is to be one of an ensemble, write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir. Keep copies of all data folders, and start the server with the newest data first. If not, name only one server to its clients."
+            ? `To keep ${nameServers(sids)} stand-alone, give each client the address of only one server. Continue only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
             : "See whether data were lost or restored from a backup, or the clients came from another ensemble; if that is as it should be, restart the clients: they forget what they have seen.",
   },
   answer: {

@@ -2,8 +2,23 @@
 import { hostsIn, listFor } from "../shared/containers.ts";
 import { first, type Sentences, Servers } from "./finding-words.ts";
 import { list } from "./grammar.ts";
+import { joinServers, resyncFromLeader } from "./procedures.ts";
 
-const keep = "Keep a copy of each version-2 folder, and start first the one whose data are to stay.";
+type StandAlone = Parameters<Sentences["stand-alone"]["cure"]>[0];
+
+/** Returns the configuration change that makes the servers members of one ensemble. */
+function describeChange({ unread, listed, image }: StandAlone): string {
+  if (unread?.why === "later") return `Check that ${unread.read} now has the server lines.`;
+  if (unread?.why === "elsewhere")
+    return `Write the server lines into ${unread.read}, or make the start command use ${unread.file}.`;
+  if (unread)
+    return `The image writes ${unread.read} only if that file is missing. Copy the old file to a safe place, then remove the file from the volume or mount.`;
+  const hosts = hostsIn(listed);
+  if (image?.list)
+    return `Give each container its own ${image.id} (1, 2, …), and all the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}.`;
+  const lines = list(hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`)) || "the same server.N lines";
+  return `Write ${lines} into zoo.cfg on every server (zkServer.sh prints the path after "Using config"), with initLimit=10 and syncLimit=5 if these are not set. Write each server's own number into the myid file in its dataDir.`;
+}
 
 export const standAlone: Sentences["stand-alone"] = {
   what: ({ sids, meant, hosts, unread, listed }) => {
@@ -23,19 +38,12 @@ export const standAlone: Sentences["stand-alone"] = {
       ? "They are no ensemble: each has data of its own."
       : "It is no part of the ensemble, and has data of its own.";
   },
-  cure: ({ meant, unread, listed, image }) => {
+  cure: (finding) => {
+    const { meant, sids, hosts } = finding;
     if (!meant) return "Nothing, if it is meant to be alone.";
-    if (unread?.why === "later") return `See that they are there now, and restart it. ${keep}`;
-    if (unread?.why === "elsewhere")
-      return `On every server write them into the file that it reads, or start it with the other one. ${keep}`;
-    if (unread)
-      return `The image writes that file only where there is none: take the old one out of its volume or mount, and create the container anew. ${keep}`;
-    const hosts = hostsIn(listed);
-    if (image?.list)
-      return `Give each container its own ${image.id} (1, 2, …), and all the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}. ${keep}`;
-    const lines = hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`);
-    return lines.length > 0
-      ? `Write ${list(lines)} into zoo.cfg on every server, and its own number into its myid file. ${keep}`
-      : `Write the same server.N lines into zoo.cfg on every server, into the file that zkServer.sh names behind Using config. ${keep}`;
+    const change = describeChange(finding);
+    if (sids.length + hosts.length > 1) return joinServers(change);
+    // The other servers may be a working ensemble, which should stay up.
+    return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };

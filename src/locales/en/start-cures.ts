@@ -1,6 +1,7 @@
 /** What to do about a process that does not start. */
 import type { Flaw } from "../../diagnose/findings/processes.ts";
 import type { AbortProblem, SettingProblem } from "../../diagnose/findings/starts.ts";
+import { nameServers, resyncFromLeader } from "./procedures.ts";
 
 export const settingCures: Readonly<Record<SettingProblem, string>> = {
   "client-port":
@@ -16,14 +17,14 @@ export const settingCures: Readonly<Record<SettingProblem, string>> = {
     "Leave one address in each server line, or set multiAddress.enabled=true, on all servers alike, and all of 3.6 or later.",
   class: "Add the jar that has the class to lib, as the whole release does, or take that setting out of zoo.cfg.",
   folder:
-    "Docker makes a folder where the file to be mounted is not on the host: remove it, write the file there, and create the container anew.",
+    "Docker makes a folder where the file to be mounted is not on the host: remove that empty folder (rmdir), write the file there, and create the container again.",
   unreadable: "Let the user that runs ZooKeeper read that file (chown, chmod; with SELinux :z behind the volume).",
   "service-link":
     "Kubernetes sets such a variable for each service, here for one that is called like a setting: set enableServiceLinks: false for the pods, or rename the service.",
   dynamic: "Move the server lines to the file that dynamicConfigFile names, or take dynamicConfigFile out of zoo.cfg.",
   voters: "Observers have no vote: add server lines without :observer, three at best, on all servers alike.",
   nobody:
-    "Its list of members is empty: see the file that dynamicConfigFile names (zoo.cfg.dynamic), and copy the server lines from a server that runs. Under an operator remove that file: its script writes it anew.",
+    "Its list of members is empty: see the file that dynamicConfigFile names (zoo.cfg.dynamic), and copy the server lines from a server that runs. Under an operator, copy that file to a safe place and then remove the original: the operator's script writes a new one.",
   other: "Correct zoo.cfg, then start it again.",
 };
 
@@ -70,7 +71,8 @@ export const abortCures: Readonly<Record<AbortProblem, string>> = {
   output:
     "See the end of its output (logs/zookeeper-*.out, or zookeeper.out): the reason stands there. Give that file, too.",
   daemon: "Mend what Docker names: a path to be mounted, a command, a network, a port; then start the container again.",
-  "name-taken": "Start the container that there is (docker start), or remove it first (docker rm).",
+  "name-taken":
+    "Start the container that there is (docker start). To replace the container, first copy its dataDir and dataLogDir to a safe place (docker cp), then remove the container (docker rm).",
   supervisor:
     "Mend the unit of systemd: Type=forking with PIDFile= as zkServer.sh start writes it (zookeeper_server.pid in dataDir), or Type=simple with zkServer.sh start-foreground.",
   "own-name": "Write its own host name into /etc/hosts, with the address of that machine.",
@@ -81,10 +83,11 @@ export const abortCures: Readonly<Record<AbortProblem, string>> = {
   other: "Mend what that line names, then start it again.",
 };
 
-export const flawCures: Readonly<Record<Flaw, string>> = {
-  jars: abortCures.jars,
-  "old-java": abortCures["old-java"],
-  "out-of-step":
-    "Start it again: it takes what it lacks from the leader. If it ends so once more, keep a copy of its version-2 folder (dataDir, dataLogDir), and start it without that while a quorum of others is up.",
-  bug: "Restart it. This is a fault of the program: if it comes again, search for that exception, and run the newest release.",
+export const flawCures: Readonly<Record<Flaw, (sids: readonly number[]) => string>> = {
+  jars: () => abortCures.jars,
+  "old-java": () => abortCures["old-java"],
+  "out-of-step": (sids) =>
+    `Start ${nameServers(sids)} again, to fetch the missing writes from the leader. Continue only if the same error returns. ${resyncFromLeader(sids)}`,
+  bug: (sids) =>
+    `Restart ${nameServers(sids)}. This is a bug in ZooKeeper: if the exception returns, search for its text, and run the newest release.`,
 };

@@ -3,6 +3,7 @@ import type { Certificate } from "../../diagnose/findings/connections.ts";
 import type { certificateText as english } from "../en/certificates.ts";
 import { withStanding } from "./finding-words.ts";
 import { servers } from "./grammar.ts";
+import { restart } from "./procedures.ts";
 
 const certificates = (of: readonly number[]) => (of.length === 0 ? "来连接的服务器的证书" : `${servers(of)} 的证书`);
 
@@ -38,7 +39,7 @@ export const certificateText: typeof english = {
     switch (problem) {
       case "time":
         if (begins) return "校准所有机器的时钟（NTP）；如果时钟都正确，重新签发证书。";
-        return `${ends ? "" : "查看证书的有效期（keytool -list -v）。"}更新${whose}的 ssl.quorum.keyStore 中的证书，然后${of.length > 1 ? "逐台重新启动它们" : "只重新启动这一台"}。`;
+        return `${ends ? "" : "查看证书的有效期（keytool -list -v）。"}更新${whose}的 ssl.quorum.keyStore 中的证书，然后${of.length > 1 ? restart(of) : `只重新启动${whose.trimEnd()}`}。`;
       case "name":
         return "重新签发证书，把 server 行中的主机名写入 subject alternative name，并确认反向 DNS 解析得到同样的名字；或设置 ssl.quorum.hostnameVerification=false。";
       case "untrusted":

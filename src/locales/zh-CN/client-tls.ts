@@ -2,6 +2,7 @@
 import type { ClientTls } from "../../diagnose/findings/connections.ts";
 import type { clientTlsText as english } from "../en/client-tls.ts";
 import { servers } from "./grammar.ts";
+import { restart } from "./procedures.ts";
 
 function timeText({ ends, begins }: ClientTls): string {
   if (begins) return `要到 ${begins} 才生效`;
@@ -32,14 +33,14 @@ export const clientTlsText: typeof english = {
   cure: (sids, { by, problem, begins, reason }) => {
     const whose = sids.length === 0 ? "服务器" : ` ${servers(sids)} `;
     if (by === "client" && problem !== "version") {
-      if (problem === "time") return `更新${whose}的 ssl.keyStore.location 中的证书，再重新启动${whose.trimEnd()}。`;
+      if (problem === "time") return `更新${whose}的 ssl.keyStore.location 中的证书，再${restart(sids)}。`;
       return `查看${whose}的 ssl.keyStore.location 中证书的有效期、主机名和签发者（keytool -list -v）：更新证书，或把签发它的 CA 放进这些客户端的信任库（zookeeper.ssl.trustStore.location）。`;
     }
     switch (problem) {
       case "time":
         return begins
           ? "校准所有机器的时钟（NTP）；如果时钟都正确，重新签发证书。"
-          : "更新这些客户端的密钥库（zookeeper.ssl.keyStore.location）中的证书，再重新启动它们。服务器不用改动。";
+          : "更新这些客户端的密钥库（zookeeper.ssl.keyStore.location）中的证书，再重新启动客户端。服务器不用改动。";
       case "untrusted":
         return "把签发这些证书的 CA 放进所有服务器的 ssl.trustStore.location，或给这些客户端换上由服务器信任的 CA 签发的证书。";
       case "name":

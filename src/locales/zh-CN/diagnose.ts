@@ -17,7 +17,6 @@ import {
   afterPing,
   behindNoWall,
   duration,
-  folders,
   inPast,
   leaderName,
   lostFollowers,
@@ -32,6 +31,7 @@ import { machineFindings } from "./machine-findings.ts";
 import { mishapFindings } from "./mishaps.ts";
 import { serverFindings, serves, speech } from "./server-findings.ts";
 import { abortCures, settingCures, unfitCure } from "./start-cures.ts";
+import { changeFiles, folders, freeDiskSpace, joinIfUsed, nameServers, oneAtATime, rebuildFrom, rescueOverwritten, restart, restoreLostData, resyncFromLeader } from "./procedures.ts";
 
 const connect: Record<ConnectCause, string> = {
   refused: "连接被拒绝",
@@ -56,7 +56,7 @@ const missingCause: Record<MissingCause, string> = {
 
 /** What to do where votes get through in one direction alone. */
 function freed(from: readonly number[], to: readonly number[]): string {
-  return `检查 ${servers(from)} 与 ${servers(to)} 之间的选举端口（默认 3888）双向是否都能连通，然后重新启动 ${servers(from)}：原来的连接已经失效。如果防火墙会丢弃空闲的连接，就让它保留得更久，或设置系统属性 zookeeper.tcpKeepAlive=true。不用删除数据。`;
+  return `检查 ${servers(from)} 与 ${servers(to)} 之间的选举端口（默认 3888）双向是否都能连通，然后${restart(from)}：原来的连接已经失效。如果防火墙会丢弃空闲的连接，就让它保留得更久，或设置系统属性 zookeeper.tcpKeepAlive=true。不用删除数据。`;
 }
 
 function missingText(all: readonly { readonly sid: number; readonly why: MissingCause }[]): string {
@@ -87,17 +87,21 @@ const databases: Record<DatabaseProblem, string> = {
 const showsReason: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
 /** Of a server that runs alone nobody else has the data. */
-const curedAlone = (problem: DatabaseProblem) => {
-  const last = "没有备份就只能用空目录重新开始，所有数据都会丢失";
-  if (problem === "no-snapshot")
-    return `如果它是从 3.4 升级来的，用 snapshot.trust.empty=true 启动一次；否则用备份恢复 ${folders}：${last}。`;
+const curedAlone = (sids: readonly number[], problem: DatabaseProblem) => {
+  const name = nameServers(sids);
+  const restore = `用以前的备份替换${name}的 version-2 目录。`;
   if (problem === "gap")
-    return `先备份它的 ${folders}，再用 3.9.3 或升级前的版本启动一次：3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。`;
-  const isOfLog = problem === "log" || problem === "cut-short";
-  return isOfLog
-    ? `先备份它的 ${folders}，再恢复以前的备份。没有备份时，把最后一个 log.* 文件移走再启动：上次快照之后写进该文件的数据会丢失（如果它是 0 字节，就没有损失）。`
-    : `先备份它的 ${folders}，再恢复以前的备份：${last}。`;
+    return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${name}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
+  const withoutBackup =
+    problem === "log" || problem === "cut-short"
+      ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
+      : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
+  const upgraded = problem === "no-snapshot" ? trustEmpty(sids) : "";
+  return `${upgraded}其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `${restore}${withoutBackup}`)}`;
 };
+
+const trustEmpty = (sids: readonly number[]) =>
+  `如果${nameServers(sids)}是从 3.4 升级来的，用 snapshot.trust.empty=true 启动一次即可，不必执行下面的步骤。`;
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return follows[cause];
@@ -147,7 +151,6 @@ const syncedText = (synced: readonly number[] | null) => {
   return synced.length === 0 ? "没有一台完成同步" : `只有 ${servers(synced)} 完成了同步`;
 };
 const behind = (text: string) => (text === "" ? "" : `：${text}`);
-const copyData = `先备份它的 ${folders}。在其余服务器过半在线时，移走这些目录再启动：它会复制 Leader 的数据。`;
 const tlsProblems: Partial<Record<TlsProblem, string>> = {
   plain: "：对方没有使用 TLS",
   version: "：双方没有共同的协议版本或加密套件",
@@ -156,7 +159,14 @@ const tlsProblems: Partial<Record<TlsProblem, string>> = {
 /** Where as many were synchronised and it was no quorum, there are more members than are known. */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
-const savedFirst = `先备份它的 ${folders}：其中可能有别的服务器已经丢失的数据。如果别的服务器是误删了数据，停掉它们，改用它的数据；否则移走这些目录再启动，它会复制 Leader 的数据。`;
+
+/** Returns the fix for servers whose epoch is higher than the leader's. Only the user knows which side has the right data. */
+function chooseSide(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  const [only] = sids.length === 1 ? sids : [];
+  const rebuild = rebuildFrom(only ?? `在${name}中选出数据最新的一台，下面称为源服务器。`);
+  return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
+}
 
 /** Whether it is the server itself that its list does not have. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
@@ -184,7 +194,7 @@ function zxidText(lost: readonly { readonly sid: number; readonly had: string; r
 /** How servers that run get a vote. */
 const joining = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
   isStatic
-    ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 zoo.cfg，再逐台重新启动。`
+    ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 zoo.cfg，再逐台重启${oneAtATime}。`
     : `选出 Leader 之后，再加入 ${servers(sids)}（在 zkCli.sh 中执行 reconfig -add）；之后才能逐台撤下旧的服务器。`;
 
 const findings: Sentences = {
@@ -200,11 +210,11 @@ const findings: Sentences = {
       return `没有这些数据的服务器一旦过半，就会选出没有这些数据的 Leader，如同从未写入过${kept}。`;
     },
     cure: ({ sids, severity, holder }) => {
-      const why = "并检查 dataDir 所在的磁盘会不会随进程一起消失";
-      if (severity !== "error") return `如果是有意清空的，不必处理；否则恢复数据，${why}。`;
+      const why = `检查${nameServers(sids)}的 dataDir 所在的磁盘会不会随进程一起消失。`;
+      if (severity !== "error") return `如果是有意清空的，不必处理；否则${why}`;
       return holder === null
-        ? `在写入更多数据之前停掉 ${servers(sids)}，用旧磁盘或备份恢复 version-2 目录，${why}。`
-        : `不要清空 S${holder.sid}。停掉所有服务器，备份各自的 version-2 目录，用 S${holder.sid} 的副本替换 ${servers(sids)} 的，再启动，${why}。`;
+        ? `${why}然后${restoreLostData()}`
+        : `不要清空 S${holder.sid}。${why}用 S${holder.sid} 的数据重建集群。数据丢失之后的写入将只保留在备份中：${rebuildFrom(holder.sid)}`;
     },
   },
   overwritten: {
@@ -214,10 +224,10 @@ const findings: Sentences = {
       taken === "0x0"
         ? "之前写入的内容已从集群中消失，如同从未写入过。"
         : "此后写入的内容已从集群中消失，如同从未写入过：过半的服务器被清空，或恢复成了较旧的副本。",
-    cure: ({ sids, leader, isCut }) =>
-      isCut
-        ? `立即停掉所有服务器。${servers(sids)} 的日志已被截断，请寻找之前备份的 version-2 目录，或还没有跟随 S${leader} 的服务器。`
-        : `立即停掉所有服务器，备份 ${servers(sids)} 的 version-2 目录：其中较早的 snapshot.* 和 log.* 文件还保存着数据。目录里只留下它们，先启动 ${servers(sids)} 和一台清空的服务器，再启动其余的。`,
+    cure: (finding) =>
+      finding.isCut
+        ? `${nameServers(finding.sids).trimStart()}的日志已被截断，需要以前的备份，或一台还没有跟随 S${finding.leader} 的服务器。如果有这样的服务器，立即停止该服务器。然后${restoreLostData()}`
+        : rescueOverwritten(finding),
   },
   "other-times": {
     what: ({ spans }) =>
@@ -264,10 +274,10 @@ const findings: Sentences = {
         return `对照所有 zoo.cfg 中的 server.${peer}。如果其他服务器写的都是端口 ${/\d+$/.exec(address)?.[0]}，改正 S${peer} 上的，然后只重新启动 S${peer}。`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return `在 ${servers(all)} 上查看 S${peer} 的主机名解析成什么（getent hosts 主机名）。如果是旧地址，修正 DNS；如果已是新地址，逐台重新启动 ${servers(all)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。不要动数据。`;
+        return `在 ${servers(all)} 上查看 S${peer} 的主机名解析成什么（getent hosts 主机名）。如果是旧地址，修正 DNS；如果已是新地址，${restart(all)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。不要动数据。`;
       }
       if (movedTo !== null)
-        return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后逐台重新启动：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。`;
+        return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后${restart(sids)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。`;
       if (peerRuns && cause !== "refused" && isMutual(sids, peers))
         return `途中有东西丢弃了连接：在所有服务器之间放行选举端口和 quorum 端口（${wallOf(address)}）。`;
       if (peerRuns)
@@ -375,7 +385,7 @@ const findings: Sentences = {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
         ? `在${sids.length > 1 ? "各自" : "它自己"}的 zoo.cfg 里，把 ${own} 写成真实地址（需要时加上 quorumListenOnAllIPs=true），或使用 3.5.8、3.6.1 及以后的版本。`
-        : `检查 ${servers(peers)} 能否连上 S${sids[0]} 的选举端口（防火墙、NAT、网络策略）。在 3.5.0 到 3.5.7 以及 3.6.0 中，如果它自己的 zoo.cfg 里 ${own} 是 0.0.0.0，它们就连不上：要写成真实地址。如果 S${sids[0]} 换了地址（例如新的 Pod），请重新启动 ${servers(peers)}。`;
+        : `检查 ${servers(peers)} 能否连上 S${sids[0]} 的选举端口（防火墙、NAT、网络策略）。在 3.5.0 到 3.5.7 以及 3.6.0 中，如果它自己的 zoo.cfg 里 ${own} 是 0.0.0.0，它们就连不上：要写成真实地址。如果 S${sids[0]} 换了地址（例如新的 Pod），请${restart(peers)}。`;
     },
   },
   "bad-greeting": {
@@ -434,14 +444,14 @@ const findings: Sentences = {
     effect: () =>
       "它把两台认错了：选票发给了错误的服务器，它要跟随的也不是真正的 Leader。所以其中会有一台找不到 Leader。",
     cure: ({ sids, peers }) =>
-      `照其他服务器的写法，改正 ${servers(sids)} 的 zoo.cfg 中的 ${list(peers.map((sid) => `server.${sid}`))}，或它的 /etc/hosts；然后重启它。`,
+      `照其他服务器的写法，改正 ${servers(sids)} 的 zoo.cfg 中的 ${list(peers.map((sid) => `server.${sid}`))}，或它的 /etc/hosts；然后${restart(sids)}。`,
   },
   "ids-moved": {
     what: ({ hosts }) =>
       `服务器的 ID 弄混了：${list(hosts.map(({ host, id, wanted }) => `${host} 是 ${id}，应为 ${wanted}`))}。`,
     effect: () => "它们把别的服务器的地址当成自己的，无法监听，或被当成那台服务器，因此不能参加选举。",
     cure: ({ hosts }) =>
-      `先停掉它们，把 myid 改为：${list(hosts.map(({ host, wanted }) => `${host} 写 ${wanted}`))}，再启动；不要删除数据。如果是磁盘或存储卷换了位置，把它们各自固定到原来的主机或 Pod，否则还会出现。`,
+      `先停止 ${list(hosts.map(({ host }) => host))} 上的 ZooKeeper，把 myid 改为：${list(hosts.map(({ host, wanted }) => `${host} 写 ${wanted}`))}，再启动；不要删除数据。如果是磁盘或存储卷换了位置，把它们各自固定到原来的主机或 Pod，否则还会出现。`,
   },
   "scaled-down": {
     what: ({ set, count, missing }) =>
@@ -463,12 +473,12 @@ const findings: Sentences = {
       how === "unknown"
         ? `要么这个文件属于另一台服务器，要么文件改过，而服务器仍以 S${sids[0]} 的身份运行。`
         : `它把 S${sids[0]} 的地址和选票当成自己的，而没有哪一台是 S${file}。`,
-    cure: ({ host, how }) => {
+    cure: ({ sids, host, how }) => {
       if (how === "changed")
-        return `重启${host === "" ? "它" : ` ${host} 上的 ZooKeeper`}：服务器只在启动时读取 myid。文件不用再改。`;
+        return `${host === "" ? "" : `在 ${host} 上`}${restart(sids)}：服务器只在启动时读取 myid。文件不用再改。`;
       return how === "elsewhere"
         ? "查看它启动时所用 zoo.cfg 中的 dataDir（用 ps 查看路径）：以那里的 myid 文件为准。"
-        : "如果文件是它自己的，并且没有写错，就重启服务器：它只在启动时读取 myid。";
+        : `如果文件是${nameServers(sids)}的，并且没有写错，就${restart(sids)}：服务器只在启动时读取 myid。`;
     },
   },
   "duplicate-sid": {
@@ -492,16 +502,16 @@ const findings: Sentences = {
           ? `为每个容器设置各自的 ${setup.id}。如果存储卷中留有 myid 文件，也要改正：镜像不会重写它。`
           : how === "connection"
             ? "比较所有服务器的 myid 文件（容器中是 ZOO_MY_ID）。如果每个 ID 都只出现一次，就是它连到了自己：别的服务器的主机名在那里解析成了它的地址（/etc/hosts、DNS）；在 3.5.0 到 3.5.7 以及 3.6.0 中，别的服务器把自己的地址写成 0.0.0.0 也会这样。"
-            : "改正 myid 文件（容器中是 ZOO_MY_ID），使每个 ID 只出现一次，然后重新启动原来写错的服务器。",
+            : `改正 myid 文件（容器中是 ZOO_MY_ID），使每个 ID 只出现一次，然后逐台重启原来写错的服务器${oneAtATime}。`,
   },
   "myid-missing": {
     what: ({ sids }) => `${of(sids)}没有 myid 文件。`,
     effect: () => "它无法启动。",
-    cure: ({ cut, swept, variable }) =>
+    cure: ({ sids, cut, swept, variable }) =>
       variable
         ? `镜像按 ${variable} 把它写在自己的数据目录中，而挂载的 zoo.cfg 用了另一个 dataDir：把 dataDir 改成镜像的目录（官方镜像是 /data），卷也挂载到那里。`
         : swept
-          ? "把 dataDir 改到不会被清理的目录，在其中新建文件 myid，写入服务器 ID：系统启动时会清空 /tmp，myid 和数据也就一起没了。"
+          ? `把${nameServers(sids)}的 dataDir 改到不会被清理的目录；如果 version-2 目录还在，也复制过去。在其中新建文件 myid，写入服务器 ID：系统启动时会清空 /tmp，myid 和数据也就一起没了。`
           : cut
             ? "在 zoo.cfg 的 dataDir 中写 / 或 \\\\：单个 \\ 会丢失，路径就变了。"
             : "在它的 dataDir 中新建文件 myid，写入服务器 ID。",
@@ -512,13 +522,13 @@ const findings: Sentences = {
         ? `${variable} 取的是 Pod 的 ${field}，而“${found}”不是数字。`
         : `${sids.length === 0 ? "有一个 myid 文件" : `S${sids[0]} 的 myid 文件`}${found === "" ? "是空的" : `写的不是数字：“${found}”`}。`,
     effect: () => "服务器无法启动。",
-    cure: ({ found, variable, field }) =>
+    cure: ({ sids, found, variable, field }) =>
       field
-        ? `改为取 Pod 的编号（fieldPath: metadata.labels['apps.kubernetes.io/pod-index']，需要 Kubernetes 1.28 及以后的版本），或在启动命令中取主机名末尾的数字（\${HOSTNAME##*-}）。编号从 0 开始，server 行也要从 0 开始。然后从卷中删除错误的 myid：已有的文件，镜像不会改写。`
+        ? `改为取 Pod 的编号（fieldPath: metadata.labels['apps.kubernetes.io/pod-index']，需要 Kubernetes 1.28 及以后的版本），或在启动命令中取主机名末尾的数字（\${HOSTNAME##*-}）。编号从 0 开始，server 行也要从 0 开始。然后备份${nameServers(sids)}错误的 myid 文件，并只从 dataDir 中删除这一个文件：已有的文件，镜像不会改写。`
         : found.startsWith("ï»¿")
           ? "把 myid 存为不带 BOM 的文件，例如用 echo 1 > myid。"
           : variable
-            ? `${variable} 要写数字，即它自己那一行 server 的编号（Pod 可以在启动命令中取主机名末尾的数字）。然后从卷中删除错误的 myid：已有的文件，镜像不会改写。`
+            ? `${variable} 要写数字，即它自己那一行 server 的编号（Pod 可以在启动命令中取主机名末尾的数字）。然后备份${nameServers(sids)}错误的 myid 文件，并只从 dataDir 中删除这一个文件：已有的文件，镜像不会改写。`
             : "myid 的第一行只写服务器 ID，且只用数字，前后不留空格。",
   },
   "invalid-config": {
@@ -565,20 +575,20 @@ const findings: Sentences = {
     },
     cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
       if (loner)
-        return `停掉那一台（可能是手动启动的，日志为 ${loner}），再启动${sids.length === 0 ? "另一台" : ` ${servers(sids)}`}。客户端写到那里的数据不在集群中：如果需要，先复制出来。`;
+        return `停止那台单机服务器（可能是手动启动的，日志为 ${loner}）。客户端写到那里的数据不在集群中，所以先备份其 ${folders}。如果${nameServers(sids)}用的是别的目录，直接启动即可。如果两者共用目录，${resyncFromLeader(sids)}`;
       if (services)
         return `在 ${services.list} 中写服务的名字，同一文件中的容器用它们互相访问：${listFor(services.id, services.names)}。宿主机的地址不属于任何一个容器。`;
       if (apart)
         return `在每个容器的 ${apart.list} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变：宿主机的地址不属于容器。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
       if (unset)
-        return `没有设置 ${unset}，所以每台的 ID 都是 1：为每台主机设置各自的 ID（-e ${unset}=N，即它自己那一行 server 的编号），然后重建容器。`;
-      if (serves) return "如果想重启它，先停掉正在运行的进程（zkServer.sh restart，或用它的服务）。";
+        return `没有设置 ${unset}，所以每台的 ID 都是 1：为每台主机设置各自的 ID（-e ${unset}=N，即它自己那一行 server 的编号），然后重建容器，并保留数据卷。`;
+      if (serves) return `需要时，用 zkServer.sh restart 或服务管理器${restart(sids)}。`;
       if (swapped)
-        return "在 myid 文件中写上自己地址所在 server 行的编号，再重新启动。如果是磁盘挂到了别的主机上，就各自换回来。";
+        return `在 myid 文件中写上自己地址所在 server 行的编号，再重新启动${nameServers(sids).trimEnd()}。如果是磁盘挂到了别的主机上，就各自换回来。`;
       if (why === "foreign" && sids.length > 1)
         return "设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要）。如果这些地址各在一台主机上，就是 myid 文件弄混了：每台的编号必须是自己地址所在的那一行。";
       if (why === "unresolved")
-        return `等名字能解析之后，重新启动${sids.length === 0 ? "它" : ` ${servers(sids)}`}：服务器一直沿用启动时的结果。设置 quorumListenOnAllIPs=true，或使用 3.8.4、3.9.2 及以后的版本，可以避免。${isOfPod(address) ? "如果名字一直无法解析，就是这个 Kubernetes 的域名与其中的不同（见任一 Pod 的 /etc/resolv.conf 中的 search）：给 ZooKeeper 也设置 clusterDomain（包含它的 chart 中是 zookeeper.clusterDomain）。" : ""}`;
+        return `等名字能解析之后，${restart(sids)}：服务器一直沿用启动时的结果。设置 quorumListenOnAllIPs=true，或使用 3.8.4、3.9.2 及以后的版本，可以避免。${isOfPod(address) ? "如果名字一直无法解析，就是这个 Kubernetes 的域名与其中的不同（见任一 Pod 的 /etc/resolv.conf 中的 search）：给 ZooKeeper 也设置 clusterDomain（包含它的 chart 中是 zookeeper.clusterDomain）。" : ""}`;
       if (why === "family")
         return "从 JVM 的选项中去掉 -Djava.net.preferIPv4Stack=true，或在 server 行中写 IPv4 的名称或地址。";
       if (why === "denied" && rootPort(address) !== undefined)
@@ -589,13 +599,13 @@ const findings: Sentences = {
         return "在 zoo.cfg 中换一个 admin.serverPort（默认 8080），或设置 admin.enableServer=false。";
       if (port === "metrics") return "在 zoo.cfg 中换一个 metricsProvider.httpPort（默认 7000）。";
       if (port === "client")
-        return "用 ss -ltnp 查出是谁占用了端口：可能是已经在运行的 ZooKeeper，也可能是 HBase 自带的（jps 中的 HQuorumPeer，设置 HBASE_MANAGES_ZK=false 后不再启动）。停掉它，或换一个 clientPort，再启动。";
+        return "用 ss -ltnp 查出是谁占用了端口：可能是已经在运行的 ZooKeeper，也可能是 HBase 自带的（jps 中的 HQuorumPeer，设置 HBASE_MANAGES_ZK=false 后不再启动）。停止占用端口的进程，或换一个 clientPort，再启动。";
       if (why === "other")
-        return `重新启动${sids.length === 0 ? "它" : ` ${servers(sids)}`}：服务器不会自己重新监听。如果再次出现，解决异常所指的问题；如果没有异常，而设置了 sslQuorum=true，检查 netty 的 jar 是否都在。`;
+        return `${restart(sids)}：服务器不会自己重新监听。如果再次出现，解决异常所指的问题；如果没有异常，而设置了 sslQuorum=true，检查 netty 的 jar 是否都在。`;
       return why === "in-use"
-        ? "查出是谁占用了端口：那台主机上的另一台服务器，或 ID 相同的服务器；然后重新启动它。"
+        ? `查出是谁占用了端口：那台主机上的另一台服务器，或 ID 相同的服务器；然后${restart(sids)}。`
         : isOfPod(address)
-          ? "那是另一个 Pod 的地址，或这个 Pod 以前的地址。核对它的 myid 与 Pod 的编号（习惯上 0 号 Pod 的 ID 是 1），不对就改正；如果没有错，删除这个 Pod，让它用新的地址启动。"
+          ? `那是另一个 Pod 的地址，或这个 Pod 以前的地址。核对它的 myid 与 Pod 的编号（习惯上 0 号 Pod 的 ID 是 1），不对就改正；如果没有错，删除${nameServers(sids)}的 Pod（保留存储卷申领），让新的 Pod 用新地址启动。`
           : `设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要），或在 zoo.cfg 的 server.${sids[0] ?? "N"} 中写上那台主机自己的地址；如果那一行本来是另一台主机，就是它的 myid 写错了。`;
     },
   },
@@ -608,21 +618,21 @@ const findings: Sentences = {
       problem === "epoch-large"
         ? "它能启动，但有它参加时没有 Leader 能被跟随：下一个纪元在 zxid 中放不下。"
         : "它无法启动。",
-    cure: ({ problem, leader, empty, alone }) => {
+    cure: ({ sids, problem, leader, empty, alone }) => {
+      const name = nameServers(sids);
       if (empty)
-        return `把 ${list(empty)} 从 version-2 目录移走：它是 0 字节，移走不会丢数据。其他文件都不要动；清出磁盘空间后再启动。`;
+        return `${list(empty)} 是 0 字节，删除不会丢数据：${changeFiles(sids, `在${name}上，只从 version-2 目录删除 ${list(empty)}，并清出磁盘空间。`)}`;
       if (problem === "too-long")
-        return "把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再启动它；然后在所有服务器上设成一样。";
-      if (problem === "newer") return "再用写数据的那个版本启动它：降级之后，旧版本读不了新的事务。";
+        return `把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再启动${name.trimEnd()}；然后在所有服务器上设成一样。`;
+      if (problem === "newer") return `用写入数据的那个版本启动${name.trimEnd()}：降级之后，旧版本读不了新的事务。`;
       if (problem === "mixed-up")
-        return "先备份，再把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录；或者去掉 dataLogDir。";
-      if (leader !== undefined) return `先备份它的 ${folders}，移走后再启动：它会复制 Leader S${leader} 的数据。`;
-      if (alone) return curedAlone(problem);
-      return problem === "no-snapshot"
-        ? `如果它是从 3.4 升级来的，用 snapshot.trust.empty=true 启动一次；否则恢复快照，或者${copyData}`
-        : problem === "cut-short"
-          ? `如果 version-2 目录里有 0 字节的 log.* 文件，备份后把它移走；否则${copyData}`
-          : copyData;
+        return `把文件放回各自的目录：${changeFiles(sids, `在${name}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
+      if (leader !== undefined) return `S${leader} 是 Leader。${resyncFromLeader(sids)}`;
+      if (alone) return curedAlone(sids, problem);
+      if (problem === "no-snapshot") return `${trustEmpty(sids)}否则，${resyncFromLeader(sids)}`;
+      return problem === "cut-short"
+        ? `如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：删除空文件：${changeFiles(sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}\nB：${resyncFromLeader(sids)}`
+        : resyncFromLeader(sids);
     },
   },
   "no-quorum": {
@@ -730,10 +740,10 @@ const findings: Sentences = {
       if (elected)
         return `在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}，就像选举端口那样（防火墙、安全组、网络策略），并确认每台服务器都在自己 server 行的地址上监听它。`;
       if (elsewhere)
-        return `查明 ${elsewhere.name} 自己的地址，改正不一致的记录（/etc/hosts 或 DNS，先查 ${servers(sids)}），然后重启 ${servers(sids)}。`;
+        return `查明 ${elsewhere.name} 自己的地址，改正不一致的记录（/etc/hosts 或 DNS，先查 ${servers(sids)}），然后${restart(sids)}。`;
       if (cause === "no-address")
         return wildcard
-          ? "在每台服务器自己的 zoo.cfg 里，把 server 行中的 0.0.0.0 改成真实地址（需要时加上 quorumListenOnAllIPs=true），然后重新启动。"
+          ? `在每台服务器自己的 zoo.cfg 里，把 server 行中的 0.0.0.0 改成真实地址（需要时加上 quorumListenOnAllIPs=true），然后逐台重启${oneAtATime}。`
           : `3.6.0 在连接 Leader 之前先 ping 它：请升级到 3.6.1 或更高版本。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。如果某个 zoo.cfg 中的 server.${leader ?? "N"} 是 0.0.0.0，请改成真实地址。`;
       if (cause === "unresolved")
         return `在 ${servers(sids)} 上改正 zoo.cfg 中的 server.${leader ?? "N"}，或它在 /etc/hosts 或 DNS 中的记录。`;
@@ -742,19 +752,19 @@ const findings: Sentences = {
       if (cause === "too-long") return "在所有服务器上把 jute.maxbuffer 调大，并保持一致。";
       if (cause === "tls") return "所有服务器的 sslQuorum 要一致，并比较它们的证书、主机名和信任库（ssl.quorum.*）。";
       if (cause === "gap")
-        return `重新启动 ${leaderName(leader)}：它内存中缺少的变更会从磁盘重新读取，或由另一台服务器当选。3.9.3 会留下这样的缺口：把所有服务器升级到 3.9.4 或更新的版本。`;
+        return `先确认其余服务器过半在线，再重新启动 ${leaderName(leader)}：它内存中缺少的变更会从磁盘重新读取，或由另一台服务器当选。3.9.3 会留下这样的缺口：把所有服务器升级到 3.9.4 或更新的版本。`;
       if (cause === "other" && reason === "")
         return `查看 ${servers(sids)} 的日志中该行下方的异常：这里缺少它。请把它和 ${leaderName(leader)} 在同一时刻的日志一起给出。`;
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
-        return `先备份它的 version-2 目录：那里的数据比 ${leaderName(leader)} 的新。如果其他服务器被清空或恢复过旧数据，停掉它们，用这份副本启动。如果它的磁盘来自别的集群，移走这些目录再启动它，它会复制 Leader 的数据。在此之前不要重启其他服务器：一旦选举，${servers(sids)} 会当选并覆盖它们的数据。`;
+        return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
         return `${address} 就是 ${servers(sids)} 自己：在所有服务器的 zoo.cfg 中，给 server.${leader ?? "N"} 写上真实地址。3.5.0 至 3.5.7 以及 3.6.0 的服务器，如果自己的 server 行写的是 0.0.0.0，会把它传给其他服务器：请升级到更新的版本，或在那里也写真实地址。`;
       if (cause === "unreachable")
         return address === ""
           ? "开放 Leader 的 quorum 端口（默认 2888），并核对双方的 server 行。"
           : `对 ${servers(sids)} 开放 ${address}（防火墙、安全组），并核对双方关于 Leader 的 server 行。`;
-      if (cause === "leader-older") return savedFirst;
+      if (cause === "leader-older") return chooseSide(sids);
       return "快照很大时，调大 initLimit；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（ping -M do -s 1472），请改正 MTU。";
     },
   },
@@ -791,7 +801,7 @@ const findings: Sentences = {
     cure: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "该跟随者");
       if (loading)
-        return `在所有服务器的 zoo.cfg 中调大 initLimit，先重启 S${sids[0]}，再逐台重启其他服务器：数据很多、网络或磁盘较慢时，同步需要更长时间。`;
+        return `在所有服务器的 zoo.cfg 中调大 initLimit，先重启 S${sids[0]}，再逐台重启其他服务器${oneAtATime}：数据很多、网络或磁盘较慢时，同步需要更长时间。`;
       if (mutual)
         return `检查 S${sids[0]} 与${whom}之间的网络：有没有丢包，防火墙或 VPN 会不会断开连接；或调大 syncLimit。`;
       return followers.length + hosts.length > 1
@@ -818,9 +828,9 @@ const findings: Sentences = {
         : severity === "warning"
           ? serves
           : "它不提供服务，也不计入过半。",
-    cure: ({ problem, reason }) =>
+    cure: ({ sids, problem, reason }) =>
       ({
-        full: "为 dataDir 和 dataLogDir 腾出或增加空间（df -h；inode 用 df -i 查看），再启动它；设置 autopurge.purgeInterval 可以自动清理旧快照和旧日志。",
+        full: freeDiskSpace(sids),
         "read-only": "在 dmesg 中查明磁盘为什么变成只读，修好后以可写方式挂载，再启动它。",
         sealed:
           "容器中的 ConfigMap 不可写；设置了 readOnlyRootFilesystem 时，镜像本身也不可写：在那里挂载可写的卷（emptyDir），或去掉要写入的步骤。",
@@ -831,7 +841,7 @@ const findings: Sentences = {
             : "把 dataDir 和 dataLogDir 交给运行 ZooKeeper 的用户（chown；在 Kubernetes 中用 fsGroup），再启动它。",
         unreadable:
           "把 dataDir 和 dataLogDir 连同其中的所有文件交还给运行 ZooKeeper 的用户（chown -R），并用这个用户启动：用 root 启动过一次，就会留下属于 root 的文件。不要删除数据。",
-        gone: "查明是谁删掉了它：系统会清理 /tmp。把 dataDir 改到别的目录，并在其中写好 myid 文件；在其余服务器仍然过半时重新启动它，它会从 Leader 复制数据。",
+        gone: `查明目录是被谁删掉的：系统会清理 /tmp。然后${resyncFromLeader(sids, { change: "把 dataDir（和 dataLogDir）改到不会被清理的新的空目录，并在 dataDir 中写好 myid 文件。" })}`,
         relative:
           "在 dataDir（和 dataLogDir）中写完整路径，例如 /var/lib/zookeeper：否则会从启动服务器时所在的目录去找。并把该目录交给它的用户。",
         broken: "修好磁盘，再启动它。",
@@ -846,7 +856,8 @@ const findings: Sentences = {
   "ahead-of-leader": {
     what: ({ sids }) => `有一台跟随者的数据比 Leader S${sids[0]} 的新。`,
     effect: () => "Leader 拒绝它。",
-    cure: () => "让所有服务器在线，再选举一次，由数据最新的当选；手工恢复的数据在各台上必须相同。",
+    cure: ({ sids }) =>
+      `先在每台服务器上备份 ${folders}。再在所有服务器都在线时重启${nameServers(sids).trimEnd()}，让数据最新的服务器当选；手工恢复的数据在各台上必须相同。`,
   },
   "members-disagree": {
     what: ({ sids, stranger, how }) => {
@@ -865,22 +876,22 @@ const findings: Sentences = {
         : `它的选票不算数，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
     cure: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `如果是有意通过重新配置移除的，停掉它。否则重新加入它（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在它的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动它。`
-        : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重新启动。`,
+        ? `如果是有意通过重新配置移除的，停止 S${stranger}。否则重新加入 S${stranger}（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在它的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动 S${stranger}。`
+        : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重启${oneAtATime}。`,
   },
   "no-vote": {
     what: ({ sids, leader }) => `${of(sids)}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
     effect: ({ sids }) => `S${sids[0]} 为客户端服务，但不参与选举，也不计入过半。`,
     cure: ({ sids, isStatic }) =>
       isStatic
-        ? `如果要让它投票，在所有服务器的 zoo.cfg 中写上 server.${sids[0]}，再逐台重新启动。`
-        : "如果已经移除了它，就停掉它；如果要让它投票，在 zkCli.sh 中用 reconfig -add 加入它。",
+        ? `如果要让 S${sids[0]} 投票，在所有服务器的 zoo.cfg 中写上 server.${sids[0]}，再逐台重启${oneAtATime}。`
+        : `如果已经移除了 S${sids[0]}，就停止 S${sids[0]}；如果要让 S${sids[0]} 投票，在 zkCli.sh 中执行 reconfig -add。`,
   },
   "observer-counted": {
     what: ({ sids, leader }) => `${of(sids)}是观察者，S${leader} 却把它当作有投票权的成员。`,
     effect: ({ sids }) => `写入所需的过半把 S${sids[0]} 也算在内，而它从不确认写入：不用那么多台出故障，就不能写入了。`,
     cure: ({ sids }) =>
-      `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重新启动；或者让它投票：去掉它自己那一行的 :observer 和 zoo.cfg 中的 peerType=observer。`,
+      `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重启${oneAtATime}；或者让它投票：去掉它自己那一行的 :observer 和 zoo.cfg 中的 peerType=observer。`,
   },
   "repeated-elections": {
     what: ({ elections, withinMs, triggers: why }) => {
@@ -896,7 +907,7 @@ const findings: Sentences = {
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} 用完了本 epoch 的 zxid。`,
     effect: () => "它主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
-    cure: () => "不必处理；如果时间不合适，可以提前挑一个时间重新启动 Leader。",
+    cure: () => "不必处理；如果时间不合适，可以提前挑一个其余服务器都在线的时间重新启动 Leader。",
   },
   "voter-left": {
     what: ({ sids }) => `Leader S${sids[0]} 主动退位，因为投过它的服务器又回到了 LOOKING。`,
@@ -912,8 +923,8 @@ const findings: Sentences = {
         : "用它来监控就得不到应答，可能把健康的服务器当作宕机。",
     cure: ({ commands, variable }) =>
       variable
-        ? `在${variable === chartValue ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${commandsFor(variable, commands)}，再${variable === chartValue ? "执行 helm upgrade" : "重建容器（docker compose up -d、kubectl apply）"}。`
-        : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启，或改用${commands.includes("srvr") ? " " : "默认允许的 srvr 或 "}AdminServer。`,
+        ? `在${variable === chartValue ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${commandsFor(variable, commands)}，再${variable === chartValue ? "执行 helm upgrade" : "逐个重建容器并保留数据卷（docker compose up -d SERVICE、kubectl apply）"}。`
+        : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "默认允许的 srvr 或 "}AdminServer。`,
   },
   "client-refused": {
     what: ({ sids, plain, tls }) =>
@@ -996,7 +1007,7 @@ const findings: Sentences = {
     what: () => "zoo.cfg 使用了 Windows 的换行符（CRLF）。",
     effect: () =>
       "在 Linux 上，服务器能读，zkServer.sh 却不能：它把进程号存到另一个名字的目录里，服务器虽然在运行，status 和 stop 也会失败。",
-    cure: () => "去掉它们（sed -i 's/\\r$//' zoo.cfg），重新启动，再查一次状态。",
+    cure: ({ sids }) => `去掉它们（sed -i 's/\\r$//' zoo.cfg），${restart(sids)}，再查一次状态。`,
   },
   "misplaced-line": {
     what: ({ keys }) => `${list(keys)} 与 dynamicConfigFile 写在了同一个文件中。`,
@@ -1042,10 +1053,13 @@ const findings: Sentences = {
       alone
         ? "只有最后一行算数，而只有一台就不成集群：每台服务器各自单机运行，数据互不相通。"
         : "只有最后一行算数：其余的服务器不属于集群。",
-    cure: ({ id, free }) =>
-      free !== undefined
-        ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
-        : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进它的 myid 文件。",
+    cure: ({ id, free, alone }) => {
+      const fix =
+        free !== undefined
+          ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
+          : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进它的 myid 文件。";
+      return alone ? joinIfUsed(fix) : fix;
+    },
   },
   "no-server-list": {
     what: ({ hosts, scaled }) =>
@@ -1057,11 +1071,13 @@ const findings: Sentences = {
         ? "它们不是一个集群：各有各的数据，客户端有时连到这台，有时连到那台。"
         : "它们不是一个集群：各有各的数据。",
     cure: ({ hosts, id, list: variable, scaled }) =>
-      scaled
-        ? `${oneByOne(scaled, { id, list: variable })}如果只是试用，一台就够了。`
-        : id === ""
-          ? `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${listFor("ZOO_MY_ID", hosts)}。如果只是试用，一台就够了。`
-          : `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${listFor(id, hosts)}。如果只是试用，一台就够了。`,
+      joinIfUsed(
+        scaled
+          ? `${oneByOne(scaled, { id, list: variable })}如果只是试用，一台就够了。`
+          : id === ""
+            ? `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${listFor("ZOO_MY_ID", hosts)}。如果只是试用，一台就够了。`
+            : `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${listFor(id, hosts)}。如果只是试用，一台就够了。`,
+      ),
   },
   "host-port": {
     what: ({ addresses, port }) => `${list(addresses)} 用的是主机上的端口：容器之间应当用 ${port}。`,
@@ -1076,10 +1092,12 @@ const findings: Sentences = {
         : `这个镜像不读取 ${name}，它用的是 ${wanted}。`,
     effect: ({ wanted }) =>
       wanted.endsWith("_ID") ? "每个容器的 ID 都是 1。" : "每个容器都以单机模式运行，没有其他成员。",
-    cure: ({ name, wanted, servers }) =>
-      servers
-        ? `在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`
-        : `把 ${name} 改成 ${wanted}。如果卷中已有 myid 文件，也要改正：镜像不会重写它。`,
+    cure: ({ name, wanted, servers }) => {
+      if (servers)
+        return joinIfUsed(`在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`);
+      const fix = `把 ${name} 改成 ${wanted}。如果卷中已有 myid 文件，也要改正：镜像不会重写它。`;
+      return wanted.endsWith("_ID") ? fix : joinIfUsed(fix);
+    },
   },
   "members-differ": {
     what: ({ ids, how, files, ports, renamed = [] }) => {
@@ -1103,11 +1121,11 @@ const findings: Sentences = {
       const [one] = renamed;
       if (how === "id")
         return one && right !== undefined
-          ? `把 ${list(files)} 中的这一行改为 ${right}，与其他文件一致；${one.host} 的 myid 文件也要写 ${one.other}。然后重新启动改动过的服务器。`
-          : "让所有文件中的 server 行一致，各台的 myid 文件写它在其中的编号，然后重新启动改动过的服务器。";
+          ? `把 ${list(files)} 中的这一行改为 ${right}，与其他文件一致；${one.host} 的 myid 文件也要写 ${one.other}。然后逐台重启改动过的服务器${oneAtATime}。`
+          : `让所有文件中的 server 行一致，各台的 myid 文件写它在其中的编号，然后逐台重启改动过的服务器${oneAtATime}。`;
       return right === undefined
         ? "让所有文件中的 server 行一致。"
-        : `把 ${list(files)} 中的这一行改为 ${right}，与其他文件一致，再重新启动${sids.length === 0 ? "读取它的服务器" : ` ${servers(sids)}`}；其他服务器不用重启。`;
+        : `把 ${list(files)} 中的这一行改为 ${right}，与其他文件一致，再${restart(sids)}；其他服务器不用重启。`;
     },
   },
   sidecar: {
@@ -1115,7 +1133,7 @@ const findings: Sentences = {
       "Pod 带有 Istio sidecar，而 zoo.cfg 中没有 quorumListenOnAllIPs=true：服务器之间连不上，很可能就是这个原因。",
     effect: () => "ZooKeeper 只在 Pod 的地址上等待其他服务器，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
     cure: () =>
-      '在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并重启 Pod；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请给出一台服务器的日志。',
+      `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请给出一台服务器的日志。`,
   },
   "old-list": {
     what: ({ sids, strangers, how }) =>
@@ -1128,9 +1146,9 @@ const findings: Sentences = {
         : `${sids.length > 1 ? "它们" : "它"}把 ${servers(strangers)} 算作宕机的成员，过半就需要更多的其余服务器；新加入的服务器则被忽略。`,
     cure: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `${sids.length > 1 ? "逐台" : ""}重启 ${servers(sids)}，让${sids.length > 1 ? "它们" : "它"}读取新的 zoo.cfg。数据不用动。`
+        ? `${restart(sids)}，以读取新的 zoo.cfg。数据不用动。`
         : how === "dynamic"
-          ? `在任一成员上用 zkCli.sh 移除：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`
+          ? `在任一成员上用 zkCli.sh 移除 ${servers(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`
           : "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：在那之前，重启也去不掉旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。",
   },
   "short-ticks": {
@@ -1148,7 +1166,8 @@ const findings: Sentences = {
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "几台服务器" : `${servers(sids)} `}在同一台主机上，数据却放在同一个目录：${folder}。`,
     effect: () => "它们共用一个 myid 文件，还会互相覆盖数据。",
-    cure: () => "给每台服务器单独的 dataDir 和 myid 文件。",
+    cure: ({ sids, folder }) =>
+      `停止${sids.length < 2 ? "这些服务器" : ` ${servers(sids)}`}，把 ${folder} 备份到安全的位置。给每台服务器单独的 dataDir（如果设置了 dataLogDir，也要分开）和 myid 文件。只有不再需要这些数据，或其余服务器过半且存有数据时，才能用空目录启动。`,
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
@@ -1158,7 +1177,7 @@ const findings: Sentences = {
     effect: () => "只有一方能监听它；另一方无法启动，或不能参加选举。",
     cure: ({ lines, port }) =>
       lines
-        ? `在所有服务器上写成 server.N=HOST:${twoPorts(port)}，在防火墙中放行这两个端口，然后重新启动它们。`
+        ? `在所有服务器上写成 server.N=HOST:${twoPorts(port)}，在防火墙中放行这两个端口，然后逐台重启服务器${oneAtATime}。`
         : "改正其中一台的主机，或让它们各用各的端口。",
   },
   "tiny-ensemble": {

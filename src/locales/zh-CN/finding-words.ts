@@ -50,9 +50,6 @@ function standingText({ without, left, support, elsewhere, leader }: QuorumState
   return `${servers(left)} 仍然过半，还可以再有 ${spare} 台出故障`;
 }
 
-/** A server with one of them alone does not start. */
-export const folders = "version-2 目录（dataDir 中的；如果设置了 dataLogDir，还有那里的）";
-
 /** Chinese has no tense: a word says that it is over. */
 export const inPast = (text: string) => `此前${/^[A-Z]/.test(text) ? " " : ""}${text}`;
 

@@ -30,7 +30,7 @@ export const leftOutFinding: Pick<Sentences, "left-out"> = {
     cure: ({ sids, leader, why }) => {
       switch (why?.is) {
         case "old-list":
-          return `它的成员列表是旧的。把正在服务的服务器的 server 行（最新的动态配置文件）复制到 S${sids[0]} 的动态配置文件中，再重启它。`;
+          return `S${sids[0]} 的成员列表是旧的。先备份其动态配置文件，再把正在服务的服务器的 server 行（最新的动态配置文件）复制到 S${sids[0]} 的动态配置文件中，然后重启 S${sids[0]}。`;
         case "few":
           return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到它的消息。`}其余的在下一次选举后会自行恢复；initLimit 太长会推迟它，通常设为 10 即可。`;
         case "leads":

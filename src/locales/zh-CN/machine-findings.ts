@@ -3,6 +3,7 @@ import type { machineFindings as english } from "../en/machine-findings.ts";
 import { ownLog } from "./doubts.ts";
 import { opened, withStanding } from "./finding-words.ts";
 import { list, servers } from "./grammar.ts";
+import { freeDiskSpace, joinIfUsed, oneAtATime } from "./procedures.ts";
 
 /** 「S1、S2、zk3 」, 「某台机器」, before Chinese text. */
 function places(sids: readonly number[], hosts: readonly string[]): string {
@@ -50,13 +51,12 @@ export const machineFindings: typeof english = {
     what: ({ name, called, own }) => `别的服务器到 ${called} 去找 ${name}，而它的地址是 ${list(own)}。`,
     effect: () => "别的服务器在那里找不到它。",
     cure: ({ name }) =>
-      `在每台机器上改正 /etc/hosts 中 ${name} 的那一行，再重新启动服务器。虚拟机要用固定的地址（静态 IP，或在 DHCP 中保留）。`,
+      `在每台机器上改正 /etc/hosts 中 ${name} 的那一行，再逐台重启服务器${oneAtATime}。虚拟机要用固定的地址（静态 IP，或在 DHCP 中保留）。`,
   },
   "disk-full": {
     what: ({ sids, hosts, mounts }) => `${places(sids, hosts)}的磁盘 ${list(mounts)} 已满。`,
     effect: () => "数据或日志在那里的服务器会退出，而且无法再启动。",
-    cure: () =>
-      "清理或增加空间，再启动它；autopurge.purgeInterval 可以自动删除旧的快照和日志。不要手工删除 version-2 中最近三个快照以来的文件。",
+    cure: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
   },
   "unit-returns": {
     what: ({ by }) =>
@@ -81,7 +81,8 @@ export const machineFindings: typeof english = {
         : "连到那里的客户端会被拒绝。";
     },
     cure: ({ by, problem }) => {
-      if (problem === "nameless") return `启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`;
+      if (problem === "nameless")
+        return joinIfUsed(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
       return problem === "together"
         ? "要一台一台地重新启动：前一台回答 leader 或 follower 之后（echo srvr | nc HOST 2181），再重启下一台；修改配置会让所有服务器重新启动。"
         : `原因写在 ZooKeeper 自己的日志里，请把它也一起给出：${ownLog[by]}。`;

@@ -1,15 +1,17 @@
 /** 出错之后服务器仍在运行的情况。 */
 import type { Mishap } from "../../diagnose/findings/processes.ts";
 import type { mishapFindings as english } from "../en/mishaps.ts";
-import { folders, of } from "./finding-words.ts";
+import { of } from "./finding-words.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
 
 interface Told {
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
-  readonly cure: string;
+  readonly cure: string | ((sids: readonly number[]) => string);
 }
 
-const repair = `如果它在正常服务，就不用处理。如果它无法启动，先备份它的 ${folders}；在其余服务器过半在线时，移走这些目录再启动：它会复制 Leader 的数据。磁盘写满时，文件会不完整。`;
+const repair = (sids: readonly number[]) =>
+  `磁盘写满时，文件会不完整。如果${nameServers(sids)}在正常服务，就不用处理；无法启动时才需要${resyncFromLeader(sids)}`;
 const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 
 const mishaps: Readonly<Record<Mishap, Told>> = {
@@ -21,12 +23,13 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "members-stale": {
     what: (who) => `${who}收到的成员名单比它自己的旧`,
     effect: "带着旧文件回来的服务器，会按已经不存在的集群计算过半。",
-    cure: "比较所有服务器的 zoo.cfg.dynamic 文件：把文件名末尾数字最大的那份复制给没有它的服务器，再重启它们。",
+    cure: (sids) =>
+      `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${nameServers(sids)}的旧文件，换成最新的那份，再${restart(sids)}。`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who}无法写入它的纪元（epoch）${shown(about)}`,
     effect: "它无法跟随新的 Leader。",
-    cure: "让它的用户能写入 dataDir，并查看磁盘是否已满或只读，再重启它。",
+    cure: (sids) => `让运行${nameServers(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(sids)}。`,
   },
   "log-damaged": {
     what: (who) => `${who}有一个事务日志不完整`,
@@ -66,7 +69,8 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "settings-lost": {
     what: (_, about) => `shell 无法读取${about === "" ? "含有设置的文件" : ` ${about}`}`,
     effect: "服务器照样启动，但其中的设置（例如堆大小）没有生效。",
-    cure: "改正它指出的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后重启服务器。",
+    cure: (sids) =>
+      `改正它指出的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(sids)}。`,
   },
   "keys-unread": {
     what: (who) => `${who}无法读取 keyStore 或 trustStore`,
@@ -76,12 +80,12 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "keys-unwatched": {
     what: (who) => `${who}发现不了 keyStore 或 trustStore 的更改`,
     effect: "它继续使用旧证书，过期了也不换。",
-    cure: "不要移动或删除这些文件所在的目录，并让它的用户能读取；然后重启服务器。",
+    cure: (sids) => `不要移动或删除这些文件所在的目录，并让它的用户能读取；然后${restart(sids)}。`,
   },
   "auth-unloaded": {
     what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
     effect: "它照样启动，但会拒绝用这种方式认证的客户端。",
-    cure: "把它的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后重启服务器。",
+    cure: `把它的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
   },
   "auth-refused": {
     what: (who, about) => `${who}拒绝了${about === "" ? "" : `用 "${about}" 方式`}认证的客户端`,
@@ -96,17 +100,17 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "log-uncut": {
     what: (who, about) => `${who}无法删除${about === "" ? "一个事务日志" : ` ${about}`}，其中有 Leader 已丢弃的事务`,
     effect: "下次启动后，这些事务又会出现，它的数据将与其他服务器不同。",
-    cure: "让它的用户拥有 dataLogDir（chown）。然后停止它，在其余服务器过半在线时移走它的 version-2，再启动：它会复制 Leader 的数据。",
+    cure: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
   },
   "log-short": {
     what: (who) => `${who}的事务日志比最新的快照结束得早`,
     effect: "日志丢失或被移走，或者写日志时进程被杀：它的数据可能与其他服务器不同。",
-    cure: "检查 dataLogDir 是否还是原来的目录。然后停止它，在其余服务器过半在线时移走它的 version-2，再启动：它会复制 Leader 的数据。",
+    cure: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who}缺少一个 Leader 已提交的事务`,
     effect: "它的数据可能与其他服务器不同，客户端在它那里会读到旧值。",
-    cure: "停止它，在其余服务器过半在线时移走它的 version-2，再启动：它会复制 Leader 的数据。3.9.4 之前的版本出现这种缺口后会继续运行：请升级所有服务器。",
+    cure: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本出现这种缺口后会继续运行：请逐台升级所有服务器。`,
   },
   "snapshots-skipped": {
     what: (who) => `该写下一个快照时，${who}还没有写完上一个`,
@@ -131,7 +135,8 @@ const mishaps: Readonly<Record<Mishap, Told>> = {
   "login-ended": {
     what: (who) => `${who}无法更新它的 Kerberos 票据`,
     effect: "票据过期后，别人无法在它那里通过认证，它也无法向别人认证。",
-    cure: "检查它能否连上 KDC（用它的 keytab 运行 kinit）、两边的时钟是否一致，以及它用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后重启它。",
+    cure: (sids) =>
+      `检查它能否连上 KDC（用它的 keytab 运行 kinit）、两边的时钟是否一致，以及它用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(sids)}。`,
   },
   "learner-strange": {
     what: (who) => `${who}的 quorum 端口有程序在连接，但不是要跟随它的服务器`,
@@ -145,6 +150,9 @@ export const mishapFindings: typeof english = {
     what: ({ sids, what, about, reason }) =>
       `${mishaps[what].what(of(sids), about)}${reason === null ? "" : `：${reason}`}。`,
     effect: ({ what }) => mishaps[what].effect,
-    cure: ({ what }) => mishaps[what].cure,
+    cure: ({ what, sids }) => {
+      const { cure } = mishaps[what];
+      return typeof cure === "string" ? cure : cure(sids);
+    },
   },
 };

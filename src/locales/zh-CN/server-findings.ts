@@ -1,10 +1,11 @@
 /** Sentences about processes, leaders, where servers listen, and what they answer. */
 import type { ExitCode, Killer, PodEnsemble, Unstarted } from "../../diagnose/findings/processes.ts";
 import type { serverFindings as english, speech as englishSpeech } from "../en/server-findings.ts";
-import { duration, folders, leaderName, of, timeOf, turnedAway } from "./finding-words.ts";
+import { duration, leaderName, of, timeOf, turnedAway } from "./finding-words.ts";
 import { after, amid, before, list, servers } from "./grammar.ts";
 import { standAlone } from "./stand-alone.ts";
 import { flawCures } from "./start-cures.ts";
+import { folders, joinServers, nameServers, oneAtATime, restart, restoreLostData, resyncFromLeader } from "./procedures.ts";
 
 /** What is left of an ensemble of which only a list of its pods is there. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
@@ -15,7 +16,6 @@ function readyText({ namespace, ready, of: count }: PodEnsemble): string {
 
 /** Of what is over. */
 export const serves = "在它重新启动之前少一台服务器；此后它又提供过服务。";
-const copies = (sid: number) => `停掉 S${sid}，备份它的 ${folders}，移走后再启动：它会复制 Leader 的数据。`;
 /** 「S1 」, 「S1、S2 」, before Chinese text. */
 const all = (sids: readonly number[]) => (sids.length === 0 ? of(sids) : `${servers(sids)} `);
 
@@ -78,14 +78,14 @@ export const serverFindings: typeof english = {
             ? "它不再收发选票：在重启之前，无论谁在运行，它都找不到 Leader。"
             : "服务器也许还在运行，但可能不再正常工作。"
           : "它不提供服务，也不计入过半。",
-    cure: ({ said, flaw }) =>
+    cure: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
         ? "JVM 自己崩溃了：详情见 hs_err_pid*.log。SIGBUS 通常是磁盘满了，包括 /tmp；否则请更新 Java。"
         : said === null
           ? "查看那一行之前的最后一个错误。"
           : flaw === null
             ? "解决异常所指的问题，再启动它；前面几行也许有更多线索。"
-            : flawCures[flaw],
+            : flawCures[flaw](sids),
   },
   "unknown-error": {
     what: ({ sids, said, reason }) => `${of(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
@@ -109,7 +109,7 @@ export const serverFindings: typeof english = {
     effect: () => "它建立不了 TLS 连接，因而无法启动，或收不到任何消息。",
     cure: ({ reason }) =>
       /trustAnchors/.test(reason)
-        ? "信任库中没有 Java 信任的证书，用 openssl pkcs12 -nokeys 做成的就是这样：在每台服务器上用 keytool -importcert -alias ca -file ca.crt -keystore 信任库 导入 CA 的证书，然后重新启动。"
+        ? `信任库中没有 Java 信任的证书，用 openssl pkcs12 -nokeys 做成的就是这样：在每台服务器上用 keytool -importcert -alias ca -file ca.crt -keystore 信任库 导入 CA 的证书，然后逐台重启${oneAtATime}。`
         : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及它的用户能否读取这些文件。",
   },
   "stopped-outside": {
@@ -155,7 +155,7 @@ export const serverFindings: typeof english = {
         unit: "改正 systemd 的 unit（systemctl cat）：其中的命令路径、用户或目录不存在，或无权使用。",
         evicted:
           "为它的 Pod 设置合适的 requests（memory、ephemeral-storage），把数据和日志放在卷中，并为节点腾出空间。",
-        node: "恢复该节点。如果它不会再启动，强制删除 Pod（kubectl delete pod --force）：在那之前不会有新的 Pod 代替它。",
+        node: "恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（kubectl delete pod --force），让新的 Pod 接替。保留存储卷申领，数据在那里。",
         memory: "调大它的容器或机器的内存限制，或让堆明显小于该限制（SERVER_JVMFLAGS 中的 -Xmx，或 ZK_SERVER_HEAP）。",
         probe:
           "如果日志表明它当时在正常服务，问题就在探针：只问 ruok，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果它当时还在读取数据，就给它更多的启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
@@ -181,8 +181,8 @@ export const serverFindings: typeof english = {
     effect: () => "之后没有重新启动，客户端连不上。",
     cure: ({ port }) =>
       port === 8080
-        ? "在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：它的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后重新启动它（zkServer.sh start）。"
-        : "重新启动它（zkServer.sh start）。",
+        ? "在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：它的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后再次启动该服务器（zkServer.sh start）。"
+        : "再次启动该服务器（zkServer.sh start）。",
   },
   neighbour: {
     what: ({ name, reason }) => `${name} 退出了，它不是 ZooKeeper：${reason}。`,
@@ -212,14 +212,14 @@ export const serverFindings: typeof english = {
       `滚动更新太快：${started} 才启动 ${age} 秒，还没有回到集群，${ended} 就被停止了。`,
     effect: () => "两台同时缺席，达不到过半；其中一台回来之前没有服务。",
     cure: () =>
-      "等 Pod 都运行起来：服务器会自行选出 Leader。不要删除数据。下次更新之前，为 StatefulSet 设置 readinessProbe，只有 srvr 的回答中有 Mode 才算就绪；或把 updateStrategy 设为 OnDelete，逐个删除 Pod，Leader 最后。",
+      "等 Pod 都运行起来：服务器会自行选出 Leader。不要删除数据。下次更新之前，为 StatefulSet 设置 readinessProbe，只有 srvr 的回答中有 Mode 才算就绪；或把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，Leader 最后。",
   },
   "stand-alone": standAlone,
   "no-database": {
     what: ({ sids }) => `${all(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许服务器这样开始。`,
     effect: () => "没有它们的票就选不出 Leader，尽管各台服务器互相收得到消息。",
     cure: () =>
-      "如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才这样做：停掉所有服务器，在每台上用它自己的 ID 运行 zkServer-initialize.sh --force --myid=N（它会清空 version-2，并允许一次空数据库），再启动。",
+      `如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才这样做：停止所有服务器，备份各台的 ${folders}。在每台上用各自的 ID 运行 zkServer-initialize.sh --force --myid=N（该命令会清空这些目录，并允许一次空数据库），再启动所有服务器。`,
   },
   "no-client-port": {
     what: ({ sids }) => `${sids.length === 0 ? "" : all(sids)}没有设置客户端端口。`,
@@ -236,7 +236,7 @@ export const serverFindings: typeof english = {
   "empty-dynamic": {
     what: ({ sids, file }) => `${file} 是空的，而${after(of(sids))}的 server 行要从那里读取。`,
     effect: () => "服务器不知道有哪些成员，无法启动。",
-    cure: () => "从另一台服务器复制该文件，再启动它。",
+    cure: ({ sids }) => `从正在提供服务的服务器复制动态配置文件，再启动${nameServers(sids).trimEnd()}。`,
   },
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
@@ -248,8 +248,8 @@ export const serverFindings: typeof english = {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0
-        ? `在写入更多数据之前停掉 S${odd}。把它的 version-2 目录移走并保留，再把 ${list(lists.files)} 的 server 行改成与其他文件一致，然后启动它：它会从 ${servers(right)} 同步数据。`
-        : "在写入更多数据之前，停掉不该有的那个 Leader，并让所有服务器的 server 行（包括端口）一致。两边的 version-2 目录都要备份。";
+        ? `在写入更多数据之前，立即停止 S${odd}。以 ${servers(right)} 的数据为准，${resyncFromLeader([odd], { change: `把 ${list(lists.files)} 的 server 行改成与其他文件一致。` })}`
+        : joinServers("让所有服务器的 server 行（包括端口）一致。");
     },
   },
   "cannot-commit": {
@@ -271,7 +271,7 @@ export const serverFindings: typeof english = {
       joins && why === "quorum"
         ? "跳过这一步，先让过半的服务器运行起来：用原来的数据和成员列表启动不在线的服务器，或者升级发出该请求的 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
         : {
-            off: "在所有服务器上设置 reconfigEnabled=true，再逐台重新启动；或者修改所有服务器的 server 行，再重新启动。",
+            off: `在所有服务器上设置 reconfigEnabled=true，或者修改所有服务器的 server 行。然后逐台重启${oneAtATime}。`,
             few: "至少保留两名有投票权的成员；设置 standaloneEnabled=false 后，一名也可以。",
             groups: "给出完整的新成员列表：在 zkCli.sh 中用 reconfig -members 或 -file。",
             auth: "以超级用户（zookeeper.DigestAuthenticationProvider.superDigest）请求，或给该用户 /zookeeper/config 的权限。",
@@ -291,18 +291,18 @@ export const serverFindings: typeof english = {
   "other-epoch": {
     what: ({ sids, from }) => `S${from} 确认的不是 Leader S${sids[0]} 的 epoch。`,
     effect: () => "它的确认不算数，Leader 可能因此得不到过半的确认。",
-    cure: ({ from }) => `重新启动 S${from}。如果再次出现：${copies(from)}`,
+    cure: ({ from }) => `${restart([from])}。如果再次出现，${resyncFromLeader([from])}`,
   },
   digest: {
     what: ({ sids }) => `${of(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
     effect: () => "在它那里读到的数据与别处不同；它一旦成为 Leader，所有服务器都会如此。",
-    cure: ({ sids }) => copies(sids[0] ?? 0),
+    cure: ({ sids }) => resyncFromLeader(sids),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
       `S${sids[0]} 仍有 Leader 让它截掉的数据：它被截到 zxid ${truncated}，快照却到了 ${snapshot}。`,
     effect: ({ sids }) => `连接 S${sids[0]} 的客户端会看到别处没有的数据（ZOOKEEPER-1549）。`,
-    cure: ({ sids }) => copies(sids[0] ?? 0),
+    cure: ({ sids }) => resyncFromLeader(sids),
   },
   paused: {
     what: ({ sids, longestMs, count }) =>
@@ -321,10 +321,10 @@ export const serverFindings: typeof english = {
       unlisted
         ? "如果 server 行中写的是这个名字，服务器就只在那里监听，收不到选票。"
         : "别的服务器连不到那里，选票也就进不来。",
-    cure: ({ reached }) =>
+    cure: ({ sids, reached }) =>
       reached
-        ? "设置 quorumListenOnAllIPs=true，或在它自己的 server 行中写 0.0.0.0（3.5.8、3.6.1 起），然后重新启动。在 Docker swarm 中，endpoint_mode: dnsrr 使服务名直接指向它的容器。"
-        : "自己的 server 行中不要写 localhost；改正 /etc/hosts，使主机自己的名字不指向 127.0.1.1 或 127.0.0.1；或者设置 quorumListenOnAllIPs=true。然后重新启动。",
+        ? `设置 quorumListenOnAllIPs=true，或在它自己的 server 行中写 0.0.0.0（3.5.8、3.6.1 起），然后${restart(sids)}。在 Docker swarm 中，endpoint_mode: dnsrr 使服务名直接指向它的容器。`
+        : `自己的 server 行中不要写 localhost；改正 /etc/hosts，使主机自己的名字不指向 127.0.1.1 或 127.0.0.1；或者设置 quorumListenOnAllIPs=true。然后${restart(sids)}。`,
   },
   "sasl-refused": {
     what: ({ sids, peer, addresses, principal, reason }) =>
@@ -474,7 +474,7 @@ export const serverFindings: typeof english = {
     effect: () =>
       "它们的数据不一致：客户端在那里读到的数据与别处不同；这样的服务器一旦成为 Leader，所有服务器都会如此。",
     cure: ({ sids, hosts }) =>
-      `再查询一次：正在写入时，数目可能短暂不同。如果一直不同，停掉${sids.length + hosts.length === 1 ? ` ${hosts[0] ?? `S${sids[0]}`}` : "它们（逐台进行）"}，备份它的 ${folders}，移走后再启动：它会复制 Leader 的数据。`,
+      `再查询一次：正在写入时，数目可能短暂不同。如果一直不同，${resyncFromLeader(sids, { hosts })}`,
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
@@ -523,7 +523,7 @@ export const serverFindings: typeof english = {
         "unknown-user":
           "对照服务器 JAAS 文件的 Server 部分，检查客户端 JAAS 文件（java.security.auth.login.config）的 Client 部分；使用 Kerberos 时，还要检查 keytab、时钟，以及服务器的 principal 是不是 zookeeper/主机名。",
         "too-new":
-          "把服务器升级到 3.5 或更高版本，先升级 Follower，最后升级 Leader（从 3.4 升级时，没有快照的服务器要临时设置 snapshot.trust.empty=true）；或者换用仍支持现有服务器的客户端程序版本。srvr 会显示服务器的版本。",
+          "把服务器逐台升级到 3.5 或更高版本，先升级 Follower，最后升级 Leader（从 3.4 升级时，没有快照的服务器要临时设置 snapshot.trust.empty=true）；或者换用仍支持现有服务器的客户端程序版本。srvr 会显示服务器的版本。",
         forbidden: "让它以创建该 znode 的用户认证；在 zkCli.sh 中用 getAcl 查看谁有什么权限，用 setAcl 修改。",
         paused:
           "如果它没有自行恢复，就重启它的程序。再查那段时间是什么让它停顿：笔记本或虚拟机休眠、挂起，长时间 GC，swap。",
@@ -590,13 +590,13 @@ export const serverFindings: typeof english = {
           : alone
             ? "它会拒绝这些客户端，也收不到其他服务器写入的数据。"
             : "在服务器达到那个 zxid 之前，它们都会被拒绝。",
-    cure: ({ begun, alone, fresh }) =>
+    cure: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "重新启动这些客户端，它们就会忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要旧的数据，先停掉服务器，备份它的 dataDir，再换回原来的数据目录。"
+        ? `如果不需要旧的数据，重新启动这些客户端，让客户端忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要，按下面的步骤${restoreLostData()}`
         : begun
           ? "逐台询问谁是 Leader（echo srvr | nc 主机 2181），并查看该 Leader 自当选以来的日志。如果一直没有变化，在其余服务器运行时重新启动该 Leader；不要删除数据。"
           : alone
-            ? "如果它应当属于一个集群：在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件；先备份所有数据目录，再最先启动数据最新的那台。如果不是，只把其中一台的地址告诉客户端。"
+            ? `如果${nameServers(sids)}本来就是单机，只把这一台的地址告诉客户端。如果要组成集群，请注意 ${joinServers("在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`
             : "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果情况正常，重新启动客户端，它们就会忘掉见过的 zxid。",
   },
   answer: {

@@ -5,6 +5,7 @@ import type {
   settingCures as englishSettings,
   unfitCure as englishUnfit,
 } from "../en/start-cures.ts";
+import { nameServers, resyncFromLeader } from "./procedures.ts";
 
 export const settingCures: typeof englishSettings = {
   "client-port": "3.5 之前的版本不认识 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或使用更新的版本。",
@@ -17,14 +18,15 @@ export const settingCures: typeof englishSettings = {
     "找到写有它的那一行，只留下数字：后面不要有单位、括号或注释。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
   addresses: "每个 server 行只留一个地址，或在所有服务器上设置 multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
   class: "把含有这个类的 jar 放进 lib（完整的发行包里有），或从 zoo.cfg 中去掉这项设置。",
-  folder: "要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录：删掉它，在那里写好文件，再创建一次容器。",
+  folder:
+    "要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录：删除这个空目录（rmdir），在那里写好文件，再创建一次容器。",
   unreadable: "让运行 ZooKeeper 的用户能读取该文件（chown、chmod；使用 SELinux 时在卷后面加 :z）。",
   "service-link":
     "Kubernetes 会为每个 Service 设置这样的环境变量，这里正好与一项设置同名：为 Pod 设置 enableServiceLinks: false，或给 Service 改名。",
   dynamic: "把 server 行移到 dynamicConfigFile 所指的文件中，或从 zoo.cfg 中去掉 dynamicConfigFile。",
   voters: "观察者没有投票权：在所有服务器上加入相同的、不带 :observer 的 server 行，最好有三个。",
   nobody:
-    "它的成员名单是空的：查看 dynamicConfigFile 所指的文件（zoo.cfg.dynamic），从正在运行的服务器复制 server 行。使用 operator 时删除该文件，脚本会重新写入。",
+    "它的成员名单是空的：查看 dynamicConfigFile 所指的文件（zoo.cfg.dynamic），从正在运行的服务器复制 server 行。使用 operator 时，先备份再删除该文件，脚本会重新写入。",
   other: "改正 zoo.cfg，再启动它。",
 };
 
@@ -64,7 +66,8 @@ export const abortCures: typeof englishAborts = {
   quotes: "JAVA_HOME 不要加引号，路径中也不要有括号：例如用 C:\\PROGRA~2\\Java\\jre8 代替 C:\\Program Files (x86)。",
   output: "查看它的输出末尾（logs/zookeeper-*.out 或 zookeeper.out）：原因写在那里。请把该文件也一起给出。",
   daemon: "解决 Docker 所指的问题（要挂载的路径、命令、网络或端口），再启动容器。",
-  "name-taken": "启动已有的容器（docker start），或先删除它（docker rm）。",
+  "name-taken":
+    "启动已有的容器（docker start）。如果要换掉该容器，先备份其中的 dataDir 和 dataLogDir（docker cp），再删除容器（docker rm）。",
   supervisor:
     "改正 systemd 的 unit：用 Type=forking，PIDFile= 与 zkServer.sh start 写的一致（dataDir 中的 zookeeper_server.pid）；或用 Type=simple 和 zkServer.sh start-foreground。",
   "own-name": "把它自己的主机名和那台机器的地址写进 /etc/hosts。",
@@ -76,9 +79,10 @@ export const abortCures: typeof englishAborts = {
 };
 
 export const flawCures: typeof englishFlaws = {
-  jars: abortCures.jars,
-  "old-java": abortCures["old-java"],
-  "out-of-step":
-    "再启动它：它会从 Leader 补上缺少的数据。如果又这样退出，先备份它的 version-2 目录（dataDir、dataLogDir），再在其他服务器过半运行时，移走该目录后启动它。",
-  bug: "重新启动它。这是程序本身的缺陷：如果再次出现，用这个异常搜索，并使用最新的版本。",
+  jars: () => abortCures.jars,
+  "old-java": () => abortCures["old-java"],
+  "out-of-step": (sids) =>
+    `再次启动${nameServers(sids).trimEnd()}，从 Leader 补上缺少的数据。如果又出现同样的错误，${resyncFromLeader(sids)}`,
+  bug: (sids) =>
+    `重启${nameServers(sids).trimEnd()}。这是 ZooKeeper 的缺陷：如果再次出现，搜索该异常，并使用最新的版本。`,
 };

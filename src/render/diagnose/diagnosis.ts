@@ -90,7 +90,7 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
   const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
   const others = namesFirst.has(finding.kind) ? sids.slice(1) : [];
   const seen = first?.at && last?.at ? words.seen(...timesOf(first.at, last.at), count) : "";
-  const texts = [words.weight(severity, seen, others), words.effect(effect), words.cure(cure)];
+  const texts = [words.weight(severity, seen, others), words.effect(effect), ...words.cure(cure).split("\n")];
   return [{ kind: "heading", text: what }, ...lines, ...texts.map((text): Block => ({ kind: "entry", text }))];
 }
 
@@ -137,7 +137,7 @@ export function sentencesOf(
   if (finding.past) {
     const what = past.what(say(told.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
     const isMended = finding.severity === "note";
-    return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), cure: over.cure(told.cure(one)) };
+    return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), cure: over.cure(say(told.cure(one))) };
   }
   return { what: say(told.what(one), true), effect: say(told.effect(one)), cure: say(told.cure(one)) };
 }
