@@ -1,7 +1,7 @@
-# Servers to start, to hurt and to watch. Sourced by record.sh, within the namespaces that it makes.
+# Servers to start, to hurt and to watch. Sourced by record.sh, within the namespaces that it makes, and by rehearse.sh.
 # shellcheck shell=bash
 
-readonly home=/var/lib/zookeeper
+readonly home=${serversHome:-/var/lib/zookeeper}
 
 # The layouts seen in the field: ZooKeeper's own, Confluent's, Strimzi's.
 readonly apacheLayout='%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n'
@@ -10,6 +10,7 @@ readonly strimziLayout='%d{ISO8601} %p %m (%c) [%t]%n'
 
 # What a scenario may change before it configures and starts servers.
 layout=$apacheLayout
+heap=128m      # of every JVM
 fileSize=100MB # of a log before it is rolled
 level=INFO     # of FastLeaderElection
 rest=INFO      # of all that is not about the quorum; WARN keeps long recordings short
@@ -98,7 +99,7 @@ onHost() {
 start() {
   local id
   for id; do
-    onHost "$id" "${java[@]}" -Xmx128m \
+    onHost "$id" "${java[@]}" "-Xmx$heap" \
       -Duser.name=zookeeper -Duser.home=/home/zookeeper -Duser.dir=/opt/zookeeper -Dos.version=6.1.0 \
       -Duser.timezone="${zone[$id]:-UTC}" \
       -Dzookeeper.jmx.log4j.disable=true -Dlog4j.configuration="file:$here/log4j.properties" \
@@ -189,9 +190,9 @@ others() {
 
 # client ID: runs zkCli's commands from standard input on a server.
 client() {
-  "${java[@]}" -Xmx128m -Dlog4j.configuration="file:$here/log4j.properties" -Drecord.level=OFF -Drecord.rest=OFF \
+  "${java[@]}" "-Xmx$heap" -Dlog4j.configuration="file:$here/log4j.properties" -Drecord.level=OFF -Drecord.rest=OFF \
     -Drecord.layout=%m%n -Drecord.size=100MB -Drecord.file=/dev/null -cp "$classPath" \
-    org.apache.zookeeper.ZooKeeperMain -server "$(clientAddress "$1")" >/var/lib/client 2>&1
+    org.apache.zookeeper.ZooKeeperMain -server "$(clientAddress "$1")" >"$home/client" 2>&1
 }
 
 # write ID TIMES: so many zxids, and one for the client's session.
