@@ -99,6 +99,7 @@ async function objectsOf(file: string, text: string): Promise<Add[]> {
 
 /** How to add what a text has in it beside a log: answers, and configurations that were pasted into an issue. */
 export async function partsOf(file: string, copied: string): Promise<Add[]> {
+  if (!/\S/.test(copied)) return [];
   const text = unmarkedText(copied);
   const rest = unlogged(text);
   const parts: Add[] = [];
@@ -150,7 +151,16 @@ export async function headOf(chunks: AsyncIterable<Uint8Array>): Promise<Head> {
   if (!begin) return { head: "", rest: joined([], pieces), close };
   const decoder = decoderOf(begin);
   const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
-  return { head, rest: joined(first, pieces), close };
+  return { head: firstLines(head.slice(0, maxConfig)), rest: joined(first, pieces), close };
+}
+
+/** Maximum number of lines in the head of a file. Dozens of readers look at each line, even if it is empty. */
+const maxHeadLines = 30_000;
+
+function firstLines(text: string): string {
+  const lineEnd = /\r\n?|\n/g;
+  for (let count = 0; count < maxHeadLines; count++) if (!lineEnd.test(text)) return text;
+  return text.slice(0, lineEnd.lastIndex);
 }
 
 async function* joined(first: readonly Uint8Array[], rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
