@@ -61,14 +61,15 @@ export async function diagnose(
   notes: DiagnosisNotes,
   { ignored = new Set(), since, until, guessed = new Set(), isCut = false }: DiagnosisChoice = {},
 ): Promise<Diagnosed> {
-  const assumed: Assumed[] = [];
+  const assumed = new Map<string, Assumed[]>();
   const silent = new Set<string>();
   const excerpts = new Set<string>();
   const cut = new Set<string>();
   const warn = (warning: LogWarning) => {
     if (warning.kind === "assumed-server") {
       const [sid, name = ""] = warning.args;
-      assumed.push({ file: warning.file, sid: Number(sid), name: String(name) });
+      const { file } = warning;
+      assumed.set(file, [...(assumed.get(file) ?? []), { file, sid: Number(sid), name: String(name) }]);
     }
     if (warning.kind === "excerpt") excerpts.add(warning.file);
     if (warning.kind === "broken-archive") cut.add(warning.file);
@@ -100,7 +101,8 @@ export async function diagnose(
   const diagnoses: Diagnosis[] = [];
   for (const [at, logs] of ensembles.entries()) {
     const diagnoser = diagnosers[at] as Diagnoser;
-    const { skew, files: own } = logs.known;
+    const { skew } = logs.known;
+    const own = new Set(logs.known.files);
     const tally = new Tally(({ start, end }) => !(end && isOver(end)) && !isLater(start.ms));
     await readElections(logs, tally, ({ record, claimant }) => {
       const shown = byOneClock(record, skew);
@@ -108,10 +110,10 @@ export async function diagnose(
       if (!isLater(shown.ms)) diagnoser.add(shown, claimant > 0);
     });
     for (const [sid, ms] of logs.timeline.clocksApart) notes.skew(sid, ms, Math.min(...logs.logged));
-    for (const { source, tail } of sources.filter(({ source }) => own.includes(source.file))) {
+    for (const { source, tail } of sources.filter(({ source }) => own.has(source.file))) {
       const { file } = source;
       if (isCut || excerpts.has(file) || cut.has(file)) diagnoser.addExcerpt();
-      for (const one of assumed) if (one.file === file) diagnoser.assume(one);
+      for (const one of assumed.get(file) ?? []) diagnoser.assume(one);
       if (!silent.has(file)) {
         if (until !== undefined) continue;
         await diagnoser.addTail(file, tail, zone, cut.has(file));

@@ -1,4 +1,5 @@
 /** Logs that were given twice, as when one is packed or copied beside the other. */
+import { ascending } from "../trace/sids.ts";
 import { type Case, found, once } from "./case.ts";
 import type { Finding } from "./finding.ts";
 import { isFine } from "./fine-times.ts";
@@ -10,11 +11,23 @@ const manyLines = 5;
 /** Logs that repeat another log of the same server; of two, the one that says less is the copy. */
 export function copiesAmong(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
+  /** By line: the positions in `kept` of the logs that have it. A copy shares a line with its original. */
+  const byLine = new Map<string, number[]>();
   const bySize = [...logs].sort((a, b) => b.records - a.records);
   return bySize.flatMap((copy) => {
-    const of = kept.find((other) => isCopy(copy, other));
-    if (!of) kept.push(copy);
-    return of ? [{ copy, of }] : [];
+    const lines = [`${copy.first.at} ${copy.first.text}`, ...copy.lines];
+    const sharing = new Set<number>();
+    for (const line of lines) for (const at of byLine.get(line) ?? []) sharing.add(at);
+    const candidates = copy.lines.size === 0 ? kept : ascending([...sharing]).map((at) => kept[at] as ServerLog);
+    const of = candidates.find((other) => isCopy(copy, other));
+    if (of) return [{ copy, of }];
+    for (const line of lines) {
+      const positions = byLine.get(line);
+      if (positions) positions.push(kept.length);
+      else byLine.set(line, [kept.length]);
+    }
+    kept.push(copy);
+    return [];
   });
 }
 

@@ -4,6 +4,7 @@ import type { LogRecord } from "../logs/record.ts";
 import { Steady } from "../logs/steady.ts";
 import type { Zone } from "../logs/zone.ts";
 import { parseServerAddress } from "../scenario/server-address.ts";
+import { groupBy } from "../trace/group-by.ts";
 import { ascending, sidsOf } from "../trace/sids.ts";
 import type { Answer } from "./answer.ts";
 import { assigned, readAnswers } from "./answers.ts";
@@ -28,7 +29,7 @@ import { ensemblesIn } from "./mixed.ts";
 import { withMuteLeader } from "./mute-leader.ts";
 import { ordered } from "./order.ts";
 import { judgedFiles } from "./pod-names.ts";
-import { goesOnFrom, repeats } from "./rolled.ts";
+import { beginsProcess, goesOnFrom, repeats } from "./rolled.ts";
 import { findingsOf } from "./rules.ts";
 import { withComplaints } from "./same-fault.ts";
 import { withOneName } from "./same-servers.ts";
@@ -59,6 +60,8 @@ export class Diagnoser {
   readonly #logs = new Map<number, ServerLog>();
   /** The log of each server that has its last record. */
   readonly #latest = new Map<number, ServerLog>();
+  /** The logs by the file in which they end; built on demand, and dropped when a record is added. */
+  #byLastFile: Map<string, ServerLog[]> | undefined;
   readonly #lives = new Map<number, Lives>();
   readonly #clocks = new Map<number, Steady>();
   readonly #files = new Set<string>();
@@ -88,6 +91,7 @@ export class Diagnoser {
 
   /** @param isRival whether another log of its server is written at the same time */
   add(read: LogRecord, isRival = false): void {
+    this.#byLastFile = undefined;
     const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
     // That a process began anew counts only where its log says so; else it may have been off before.
     if (read.entry.kind === "start" && read.entry.isUnsaid) {
@@ -116,7 +120,8 @@ export class Diagnoser {
 
   /** With which stream the one is counted that begins with this record. */
   #streamOf(first: LogRecord, isRival: boolean): number {
-    const before = isRival ? undefined : [...this.#logs.values()].findLast((log) => goesOnFrom(log, first));
+    const before =
+      isRival || beginsProcess(first) ? undefined : [...this.#logs.values()].findLast((log) => goesOnFrom(log, first));
     this.#streams.set(first.stream, before?.stream ?? first.stream);
     return before?.stream ?? first.stream;
   }
@@ -187,11 +192,15 @@ export class Diagnoser {
    * @param isCut whether there was more of it
    */
   async addTail(file: string, tail: Tail, zone: Zone, isCut: boolean): Promise<void> {
-    const logs = [...this.#logs.values()].filter(({ last }) => last.file === file);
+    this.#byLastFile ??= new Map(
+      groupBy([...this.#logs.values()], ({ last }) => last.file).map((logs) => [logs[0].last.file, logs]),
+    );
+    const logs = this.#byLastFile.get(file) ?? [];
     this.#tails.push({ file, tail, sid: undefined });
     for (const sid of writersIn(tail)) this.#writers.add(sid);
     this.#expired.push(...expiredIn(file, tail));
     this.#isFromWindows ||= tail.text.includes("\r\n");
+    if (logs.length === 0) return;
     for (const { log, signs } of await signsOf(file, tail, zone, logs)) {
       log.addSigns(signs);
       log.isCut = isCut;

@@ -17,10 +17,16 @@ type Way = (file: string) => string;
  */
 export function ensemblesIn(logs: readonly ServerLog[]): string[][] | undefined {
   if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return strangersIn(logs);
+  const pairs = doubles(logs);
   const parted = waysToPart(logs.map(({ first }) => first.file)).flatMap((way) => {
-    const sets = groupBy(logs, ({ first }) => way(first.file));
-    if (sets.some((set) => twiceIn(set).size > 1)) return [];
-    return sets.some((set, at) => sets.slice(at + 1).some((other) => areTwo(set, other))) ? [sets] : [];
+    const nameOf = ({ first }: ServerLog) => way(first.file);
+    // The pairs within each set and between each two sets, where they are of more than one sid.
+    const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
+      (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
+    );
+    if (clashes.some(([[one, other]]) => nameOf(one) === nameOf(other))) return [];
+    const sets = groupBy(logs, nameOf);
+    return clashes.length > 0 || haveOtherMembers(sets) ? [sets] : [];
   });
   // A name such as prod1 tells servers apart, too: what belongs together is in the fewest sets.
   const [fewest] = parted.sort((a, b) => a.length - b.length);
@@ -81,35 +87,54 @@ function waysToPart(files: readonly string[]): Way[] {
   return [...byPart, setOf];
 }
 
-function twiceIn(logs: readonly ServerLog[]): Set<number> {
-  return new Set(doubles(logs).map(([{ sid }]) => sid));
+/** What a set of logs shows of its ensemble. */
+interface Summary {
+  readonly sids: readonly number[];
+  readonly hosts: ReadonlyMap<number, string>;
+  /** The sids of all members; undefined if the logs may not name them all. */
+  readonly members: string | undefined;
+  readonly beginMs: number;
+  readonly endMs: number;
 }
 
-function areTwo(one: readonly ServerLog[], other: readonly ServerLog[]): boolean {
-  const between = one.flatMap((log) => other.flatMap((rival) => doubles([log, rival])));
-  if (new Set(between.map(([{ sid }]) => sid)).size > 1) return true;
-  const shared = one.some(({ sid }) => other.some((log) => log.sid === sid));
-  if (shared && areApart(one, other)) return true;
-  const hosts = (logs: readonly ServerLog[]) => new Map(logs.flatMap(({ hosts: all }) => [...all]));
-  const [here, there] = [hosts(one), hosts(other)];
-  const known = [...here].filter(([sid]) => there.has(sid));
-  return shared && known.length > 1 && known.every(([sid, host]) => there.get(sid) !== host);
+function summarize(logs: readonly ServerLog[]): Summary {
+  const sids = ascending([...new Set(logs.map(({ sid }) => sid))]);
+  // A server that has begun an election has named all members.
+  const isKnown = sids.length > 1 && logs.some(({ callsAll }) => callsAll);
+  return {
+    sids,
+    hosts: new Map(logs.flatMap(({ hosts }) => [...hosts])),
+    members: isKnown ? String(ascending(logs.flatMap(({ sid, named }) => [sid, ...named]))) : undefined,
+    beginMs: Math.min(...logs.map(({ first }) => first.ms ?? 0)),
+    endMs: Math.max(...logs.map(({ until }) => until)),
+  };
+}
+
+/** Returns whether two of the sets share a sid but have other members or other addresses. */
+function haveOtherMembers(sets: readonly (readonly ServerLog[])[]): boolean {
+  if (sets.length < 2) return false;
+  // Rolled logs may give one set per day. Sets that differ only in time are compared once, by their earliest end and latest beginning.
+  const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
+  const kinds = alike.map((group) => ({
+    ...group[0],
+    beginMs: Math.max(...group.map(({ beginMs }) => beginMs)),
+    endMs: Math.min(...group.map(({ endMs }) => endMs)),
+  }));
+  return kinds.some((one, at) => kinds.slice(at + 1).some((other) => areTwo(one, other)));
+}
+
+function areTwo(one: Summary, other: Summary): boolean {
+  if (!one.sids.some((sid) => other.sids.includes(sid))) return false;
+  if (areApart(one, other)) return true;
+  const known = [...one.hosts].filter(([sid]) => other.hosts.has(sid));
+  return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
 
 /** A server may have nothing to log for so long, in ms. */
 const quietMs = 600_000;
 
-/** Whether two sets of logs have no time in common, and not the same members: each is an ensemble then, or was one. */
-function areApart(one: readonly ServerLog[], other: readonly ServerLog[]): boolean {
-  // Who has begun an election has named all members.
-  const isKnown = [one, other].every(
-    (logs) => new Set(logs.map(({ sid }) => sid)).size > 1 && logs.some(({ callsAll }) => callsAll),
-  );
-  const endsBefore = (logs: readonly ServerLog[], next: readonly ServerLog[]) =>
-    Math.max(...logs.map(({ until }) => until)) + quietMs < Math.min(...next.map(({ first }) => first.ms ?? 0));
-  return isKnown && (endsBefore(one, other) || endsBefore(other, one)) && membersIn(one) !== membersIn(other);
-}
-
-function membersIn(logs: readonly ServerLog[]): string {
-  return String(ascending(logs.flatMap(({ sid, named }) => [sid, ...named])));
+/** Returns whether two sets of logs have no time in common and different members. Each is, or was, an ensemble then. */
+function areApart(one: Summary, other: Summary): boolean {
+  if (one.members === undefined || other.members === undefined || one.members === other.members) return false;
+  return one.endMs + quietMs < other.beginMs || other.endMs + quietMs < one.beginMs;
 }

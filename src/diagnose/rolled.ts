@@ -12,10 +12,15 @@ export function stemOf(file: string): string {
     .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[-_.]\d+)*(?=\.(?:log|out)$)/, "");
 }
 
+/** Returns whether a record is one of the first that a server process writes. */
+export function beginsProcess({ entry }: LogRecord): boolean {
+  return entry.kind === "start" || isBeforeStart(entry);
+}
+
 /** Whether the first record of a file is the next of the same process in that log. */
 export function goesOnFrom({ sid, first, last, until, exit }: ServerLog, record: LogRecord): boolean {
-  const { entry, file, ms } = record;
-  if (sid !== record.sid || exit || entry.kind === "start" || isBeforeStart(entry)) return false;
+  const { file, ms } = record;
+  if (sid !== record.sid || exit || beginsProcess(record)) return false;
   const isLater = ms > (first.ms ?? ms) && ms >= until - outOfOrderMs;
   return isLater && file !== last.file && stemOf(file) === stemOf(last.file);
 }

@@ -36,13 +36,20 @@ export function startFindings(about: Case): Finding[] {
 
 /** Pairs of logs of which each says that it is of the same server, at the same time. */
 export function doubles(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
-  return logs.flatMap((one, at) =>
-    logs.slice(at + 1).flatMap((other): [ServerLog, ServerLog][] => {
-      const ends = Math.min(one.last.ms ?? 0, other.last.ms ?? 0);
-      const begins = Math.max(one.first.ms ?? 0, other.first.ms ?? 0);
-      return one.sid === other.sid && ends - begins > overlapMs ? [[one, other]] : [];
-    }),
-  );
+  const spans = logs.map((log, at) => ({ log, at, begins: log.first.ms ?? 0, ends: log.last.ms ?? 0 }));
+  const pairs: [number, number][] = [];
+  // In the order of their beginnings, a log can only overlap those that have not ended yet.
+  let running: typeof spans = [];
+  for (const span of spans.sort((a, b) => a.begins - b.begins)) {
+    if (span.ends - span.begins <= overlapMs) continue;
+    running = running.filter(({ ends }) => ends - span.begins > overlapMs);
+    for (const { log, at } of running) {
+      if (log.sid === span.log.sid) pairs.push([Math.min(at, span.at), Math.max(at, span.at)]);
+    }
+    running.push(span);
+  }
+  pairs.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  return pairs.map(([one, other]) => [logs[one] as ServerLog, logs[other] as ServerLog]);
 }
 
 /**

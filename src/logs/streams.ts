@@ -2,6 +2,7 @@ import { CauseOrder } from "./cause-order.ts";
 import type { LogRecord, LogWarning } from "./record.ts";
 import { isBeforeStart } from "./start-failures.ts";
 import { outOfOrderMs, Steady } from "./steady.ts";
+import { StreamQueue } from "./stream-queue.ts";
 import type { Timed } from "./timed.ts";
 
 /** How soon after a broken connection others are turned away by a server that is gone. */
@@ -12,6 +13,8 @@ const maxAhead = 500;
 const nobody: readonly number[] = [];
 
 interface Stream {
+  /** Position among all streams; it decides ties. */
+  readonly index: number;
   readonly sid: number;
   /** Index of the log that it is from. */
   readonly log: number;
@@ -31,6 +34,9 @@ export class Streams {
   readonly #streams = new Map<number, Stream>();
   /** The same without their numbers. */
   readonly #all: Stream[] = [];
+  readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
+  /** By sid: its streams that have not claimed the sid yet. Every sid that has a stream has an entry. */
+  readonly #unclaimed = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
   /** By sid: the stream that speaks for it. */
@@ -67,13 +73,28 @@ export class Streams {
     }
     const known = this.#streams.get(record.stream);
     if (known) {
+      if (known.at === known.records.length) this.#queue.activate(known);
       known.records.push(record);
       return;
     }
     const { stream, sid } = record;
-    const begun = { sid, log, records: [record], at: 0, clock: new Steady(), ms: undefined, claimant: undefined };
+    const begun = {
+      index: this.#all.length,
+      sid,
+      log,
+      records: [record],
+      at: 0,
+      clock: new Steady(),
+      ms: undefined,
+      claimant: undefined,
+    };
     this.#streams.set(stream, begun);
     this.#all.push(begun);
+    const unclaimed = this.#unclaimed.get(sid) ?? [];
+    unclaimed.push(begun);
+    this.#unclaimed.set(sid, unclaimed);
+    if (isTimed(begun)) this.#queue.enqueue(begun);
+    else this.#queue.activate(begun);
   }
 
   /** All records that are held, or those of one log. */
@@ -84,6 +105,7 @@ export class Streams {
 
   /** The earliest record. */
   take(): Timed | undefined {
+    this.#activateDue();
     const first = this.#isCoarse ? this.#firstByCause() : this.#firstByTime();
     const record = first?.records[first.at];
     if (!first || !record) return undefined;
@@ -102,11 +124,23 @@ export class Streams {
     return died.length === 0 ? { record, ms: firstMs, claimant } : { record, ms: firstMs, claimant, died };
   }
 
+  /** Activates every stream that begins before the earliest record of the active streams is certain to be over. */
+  #activateDue(): void {
+    let dueMs: number;
+    do {
+      dueMs = Number.POSITIVE_INFINITY;
+      for (const stream of this.#queue.active) {
+        const ms = this.#timeOf(stream) as number;
+        if (!this.#waits(stream, ms)) dueMs = Math.min(dueMs, ms + tickOf(stream));
+      }
+    } while (this.#queue.activateNext(dueMs));
+  }
+
   /** The stream with the earliest record. */
   #firstByTime(): Stream | undefined {
     let first: Stream | undefined;
     let firstMs = Number.POSITIVE_INFINITY;
-    for (const stream of this.#all) {
+    for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms === undefined || ms > firstMs || this.#waits(stream, ms)) continue;
       if (first && ms === firstMs && !isBefore(stream, first)) continue;
@@ -119,9 +153,15 @@ export class Streams {
   /** The same where clocks show less than ms: of those that may be the earliest, the one that causes the others. It sets `#now`. */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
-    for (const stream of this.#all) {
+    for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waits(stream, ms)) open.push([stream, ms]);
+    }
+    // Links each stream to one that continues it, which may not be active yet.
+    for (const sid of this.#holders.keys()) {
+      const holder = this.#holderOf(sid) as Stream;
+      if (holder.at === holder.records.length) continue;
+      this.#unclaimed.get(sid)?.findLast((stream) => this.#waits(stream, this.#timeOf(stream) as number));
     }
     const ends = open.map(([stream, ms]) => (isTimed(stream) ? ms + tickOf(stream) : Number.POSITIVE_INFINITY));
     const until = Math.min(...ends);
@@ -151,6 +191,7 @@ export class Streams {
     stream.clock.last = this.#timeOf(stream) ?? stream.clock.last;
     stream.ms = undefined;
     stream.at++;
+    if (stream.at === stream.records.length) this.#queue.deactivate(stream);
     if (stream.at < 4096 && stream.at < stream.records.length) return;
     stream.records = stream.records.slice(stream.at);
     stream.at = 0;
@@ -187,6 +228,8 @@ export class Streams {
    */
   #claim(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
+    const unclaimed = this.#unclaimed.get(stream.sid) as Stream[];
+    unclaimed.splice(unclaimed.indexOf(stream), 1);
     const holder = this.#holderOf(sid);
     if (!holder || this.#endsBy(holder, ms, record)) {
       this.#holders.set(sid, record.stream);
@@ -277,7 +320,7 @@ export class Streams {
 
   /** Whether its log has nothing more of the same process, or there is none. */
   #isSilent(sid: number): boolean {
-    if (!this.#holderOf(sid)) return !this.#all.some((other) => other.sid === sid);
+    if (!this.#holderOf(sid)) return !this.#unclaimed.has(sid);
     const next = this.#nextOf(sid);
     return !next || next.entry.kind === "start";
   }

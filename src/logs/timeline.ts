@@ -16,6 +16,7 @@ const laterWindow = 600;
 export type Batches = AsyncGenerator<readonly LogRecord[]>;
 
 interface Log {
+  readonly index: number;
   readonly batches: Batches;
   done: boolean;
   /** How many of its records are held. */
@@ -38,7 +39,7 @@ export class Timeline {
   clocksApart: ReadonlyMap<number, number> = new Map();
 
   constructor(logs: readonly Batches[], warn: (warning: LogWarning) => void) {
-    this.#logs = logs.map((batches) => ({ batches, done: false, held: 0 }));
+    this.#logs = logs.map((batches, index) => ({ index, batches, done: false, held: 0 }));
     this.#warn = warn;
     this.#streams = new Streams((sid) => this.skew.get(sid) ?? 0, warn);
   }
@@ -75,24 +76,31 @@ export class Timeline {
 
   /** All records, in order, some at a time; none where nothing more comes for now. */
   async *read(): AsyncGenerator<readonly Timed[]> {
+    const isShort = ({ done, held }: Log) => !done && held < this.#window;
+    // Only these logs can hold up the merge or need more records.
+    let short = new Set(this.#logs.filter(isShort));
+    let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
       const batch: Timed[] = [];
       const waiting = this.#isPaused ? 0 : this.#window >> 1;
-      let isOpen = this.#logs.every(({ done, held }) => done || held > waiting);
+      let isOpen = [...short].every(({ held }) => held > waiting);
       while (isOpen) {
         const timed = this.#streams.take();
         if (!timed) break;
         const log = this.#logs[this.#streams.log] as Log;
         log.held--;
+        if (isShort(log)) short.add(log);
         isOpen = log.done || log.held > waiting;
         batch.push(timed);
       }
       if (batch.length > 0) yield batch;
       if (this.#isPaused) yield [];
       this.#isPaused = false;
-      const open = this.#logs.filter(({ done }) => !done);
-      if (open.length === 0) return;
-      for (const log of open) await this.#fill(log);
+      if (unfinished === 0) return;
+      const toFill = [...short].sort((a, b) => a.index - b.index);
+      for (const log of toFill) await this.#fill(log);
+      unfinished -= toFill.filter(({ done }) => done).length;
+      short = new Set(toFill.filter(isShort));
     }
   }
 
@@ -102,7 +110,6 @@ export class Timeline {
   }
 
   async #fill(log: Log): Promise<void> {
-    const at = this.#logs.indexOf(log);
     while (!log.done && log.held < this.#window) {
       const { value, done } = await log.batches.next();
       if (value?.length === 0) {
@@ -110,7 +117,7 @@ export class Timeline {
         return;
       }
       if (done) log.done = true;
-      else for (const record of value) this.#streams.add(record, at);
+      else for (const record of value) this.#streams.add(record, log.index);
       log.held += done ? 0 : value.length;
     }
   }
