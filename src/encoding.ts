@@ -52,6 +52,7 @@ export function wideEncodingOf(bytes: Uint8Array): "utf-16le" | "utf-16be" | und
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
   const head = bytes.subarray(0, headLength - (headLength % 2));
+  if (!head.includes(0)) return undefined;
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;

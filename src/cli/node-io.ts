@@ -120,7 +120,7 @@ function list(directory: string): { name: string; kind: "file" | "directory" }[]
 
 /** Pipes, which have no path of their own, keep the name they have. */
 function realPath(file: string): string {
-  return fs.statSync(file).isFile() ? fs.realpathSync(file) : path.resolve(file);
+  return fs.statSync(file).isFile() ? fs.realpathSync.native(file) : path.resolve(file);
 }
 
 /** Whether it is a file that ends, or nothing that can be read; a device may go on for ever. */

@@ -7,30 +7,33 @@ const firstBytes = 1 << 20;
 const pieceBytes = 1 << 18;
 /** After so many of them there is time for a signal. */
 const piecesInTurn = 32;
+/** Counted over all files, so that many short files leave time for a signal, too. */
+let piecesRead = 0;
 
 /**
  * The bytes of a file in one buffer that is used again; of one that grows, no more than it has now. Only a pipe, which may have
  * nothing for long, is read by another thread: to hand bytes over from there takes longer than to read them.
  */
 export async function* bytesOf(file: string): AsyncGenerator<Uint8Array> {
-  const opened = await fs.promises.open(file);
+  const found = fs.statSync(file);
+  const handle = found.isFile() ? undefined : await fs.promises.open(file);
+  const fd = handle?.fd ?? fs.openSync(file, "r");
   try {
-    const found = await opened.stat();
-    const isFile = found.isFile();
-    let left = isFile ? found.size : Number.POSITIVE_INFINITY;
+    let left = handle ? Number.POSITIVE_INFINITY : found.size;
     const buffer = Buffer.allocUnsafe(Math.min(firstBytes, Math.max(left, 1)));
     for (let count = 0; left > 0; count++) {
       const wanted = Math.min(left, count === 0 ? firstBytes : pieceBytes);
-      const length = isFile
-        ? fs.readSync(opened.fd, buffer, 0, wanted, null)
-        : (await opened.read(buffer, 0, wanted, null)).bytesRead;
+      const length = handle
+        ? (await handle.read(buffer, 0, wanted, null)).bytesRead
+        : fs.readSync(fd, buffer, 0, wanted, null);
       if (length === 0) return;
       left -= length;
       yield buffer.subarray(0, length);
-      if (count % piecesInTurn === piecesInTurn - 1) await new Promise((resolve) => setImmediate(resolve));
+      if (++piecesRead % piecesInTurn === 0) await new Promise((resolve) => setImmediate(resolve));
     }
   } finally {
-    await opened.close();
+    if (handle) await handle.close();
+    else fs.closeSync(fd);
   }
 }
 

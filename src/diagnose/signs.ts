@@ -57,7 +57,9 @@ export interface Signs {
 
 /** The end of a log whose bytes pass by. */
 export class Tail {
-  readonly #bytes = new Uint8Array(tailBytes);
+  /** The last bytes, at most `tailBytes`. */
+  #bytes = new Uint8Array(0);
+  #text: string | undefined;
   /** How many bytes there were in all. */
   #length = 0;
 
@@ -71,14 +73,21 @@ export class Tail {
   #add(chunk: Uint8Array): void {
     this.#length += chunk.length;
     const end = chunk.subarray(-tailBytes);
-    this.#bytes.copyWithin(0, end.length);
-    this.#bytes.set(end, tailBytes - end.length);
+    this.#text = undefined;
+    const before = this.#bytes;
+    const length = Math.min(this.#length, tailBytes);
+    if (length > before.length) this.#bytes = new Uint8Array(length);
+    this.#bytes.set(before.subarray(before.length - (length - end.length)));
+    this.#bytes.set(end, length - end.length);
   }
 
   /** Its whole lines; all of a short log. */
   get text(): string {
-    const text = decoded(this.#bytes.slice(Math.max(0, tailBytes - this.#length)));
-    return this.isWhole ? text : text.slice(text.indexOf("\n") + 1);
+    if (this.#text === undefined) {
+      const text = decoded(this.#bytes);
+      this.#text = this.isWhole ? text : text.slice(text.indexOf("\n") + 1);
+    }
+    return this.#text;
   }
 
   /**
@@ -134,6 +143,8 @@ const any: Pattern = {
   parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
 };
 
+const anyLine = [any];
+
 interface Said {
   readonly sid: number;
   readonly ms: number;
@@ -157,7 +168,7 @@ export async function signsOf<K extends Known>(
   const chunks = (async function* () {
     yield new TextEncoder().encode(text);
   })();
-  const reading = { patterns: [any], zone, unnamed, nextStream: () => streams++, warn: () => {} };
+  const reading = { patterns: anyLine, zone, unnamed, nextStream: () => streams++, warn: () => {} };
   for await (const records of readLog({ file, chunks }, reading)) {
     for (const { sid, ms, at, line, entry } of records) {
       if (entry.kind === "failure") said.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });

@@ -170,7 +170,9 @@ const fewestBack = 4;
 /** Whether times go back from line to line. */
 function isNewestFirst(lines: readonly string[]): boolean {
   let [back, forth, last] = [0, 0, Number.NaN];
-  for (const line of lines) {
+  for (const [at, line] of lines.entries()) {
+    // The remaining lines cannot change the answer.
+    if (forth * 10 > back + lines.length - at) return false;
     const stamp = stampsIn(line.slice(0, frontLength))[0]?.stamp;
     if (!stamp) continue;
     if (stamp.local < last) back++;

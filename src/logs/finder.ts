@@ -43,6 +43,15 @@ export function finder(words: readonly string[], sample: Uint8Array): FindAll {
   return (bytes, end) => search(viewOf(bytes), end, step, places, parts);
 }
 
+const sharedFinders = new WeakMap<readonly string[], FindAll>();
+
+/** Returns a search that is built once per list of words. For a short log, tuning a search costs more than it saves. */
+export function sharedFinder(words: readonly string[]): FindAll {
+  const find = sharedFinders.get(words) ?? finder(words, new Uint8Array(0));
+  sharedFinders.set(words, find);
+  return find;
+}
+
 function search(bytes: DataView, end: number, step: number, places: Uint16Array, parts: Parts): number[] {
   const found: number[] = [];
   for (let at = nextPart(bytes, 0, end, step, places); at < end; at = nextPart(bytes, at + step, end, step, places)) {

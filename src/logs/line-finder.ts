@@ -1,5 +1,5 @@
 import { narrowEncodingOf } from "../encoding.ts";
-import { type FindAll, finder } from "./finder.ts";
+import { type FindAll, finder, sharedFinder } from "./finder.ts";
 
 /** Bytes that are held at most. */
 const room = 2 << 20;
@@ -55,8 +55,9 @@ export class LineFinder {
   private find: FindAll | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
-  private readonly bytes = Buffer.from(new ArrayBuffer(room));
-  private readonly view = new DataView(this.bytes.buffer);
+  /** Grows up to `room` as needed: thousands of short logs may be open at once. */
+  private bytes = Buffer.from(new ArrayBuffer(0));
+  private view = new DataView(this.bytes.buffer);
   private filled = 0;
   /** Number of the line that begins at `start`, which is counted up to now. */
   private number = 1;
@@ -98,6 +99,7 @@ export class LineFinder {
   push(chunk: Uint8Array): void {
     for (let at = 0; at < chunk.length; ) {
       const taken = Math.min(chunk.length - at, this.due - this.filled);
+      this.reserve(this.filled + taken);
       this.bytes.set(chunk.subarray(at, at + taken), this.filled);
       this.filled += taken;
       at += taken;
@@ -105,6 +107,15 @@ export class LineFinder {
       this.scan(false);
       this.due = Math.min(this.filled + stepBytes, room);
     }
+  }
+
+  private reserve(length: number): void {
+    if (length <= this.bytes.length) return;
+    const larger = Buffer.from(new ArrayBuffer(length < stepBytes ? Math.max(length, 2 * this.bytes.length) : room));
+    this.bytes.copy(larger, 0, 0, this.filled);
+    this.bytes = larger;
+    this.view = new DataView(larger.buffer);
+    this.line.view = this.view;
   }
 
   /** Looks at all lines that have ended, though more may follow that belongs to them. */
@@ -159,7 +170,8 @@ export class LineFinder {
   }
 
   private wordsBefore(end: number): number[] {
-    this.find ??= finder(this.words, this.bytes.subarray(0, Math.min(end, sampled)));
+    if (!this.find && end < stepBytes) return sharedFinder(this.words)(this.bytes, end);
+    this.find ??= finder(this.words, this.bytes.subarray(0, sampled));
     return this.find(this.bytes, end);
   }
 

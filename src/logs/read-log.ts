@@ -1,20 +1,21 @@
 import { arranged } from "./arrangement.ts";
 import { beginsMessage, isHalfLine } from "./half-lines.ts";
 import { withJoining } from "./joining.ts";
-import { KnownLines } from "./known-lines.ts";
+import type { KnownLines } from "./known-lines.ts";
 import { plain } from "./layout.ts";
 import type { Line } from "./line.ts";
 import { type FoundLine, LineFinder, maxAfter, stepBytes } from "./line-finder.ts";
-import { isOfException, LineReader, type ReadLine } from "./line-reader.ts";
+import { type LineParser, lineParserFor } from "./line-parser.ts";
+import { isOfException, type LineReader, type ReadLine } from "./line-reader.ts";
 import { searchable } from "./log-bytes.ts";
 import { unmarked } from "./marks.ts";
 import { Oddities } from "./oddities.ts";
 import type { Entry, LogRecord, LogWarning, Pattern } from "./record.ts";
-import { backwardsMs, headingWords, idWords, type Time, type Writer, Writers } from "./servers.ts";
+import { backwardsMs, type Time, type Writer, Writers } from "./servers.ts";
 import type { Stamp } from "./stamp.ts";
 import { isTitle } from "./titled.ts";
 import { isAnswerTo } from "./typed.ts";
-import { WordPatterns } from "./word-patterns.ts";
+import type { WordPatterns } from "./word-patterns.ts";
 import { daysFromCivil, type Zone } from "./zone.ts";
 
 /** A log whose bytes come in pieces; each is used before the next is asked for. */
@@ -57,11 +58,11 @@ const maxEarly = 50;
  * @throws what reading the chunks throws; RangeError when there is no zone of that name
  */
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
-  const lines = new LineReader(options.patterns, idWords);
-  const says = (line: string) => lines.says(plain(line));
+  const parser = lineParserFor(options.patterns);
+  const says = (line: string) => parser.lines.says(plain(line));
   const { pieces, numberOf, isExcerpt } = await arranged(unmarked(searchable(source.chunks)), says);
   if (isExcerpt) options.warn({ file: source.file, kind: "excerpt", args: [] });
-  const log = new LogReader(source.file, options, lines, numberOf);
+  const log = new LogReader(source.file, options, parser, numberOf);
   for await (const piece of pieces) {
     for (let at = 0; at === 0 || at < piece.length; at += stepBytes) {
       if (piece.length > 0) log.push(piece.subarray(at, at + stepBytes));
@@ -104,7 +105,7 @@ class LogReader {
   private readonly finder: LineFinder;
   private readonly patterns: WordPatterns;
   private readonly lines: LineReader;
-  private readonly known = new KnownLines((found) => this.readPlain(found));
+  private readonly known: KnownLines;
   /** In the order of the lines. */
   private held: Held[] = [];
   private found = 0;
@@ -117,14 +118,15 @@ class LogReader {
   private readonly backwards: { known: Writer; writer: Writer; line: number; backMs: number }[] = [];
 
   /** @param numberOf the number of a line in the log, by that among those which are given to it */
-  constructor(file: string, options: ReadOptions, lines: LineReader, numberOf: (line: number) => number) {
+  constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
     this.file = file;
-    this.lines = lines;
+    this.lines = parser.lines;
+    this.known = parser.known;
     this.options = options;
     const { year = 2000 } = options;
     this.writers = new Writers(options.nextStream, options.zone ?? 0, year);
     this.noTime = { at: "", ms: daysFromCivil(year, 1, 1) * 86_400_000, tickMs: Number.POSITIVE_INFINITY };
-    this.patterns = new WordPatterns(options.patterns, [...idWords, ...headingWords]);
+    this.patterns = parser.patterns;
     this.finder = new LineFinder(
       this.patterns.words,
       (line) => this.read(line, numberOf(line.number)),
@@ -195,13 +197,6 @@ class LogReader {
       const around = at === texts.length - 1 ? found : nothingAround;
       this.note(this.lines.read(one, patterns), number, { ...around, text: () => one });
     }
-  }
-
-  /** What a line says that is printable ASCII, and has no other in it. */
-  private readPlain(found: FoundLine): ReadLine | undefined {
-    if (!found.isPlain()) return undefined;
-    const text = found.text();
-    return this.lines.linesIn(text).length > 1 ? undefined : this.lines.read(text, this.patterns.of(found.words));
   }
 
   private note({ line, entry, cause, isGuessed, below }: ReadLine, number: number, found: Written): void {

@@ -84,13 +84,10 @@ function written(match: RegExpExecArray): Stamp | undefined {
   const { y, M, name, d, a, b, h, m, s, f, half, zone: shown } = match.groups ?? {};
   const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
   const at = match[0];
-  const common = {
-    at,
-    offset: shown === undefined ? undefined : offsetShown(shown),
-    tickMs: f === undefined ? 1000 : 1,
-  };
+  const offset = shown === undefined ? undefined : offsetShown(shown);
+  const tickMs = f === undefined ? 1000 : 1;
   if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
-  if (d === undefined && a === undefined) return { ...common, local: time, yearless: "time" };
+  if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
   // The day comes first nearly everywhere but in America, where the day has two halves.
   const isMonthFirst = Number(b) > 12 || (half !== undefined && Number(a) <= 12);
   const named = name === undefined ? Number(M) : monthNames.indexOf(name.slice(0, 3).toLowerCase()) + 1;
@@ -99,7 +96,7 @@ function written(match: RegExpExecArray): Stamp | undefined {
   if (monthOfYear < 1 || monthOfYear > 12 || day < 1 || day > 31) return undefined;
   const year = y === undefined ? 0 : Number(y) + (y.length === 2 ? 2000 : 0);
   const local = daysFromCivil(year, monthOfYear, day) * dayMs + time;
-  return { ...common, local, yearless: y === undefined ? monthOfYear : undefined };
+  return { at, offset, tickMs, local, yearless: y === undefined ? monthOfYear : undefined };
 }
 
 function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Stamp {

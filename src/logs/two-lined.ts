@@ -43,12 +43,12 @@ function bare(line: string): string {
 
 /** Both lines of an entry as one; undefined where they are none. What stands before each, such as a container's name, is there once. */
 function joinedLine(first: string, second: string): string | undefined {
-  if (!heading.test(bare(first))) return undefined;
   let common = 0;
   while (common < second.length && first[common] === second[common]) common++;
   const own = second.slice(second.lastIndexOf(" ", common - 1) + 1);
   const [front, shown] = message.exec(own) ?? [];
-  return front && shown ? `${bare(first)} ${levelOf(shown)}: ${own.slice(front.length)}` : undefined;
+  if (!front || !shown || !heading.test(bare(first))) return undefined;
+  return `${bare(first)} ${levelOf(shown)}: ${own.slice(front.length)}`;
 }
 
 /** @param shown a character a byte */
