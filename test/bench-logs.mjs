@@ -2,7 +2,17 @@
 // there, and once for the few that somebody would type. The logs are what five servers wrote, mixed as `docker compose logs`
 // does: recorded elections, one a day, among lines about clients or with nothing between them.
 import { spawnSync } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync, writeSync } from "node:fs";
+import {
+  closeSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+  writeSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { soughtTexts } from "./bench-sought.mjs";
@@ -22,6 +32,34 @@ const tellPeak =
 export async function benchLogs(program, print, median) {
   const sought = await soughtTexts();
   for (const log of logs) benchLog(log, sought, program, print, median);
+  benchRolledLogs(program, print, median);
+}
+
+/** Compares 3,000 daily files of one server with the same lines in one file. */
+export function benchRolledLogs(program, print, median, rounds = turns) {
+  const folder = mkdtempSync(join(tmpdir(), "zk-elect-bench-"));
+  try {
+    const [rolled, single] = [join(folder, "rolled"), join(folder, "zookeeper.log")];
+    const day = readFileSync(new URL("../fixtures/rolled/one-day.log", import.meta.url), "utf8");
+    mkdirSync(rolled);
+    for (let count = 0; count < 3000; count++) {
+      const date = new Date(Date.UTC(2018, 0, 1 + count)).toISOString().slice(0, 10);
+      const text = day.replaceAll("2026-11-22", date);
+      writeFileSync(join(rolled, `zookeeper.log.${date}`), text);
+      writeFileSync(single, text, { flag: "a" });
+    }
+    for (const command of ["explain", "trace", "diagnose"]) {
+      const time = (input) => run(process.execPath, [program, command, input, "-o", join(folder, "out")], [0, 1, 4]).ms;
+      const pairs = Array.from({ length: rounds }, () => [time(rolled), time(single)]);
+      const [many, one] = [0, 1].map((at) => median(pairs.map((pair) => pair[at])));
+      print(
+        `3,000 rolled logs: ${command}`,
+        `${many.toFixed(0)} ms, the same lines in one file ${one.toFixed(0)} ms: ratio ${(many / one).toFixed(2)}`,
+      );
+    }
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }
 
 function benchLog({ label, bytes, clientLines }, sought, program, print, median) {
@@ -54,10 +92,10 @@ function benchLog({ label, bytes, clientLines }, sought, program, print, median)
   }
 }
 
-function run(command, args) {
+function run(command, args, exitCodes = [0, 1]) {
   const begin = process.hrtime.bigint();
   const { status, stderr } = spawnSync(command, args, { encoding: "utf8" });
-  if (status === null || status > 1) throw new Error(stderr);
+  if (!exitCodes.includes(status)) throw new Error(stderr);
   const peak = Number(/peak ([\d.]+)/.exec(stderr)?.[1]);
   return { ms: Number(process.hrtime.bigint() - begin) / 1e6, peak };
 }
