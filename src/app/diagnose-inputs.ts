@@ -12,6 +12,7 @@ import { hasSeveral, isLetter, passagesIn } from "../diagnose/passages.ts";
 import { type Unfilled, unfilledIn } from "../diagnose/templates.ts";
 import { unlogged } from "../diagnose/unlogged.ts";
 import { wideEncodingOf } from "../encoding.ts";
+import { shortenLongRuns } from "../logs/long-runs.ts";
 import { unmarkedText } from "../logs/marks.ts";
 import { looksLikeCompose, readCompose } from "../scenario/compose.ts";
 import { dockerRunsIn } from "../scenario/docker-run.ts";
@@ -101,7 +102,9 @@ async function objectsOf(file: string, text: string): Promise<Add[]> {
 export async function partsOf(file: string, copied: string): Promise<Add[]> {
   if (!/\S/.test(copied)) return [];
   const text = unmarkedText(copied);
-  const rest = unlogged(text);
+  const unloggedText = unlogged(text);
+  // A plain log leaves only empty lines, which the readers below need not look at.
+  const rest = /\S/.test(unloggedText) ? unloggedText : "";
   const parts: Add[] = [];
   if (hasAnswers(rest)) parts.push((diagnoser) => diagnoser.addAnswers(file, text));
   const besides = besidesIn(file, text, rest);
@@ -151,7 +154,7 @@ export async function headOf(chunks: AsyncIterable<Uint8Array>): Promise<Head> {
   if (!begin) return { head: "", rest: joined([], pieces), close };
   const decoder = decoderOf(begin);
   const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
-  return { head: firstLines(head.slice(0, maxConfig)), rest: joined(first, pieces), close };
+  return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: joined(first, pieces), close };
 }
 
 /** Maximum number of lines in the head of a file. Dozens of readers look at each line, even if it is empty. */
@@ -184,5 +187,5 @@ export async function wholeText(chunks: AsyncIterable<Uint8Array>): Promise<stri
     text += decoder.decode(chunk, { stream: true });
     if (text.length > maxConfig) break;
   }
-  return text;
+  return shortenLongRuns(text);
 }

@@ -37,7 +37,7 @@ const server = new RegExp(
   `(?:connection to server |connection established to |for server|error occurred:|resolve address:|Socket \\[?|[Cc]onnect(?:ing)? to|refused \\() ?(${address}|[\\w.-]+\\/[\\w.:-]+)`,
 );
 /** Of a line by another program, which says it in its own way. */
-const anyServer = /.*(?<![\w.-])([\w.-]+:(?:2181|2182|2281))\b/;
+const anyServer = /^.*(?<![\w.-])([\w.-]+:(?:2181|2182|2281))\b/;
 /** ClientCnxn and ClientCnxnSocket: whether a connection is begun, or there. */
 const opening = /Opening socket connection to server/;
 const opened = /Socket connection established/;

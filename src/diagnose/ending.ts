@@ -24,7 +24,7 @@ const bugs =
   /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
 
 /** A configuration that a script does not find. */
-const lackingFile = /([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
+const lackingFile = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 /** What ends for want of one: the script, or the server that it starts all the same. */
 const ofConfig: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 

@@ -29,7 +29,7 @@ export function sessionsLostIn(text: readonly string[]): ReadonlySet<string> {
 }
 
 export function expiredIn(file: string, { text, isWhole }: Tail): Expired[] {
-  if (!isWhole) return [];
+  if (!isWhole || !expiring.test(text)) return [];
   return text.split(/\r?\n/).flatMap((line, at) => {
     const [, session, ms] = expiring.exec(line) ?? [];
     const evidence = evidenceAt(file, at, line);

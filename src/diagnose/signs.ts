@@ -1,5 +1,6 @@
 /** What the last lines of a log show, whatever they say: until when a server wrote, and what went wrong last. */
 import { decoded } from "../encoding.ts";
+import { shortenLongRuns } from "../logs/long-runs.ts";
 import { readLog } from "../logs/read-log.ts";
 import type { Pattern } from "../logs/record.ts";
 import type { Zone } from "../logs/zone.ts";
@@ -84,7 +85,7 @@ export class Tail {
   /** Its whole lines; all of a short log. */
   get text(): string {
     if (this.#text === undefined) {
-      const text = decoded(this.#bytes);
+      const text = shortenLongRuns(decoded(this.#bytes));
       this.#text = this.isWhole ? text : text.slice(text.indexOf("\n") + 1);
     }
     return this.#text;
@@ -275,8 +276,9 @@ function errorIn(
   for (const below of lines.slice(line, line + 100)) {
     if (/\b(?:INFO|WARN|ERROR|DEBUG)\b/.test(below)) break;
     reason =
-      /((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/.exec(/^\s*at |\(\w+\.java/.test(below) ? "" : below)?.[1] ??
-      reason;
+      /(?<![\w$]\.?)((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/.exec(
+        /^\s*at |\(\w+\.java/.test(below) ? "" : below,
+      )?.[1] ?? reason;
   }
   return {
     said: { file, line: line + offset, at, ms: ms - aheadMs, text },

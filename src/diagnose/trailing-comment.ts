@@ -1,7 +1,7 @@
 /** What people write behind a value to explain it: in a properties file it is a part of the value. */
 
 /** `10 # ticks`, `10 // ticks`, `10 <- ticks`, and `2181#clients`; a path may have a # of its own. */
-const comment = /(?:\s+(?:#|\/\/|<-)|(?<=^\d+|:\d+)#).*$/s;
+const comment = /(?:(?<!\s)\s+(?:#|\/\/|<-)|#(?<=(?:^|:)\d+#)).*$/s;
 
 export function hasComment(value: string): boolean {
   return comment.test(value);

@@ -5,6 +5,7 @@ import { doubledIn, undoubled } from "./doubled.ts";
 import { isExcerpt, withOneName } from "./excerpt.ts";
 import { rowsAsLines, separatorIn } from "./exported-table.ts";
 import { isFolded, unfolded } from "./folded.ts";
+import { shortenLongRuns } from "./long-runs.ts";
 import { isParted, joinedParts } from "./parted.ts";
 import { isBroken, rejoined, type Says } from "./rejoined.ts";
 import { stampsIn } from "./stamp.ts";
@@ -50,7 +51,7 @@ async function linesIn(pieces: AsyncIterable<Uint8Array>, says: Says): Promise<A
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
-  const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines);
+  const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
   if (isExcerpt(head)) return { ...(await linesIn(withOneName(all), says)), isExcerpt: true };
   const cutDates = cutDatesIn(head);
   if (cutDates.size > 0) return linesIn(withWholeDates(all, cutDates), says);

@@ -53,7 +53,7 @@ export function jsonLine(text: string): JsonLine | undefined {
   const stamp = completedBy(within?.stamp, completedBy(timeOf(leaves), outer));
   const told = (field: RegExp) => leaves.find(([path]) => field.test(path))?.[1];
   const pod = told(fields.pod);
-  const [first = "", ...more] = said.replace(/\s+$/, "").split(/\r?\n/);
+  const [first = "", ...more] = said.trimEnd().split(/\r?\n/);
   const error = [told(fields.errorType), told(fields.errorText)].filter(Boolean).join(": ");
   const stack = String(told(fields.stack) ?? error).split(/\r?\n/);
   return {

@@ -1,5 +1,6 @@
 import { narrowEncodingOf } from "../encoding.ts";
 import { type FindAll, finder, sharedFinder } from "./finder.ts";
+import { shortenLongRuns } from "./long-runs.ts";
 
 /** Bytes that are held at most. */
 const room = 2 << 20;
@@ -245,7 +246,9 @@ export class LineFinder {
 
   private text(start: number, end: number): string {
     const to = this.textEnd(start, end);
-    return this.isPlain(start, to) ? this.bytes.toString("latin1", start, to) : this.decoded(start, to, end);
+    return shortenLongRuns(
+      this.isPlain(start, to) ? this.bytes.toString("latin1", start, to) : this.decoded(start, to, end),
+    );
   }
 
   /** Where a line's text ends, of which no more than its beginning is read. */

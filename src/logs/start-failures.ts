@@ -56,7 +56,7 @@ export const startFailures: readonly Pattern[] = [
   // QuorumPeer.start; some layouts print an exception behind the message.
   failure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
   // QuorumPeerConfig.checkValidity from 3.5, parseProperties before.
-  failure("myid-missing", ["myid file is missing"], /(?<path>\S*)\bmyid file is missing/),
+  failure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
   // QuorumPeerConfig.setupMyId, parseProperties before 3.5.
   failure("myid-not-number", [" is not a number"], /\bserverid (?<id>.*) is not a number/),
   // QuorumPeerConfig.setupPeerType.

@@ -30,7 +30,7 @@ export function environmentsIn(text: string): ComposeServer[] {
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
     // The environment of another server begins.
     if (own.has(name)) end();
-    own.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|\s+$/g, ""), line: at + 1 });
+    own.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
   }
   end();
   return servers;

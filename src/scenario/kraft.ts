@@ -13,7 +13,7 @@ const voter = /\b(\d{1,9})@[\w.${}-]+:\d+/g;
 
 /** ClickHouse Keeper, in XML or YAML. */
 const keeper = /<keeper_server\b|^[^\S\n]*keeper_server\s*:/m;
-const member = /<server>|^[^\S\n]*-?[^\S\n]*hostname\s*:/gm;
+const member = /<server>|^[^\S\n]*(?:-[^\S\n]*)?hostname\s*:/gm;
 
 /** What is said of its settings; undefined for any other text. */
 export function keeperFault(text: string): Fault | undefined {
@@ -26,7 +26,7 @@ export function keeperFault(text: string): Fault | undefined {
 export function kraftFault(text: string): Fault | undefined {
   // A description may speak of it.
   const said = text.replace(/^[^\S\n]*#.*/gm, "");
-  if (!signs.some((sign) => sign.test(said)) || /^[\s{]*["']?servers["']?\s*:/m.test(said)) return undefined;
+  if (!signs.some((sign) => sign.test(said)) || /^(?:[^\S\r\n]|\{)*["']?servers["']?\s*:/m.test(said)) return undefined;
   const sids = new Set([...text.matchAll(voter)].map(([, sid]) => sid));
   return [
     "isKraft",

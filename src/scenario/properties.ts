@@ -18,7 +18,7 @@ const blanks = { any: "\\s", java: " \\t\\f" } as const;
  */
 export function readProperties(text: string, blank: keyof typeof blanks = "any"): Property[] {
   const space = blanks[blank];
-  const [empty, front, back] = [`^[${space}]*(?:[#!]|$)`, `^[${space}]*`, `[${space}]+$`].map(
+  const [empty, front, back] = [`^[${space}]*(?:[#!]|$)`, `^[${space}]*`, `(?<![${space}])[${space}]+$`].map(
     (part) => new RegExp(part),
   );
   const pair = new RegExp(`^((?:\\\\.|[^\\\\=:${space}])*)[${space}]*[=:]?[${space}]*(.*)$`);

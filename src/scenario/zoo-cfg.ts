@@ -104,7 +104,7 @@ class Reader {
 
   /** The property as it is meant; that a server reads the comment, too, is reported where the value matters here. */
   withoutComment(property: Property): Property {
-    const [comment] = /\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
+    const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
     const matters = /^(?:(?:server|group|weight)\..*|tickTime|initLimit|syncLimit)$/.test(property.key);
     if (comment === undefined || !matters) return property;
     this.report(property, ["commentBehind"]);
