@@ -50,7 +50,7 @@ export function passagesIn(text: string): Passage[] {
 }
 
 /** A message that begins to list the members, the first behind its text; each of the others has a line of its own. */
-const listed = /[^\s#].*\bserver\.\d+=/;
+const listed = /^[\s#]*[^\s#].*\bserver\.\d+=/;
 
 /** Without what a mail, or a shell that waits for more of a text, puts before lines. */
 function linesOf(text: string): string[] {
