@@ -36,7 +36,7 @@ export async function benchLogs(program, print, median) {
 }
 
 /** Compares 3,000 daily files of one server with the same lines in one file. */
-export function benchRolledLogs(program, print, median, rounds = turns) {
+function benchRolledLogs(program, print, median) {
   const folder = mkdtempSync(join(tmpdir(), "zk-elect-bench-"));
   try {
     const [rolled, single] = [join(folder, "rolled"), join(folder, "zookeeper.log")];
@@ -50,7 +50,7 @@ export function benchRolledLogs(program, print, median, rounds = turns) {
     }
     for (const command of ["explain", "trace", "diagnose"]) {
       const time = (input) => run(process.execPath, [program, command, input, "-o", join(folder, "out")], [0, 1, 4]).ms;
-      const pairs = Array.from({ length: rounds }, () => [time(rolled), time(single)]);
+      const pairs = Array.from({ length: turns }, () => [time(rolled), time(single)]);
       const [many, one] = [0, 1].map((at) => median(pairs.map((pair) => pair[at])));
       print(
         `3,000 rolled logs: ${command}`,
