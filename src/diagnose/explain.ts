@@ -1,6 +1,5 @@
 /** One cause, one finding: what only follows from another finding is not told again, with a cure that would not help. */
 
-import type { Case } from "./case.ts";
 import { isOfCertificate } from "./certificates.ts";
 import { isOfExchanged } from "./exchanged.ts";
 import type { Finding } from "./finding.ts";
@@ -8,10 +7,11 @@ import type { Follows, Kind, Others } from "./follows.ts";
 import { ofConnections } from "./follows-connections.ts";
 import { ofService } from "./follows-service.ts";
 import { ofStarts } from "./follows-start.ts";
-import { leadershipOf } from "./leadership.ts";
 import { isOfNoDatabase } from "./no-database.ts";
 import { isOfOldList } from "./old-lists.ts";
+import { reportOrder } from "./order.ts";
 import { isOfHeldUp, isOfSasl, isToldWith } from "./relations.ts";
+import { findRootCauses } from "./root-causes.ts";
 import { isOfScaled } from "./scaled-down.ts";
 import { hasOtherCause, isOfSidecar } from "./sidecar-findings.ts";
 import { cutOffIn } from "./whom.ts";
@@ -28,16 +28,21 @@ const ofSilence: ReadonlySet<Kind> = new Set<Kind>([
 
 const follows: Follows = { ...ofStarts, ...ofConnections, ...ofService };
 
-/** The findings that no other one explains, and those that follow from them. */
-export function causesAmong(findings: readonly Finding[], about: Case): { causes: Finding[]; explained: Finding[] } {
-  const { leader } = leadershipOf(about);
-  const explained = new Set(
-    findings.filter((one) => {
-      const others = findings.filter((other) => other !== one && other.severity !== "note");
-      return isExplained(one, others, leader);
-    }),
-  );
-  return { causes: findings.filter((one) => !explained.has(one)), explained: [...explained] };
+/**
+ * Splits findings into the causes to report and the consequences to hide.
+ *
+ * @param leader the server that leads at the end of the logs, if any
+ */
+export function causesAmong(
+  findings: readonly Finding[],
+  leader: number | null,
+): { causes: Finding[]; explained: Finding[] } {
+  const followsFrom = (one: Finding, candidates: readonly Finding[]) => {
+    const others = candidates.filter((other) => other !== one && other.severity !== "note");
+    return isExplained(one, others, leader);
+  };
+  const roots = findRootCauses(findings, followsFrom, reportOrder(findings));
+  return { causes: findings.filter((one) => roots.has(one)), explained: findings.filter((one) => !roots.has(one)) };
 }
 
 function isExplained(one: Finding, all: readonly Finding[], leader: number | null): boolean {

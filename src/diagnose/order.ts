@@ -9,13 +9,16 @@ const severities: readonly Severity[] = ["error", "warning", "note"];
  * what several files say alike is one finding.
  */
 export function ordered(findings: readonly Finding[]): Finding[] {
+  return merged(findings).sort(reportOrder(findings));
+}
+
+/** Returns the comparator that sorts these findings for the report. */
+export function reportOrder(findings: readonly Finding[]): (a: Finding, b: Finding) => number {
   const isShut = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   // Who was to join is a stranger since then, however little the refusal itself weighs.
   const weight = ({ kind, severity }: Finding) =>
     severities.indexOf(isShut && kind === "reconfig-refused" ? "error" : severity);
-  return merged(findings).sort(
-    (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || timeOf(a) - timeOf(b),
-  );
+  return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || timeOf(a) - timeOf(b);
 }
 
 /** What is done about anything else may cost data for good. */

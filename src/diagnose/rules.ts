@@ -171,7 +171,7 @@ export function findingsOf(about: Case): ReturnType<typeof causesAmong> {
   const sure = about.isExcerpt ? once.filter((one) => !restsOnAbsence(one)) : once;
   const data = withEmptyLogs(sure, about);
   const all = withCured(withUncalled(withHolders(withOpenHosts(data, about), about)), about);
-  const { causes: left, explained } = causesAmong(all, about);
+  const { causes: left, explained } = causesAmong(all, leadershipOf(about).leader);
   const own = withSecondList(withMislaid(left, explained, about), explained, about);
   const isWell = all.every(({ severity }) => severity === "note");
   const isCalm = !about.isExcerpt && isWell && !leadershipOf(about).isSeen;
