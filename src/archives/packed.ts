@@ -4,9 +4,7 @@ import type { Fault } from "../problems/fault.ts";
 import { InputError } from "../problems/input-error.ts";
 import { shellWord } from "../render/command.ts";
 import { unpackingOf } from "./names.ts";
-import { BrokenArchive } from "./raw.ts";
 import { beginsTar } from "./tar.ts";
-import { unpacked } from "./unpacked.ts";
 
 /** What files begin with that are packed in a way that is not read here, and the command that unpacks them. */
 const packed: readonly (readonly [magic: string, kind: string, command: string])[] = [
@@ -48,12 +46,8 @@ const headLength = 512;
 
 export type ArchiveKind = "tar" | "tar.gz" | "zip";
 
-/** Which kind of archive begins so, of those that are read; undefined for anything else. */
-export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
-  // One that is empty has only its end.
-  if (/^504b(?:0304|0506)/.test(hex(head))) return documentOf(head) === undefined ? "zip" : undefined;
-  if (beginsTar(head)) return "tar";
-  return isPacked(head) && beginsTar(await unpackedHead(head)) ? "tar.gz" : undefined;
+export function beginsGzip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
 /** Whether it begins as gzip or zip. */
@@ -61,21 +55,7 @@ export function isPacked(head: Uint8Array): boolean {
   return /^(?:1f8b|504b)/.test(hex(head));
 }
 
-async function unpackedHead(head: Uint8Array): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  const all = async function* () {
-    yield head;
-  };
-  try {
-    for await (const part of unpacked(all())) parts.push(part);
-  } catch (error) {
-    // Its end is not there.
-    if (!(error instanceof BrokenArchive)) throw error;
-  }
-  return Buffer.concat(parts);
-}
-
-function hex(head: Uint8Array): string {
+export function hex(head: Uint8Array): string {
   return Buffer.from(head.subarray(0, headLength)).toString("hex");
 }
 
@@ -83,7 +63,7 @@ function latin(head: Uint8Array): string {
   return Buffer.from(head.subarray(0, headLength)).toString("latin1");
 }
 
-function documentOf(head: Uint8Array): string | undefined {
+export function documentOf(head: Uint8Array): string | undefined {
   return documents.find(([begin]) => begin.test(latin(head)))?.[1];
 }
 

@@ -5,10 +5,10 @@ import { InputError } from "../problems/input-error.ts";
 import { bounded } from "./bounded.ts";
 import { Bytes, Passes } from "./bytes.ts";
 import { type Found, type Stored, wantedOf } from "./contents.ts";
+import { beginsGzip } from "./packed.ts";
 import type { Raw } from "./raw.ts";
 import { mostMegabytes, type Room } from "./room.ts";
 import { tarMembers } from "./tar.ts";
-import { beginsGzip } from "./unpacked.ts";
 
 /** @param room for what is packed, or comes through a pipe: logs are read side by side, and not in the order in which they lie there */
 export async function filesInTar(

@@ -1,10 +1,7 @@
 import type { createGunzip } from "node:zlib";
 import { withHead } from "../encoding.ts";
+import { beginsGzip } from "./packed.ts";
 import { BrokenArchive } from "./raw.ts";
-
-export function beginsGzip(bytes: Uint8Array): boolean {
-  return bytes[0] === 0x1f && bytes[1] === 0x8b;
-}
 
 /** The bytes, unpacked when they begin as gzip does. */
 export async function* unpacked(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -1,8 +1,9 @@
 /** Which files may be archives, and how they begin. */
 
+import { archiveKindOf } from "../archives/archive-kind.ts";
 import { changesIn, withoutChanges } from "../archives/by-terminal.ts";
 import { isArchiveName, wholeOf } from "../archives/names.ts";
-import { type ArchiveKind, archiveKindOf, isPacked } from "../archives/packed.ts";
+import { type ArchiveKind, isPacked } from "../archives/packed.ts";
 import type { Raw } from "../archives/raw.ts";
 import { unpacked } from "../archives/unpacked.ts";
 import { textOf, withHead } from "../encoding.ts";

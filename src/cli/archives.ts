@@ -1,8 +1,8 @@
 /** Archives as directories: what lies in them is found and read as files below a directory are. */
 
+import { archiveKindOf } from "../archives/archive-kind.ts";
 import type { Contents } from "../archives/contents.ts";
 import { isArchiveName } from "../archives/names.ts";
-import { archiveKindOf } from "../archives/packed.ts";
 import { Room } from "../archives/room.ts";
 import { textOf } from "../encoding.ts";
 import type { LogWarning } from "../logs/record.ts";
