@@ -7,14 +7,15 @@ import { dirname, join, normalize } from "node:path";
 import { expect, test } from "vitest";
 
 /** What every other folder may import. */
-const ground = ["problems", "zxid.ts", "encoding.ts", "copied.ts"];
+const ground = ["problems", "text", "zxid.ts", "encoding.ts", "copied.ts"];
 
 /** `*` is a protocol: within `protocols/` the same one, elsewhere any. */
 const table: Record<string, string> = {
   "zxid.ts": "",
   "encoding.ts": "",
   "copied.ts": "",
-  problems: "zxid.ts",
+  text: "",
+  problems: "zxid.ts text",
   trace: "valibot @valibot/to-json-schema",
   logs: "trace",
   archives: "render",
@@ -68,7 +69,7 @@ const table: Record<string, string> = {
     simulation diagnose scenario compare render locales logs trace chalk virtual:page`,
   // Types alone: what events of a run a program can tell apart.
   "app/run-event.ts": "protocols/*/rules trace",
-  library: "app app/run-event.ts protocols/zookeeper/simulation simulation scenario render locales logs trace",
+  library: "app app/run-event.ts archives protocols/zookeeper/simulation simulation scenario render locales logs trace",
   "index.ts": "app app/run-event.ts library protocols/zookeeper/explain simulation scenario locales trace",
   cli: `app archives simulation diagnose scenario compare render locales logs trace ../package.json chalk commander
     cli/documents.ts virtual:document-schemas`,

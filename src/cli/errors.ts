@@ -5,6 +5,7 @@ import type { Language } from "../locales/languages.ts";
 import { worded } from "../locales/worded.ts";
 import type { Fault } from "../problems/fault.ts";
 import { formatProblem, InputError, type PlacedFault } from "../problems/input-error.ts";
+import { maskFault } from "../problems/mask-faults.ts";
 import type { Phrase } from "../problems/phrase.ts";
 import { summedUp } from "../problems/summed-up.ts";
 import { ClosedPipe, type Io } from "./io.ts";
@@ -51,7 +52,7 @@ export function report(error: unknown, io: Io, language: Language): number {
   if (error instanceof ClosedPipe) return exitCode.done;
   const texts = problemsOf(language);
   const tell = ({ fault, ...place }: PlacedFault) => {
-    io.stderr.write(`zk-elect: ${formatProblem({ ...place, message: worded(fault, texts) })}\n`);
+    io.stderr.write(`zk-elect: ${formatProblem({ ...place, message: worded(maskFault(fault), texts) })}\n`);
   };
   const faults = faultsOf(error);
   if (faults) {

@@ -2,6 +2,7 @@ import type { LogMessages } from "../locales/en/logs.ts";
 import type { LogSource } from "../logs/read-log.ts";
 import type { LogWarning } from "../logs/record.ts";
 import { formatProblem } from "../problems/input-error.ts";
+import { maskSecretsIn } from "../text/mask-secrets.ts";
 import type { Io } from "./io.ts";
 import { Progress } from "./progress.ts";
 
@@ -50,7 +51,7 @@ export class LogNotes {
   warn(warning: LogWarning): void {
     const { file, line, args } = warning;
     if (args[0] === "told") return;
-    const message = this.words.warning(warning);
+    const message = this.words.warning(maskSecretsIn(warning));
     const told = this.#files.get(message) ?? new Set();
     this.#files.set(message, told.add(file));
     if (told.size > mostAlike) return;

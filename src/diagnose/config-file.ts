@@ -1,9 +1,11 @@
 /** A zoo.cfg or dynamic file as it is written, wrong lines and all: what is wrong with it is found elsewhere. */
+
 import { countFromZero, sidOfName } from "../logs/server-name.ts";
 import type { Neighbours } from "../scenario/compose.ts";
 import type { Ignored } from "../scenario/entry-point.ts";
 import { type Property, readProperties } from "../scenario/properties.ts";
 import { parseServerAddress, type ServerAddress } from "../scenario/server-address.ts";
+import { maskSecrets } from "../text/mask-secrets.ts";
 import { unseen } from "./as-java.ts";
 import type { Evidence } from "./finding.ts";
 import { windowsLineIn, withRealEnds } from "./line-ends.ts";
@@ -120,7 +122,8 @@ export function readConfigFile(file: string, written: string): ConfigFile {
  * @param text of the file
  */
 export function configOf(name: string, file: string, properties: readonly Property[], text: string): ConfigFile {
-  const written = text.split(/\r\n|\r|\n/);
+  // Masked as a whole, because the key of a secret can be on another line than its value.
+  const written = maskSecrets(text).split(/\r\n|\r|\n/);
   const lines: ConfigLine[] = [];
   const servers = new Map<number, ConfigServer>();
   const twice: { id: number; evidence: Evidence[] }[] = [];

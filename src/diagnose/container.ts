@@ -1,6 +1,8 @@
 /** A container as a docker-compose file or a command sets it up. */
+
 import type { ComposeServer, Scaled } from "../scenario/compose.ts";
 import type { Setup } from "../scenario/images.ts";
+import { maskSecrets } from "../text/mask-secrets.ts";
 import type { Evidence } from "./finding.ts";
 import type { MyidFile } from "./myid-file.ts";
 import { evidenceAt } from "./occurrence.ts";
@@ -38,7 +40,7 @@ export function containerOf(
 }
 
 export function lineOf(file: string, line: number, text: string): Evidence {
-  return evidenceAt(file, line - 1, text.split("\n")[line - 1]);
+  return evidenceAt(file, line - 1, maskSecrets(text).split("\n")[line - 1]);
 }
 
 /** How these servers are set up, or all containers alike; undefined where their images are not known, or differ. */

@@ -1,3 +1,4 @@
+import { maskSecrets } from "../text/mask-secrets.ts";
 import type { Entry, Pattern } from "./record.ts";
 
 /** Longest text of a message that is kept: enough to know the line again. */
@@ -15,10 +16,14 @@ export function failure(signature: string, words: readonly string[], expression:
     const { groups = {} } = found;
     const args: Record<string, string> = {};
     for (const name in groups) if (groups[name] !== undefined) args[name] = groups[name];
-    args["text"] = message.length > maxText ? `${message.slice(0, maxText)}…` : message;
+    args["text"] = message.length > maxText ? shorten(maskSecrets(message)) : message;
     return { kind: "failure", signature, args };
   };
   return { words, parse };
+}
+
+function shorten(text: string): string {
+  return text.length > maxText ? `${text.slice(0, maxText)}…` : text;
 }
 
 /** What a line says, and what its thread tells: that the server has no port for clients; of a leader's, whom it serves. */

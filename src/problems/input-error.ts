@@ -1,4 +1,5 @@
 import type { Fault } from "./fault.ts";
+import { maskFault } from "./mask-faults.ts";
 import { printable } from "./show.ts";
 import { messageOf } from "./wording.ts";
 
@@ -25,13 +26,17 @@ export interface PlacedFault extends Place {
   fault: Fault;
 }
 
+/** Keeps an error from being empty if a bug leaves it without a fault. */
+const noReason: PlacedFault = { fault: ["internalError", "the input was rejected without a reason"] };
+
 /** Bad input (exit code 2). Holds every problem found, in the order they stand in the input. */
 export class InputError extends Error {
   readonly problems: readonly Problem[];
   /** What the problems say, in no language. */
   readonly faults: readonly PlacedFault[];
 
-  constructor(faults: readonly PlacedFault[]) {
+  constructor(found: readonly PlacedFault[]) {
+    const faults = found.length > 0 ? found.map(maskFault) : [noReason];
     const problems = faults.map(({ fault, ...place }) => ({ ...place, message: messageOf(fault) }));
     super(problems.map(formatProblem).join("\n"));
     this.name = "InputError";

@@ -1,4 +1,5 @@
-/** Values and lists as error messages quote them: one line, no control characters, never long. */
+/** Values and lists as error messages quote them: one line, no control characters, no secrets, never long. */
+import { maskSecrets } from "../text/mask-secrets.ts";
 import type { Sids } from "./fault.ts";
 import type { Phrase } from "./phrase.ts";
 
@@ -44,7 +45,8 @@ export function safeJson(json: string): string {
   return steering.test(json) ? json.replace(eachSteering, (char) => printable(char)) : json;
 }
 
-function shorten(text: string): string {
+function shorten(written: string): string {
+  const text = maskSecrets(written);
   return text.length > maxQuoted ? `${text.slice(0, maxQuoted)}…` : text;
 }
 

@@ -2,6 +2,7 @@
 
 import type { Fault } from "../problems/fault.ts";
 import { InputError, type PlacedFault } from "../problems/input-error.ts";
+import { maskFaultsBySource } from "../problems/mask-faults.ts";
 import { quote } from "../problems/show.ts";
 import { maxZxid } from "../zxid.ts";
 import { refuseUnread } from "./beside-list.ts";
@@ -52,6 +53,15 @@ export const maxLength = 5_000_000;
  */
 export async function readDescription(text: string, file: string): Promise<Description> {
   if (text.length > maxLength) refuseLong(text, file);
+  try {
+    const description = await parseDescription(text, file);
+    return { ...description, faults: maskFaultsBySource(description.faults, text) };
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(maskFaultsBySource(error.faults, text)) : error;
+  }
+}
+
+async function parseDescription(text: string, file: string): Promise<Description> {
   const content = tidied(text.replace(/^\ufeff/, ""));
   const page = tablesOfPage(content);
   const onPage = page === undefined ? undefined : readTable(page, file);

@@ -1,5 +1,6 @@
 import type { Entry, LogRecord } from "../../../logs/record.ts";
 import type { Timed } from "../../../logs/timed.ts";
+import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../../trace/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Effect } from "../election/messages.ts";
@@ -121,7 +122,10 @@ export class Replica {
         // Of several lines about it the first that says why counts.
         if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
           const { cause = "" } = record;
-          this.#leaving = { reason: reasonOf(entry, cause, this.#phases.isServing), detail: cause || entry.reason };
+          this.#leaving = {
+            reason: reasonOf(entry, cause, this.#phases.isServing),
+            detail: maskSecrets(cause || entry.reason),
+          };
         }
         break;
       case "exit":

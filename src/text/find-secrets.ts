@@ -1,0 +1,151 @@
+/**
+ * Finds passwords and other secrets in text. The scan is linear: it looks only a fixed distance around a key, and resumes after
+ * each value.
+ */
+
+/** A range of offsets; `to` is exclusive. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Matches every text that can contain a secret. Most texts do not, and are not scanned. */
+const hint = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |密码/i;
+
+/** `ssl.keyStore.password`, `ZOO_SERVER_PASSWORDS`, `DB_PASSWORD_2`, `-storepass`, but not `PASSWORD_FILE` or `passwordPath`. */
+const passwordKey =
+  /(?:pass(?:word|wd|phrase)s?(?:_(?!file|path|dir)[a-z\d]+)?|pwd|(?:^|[_.-]|store|key)pass|密码)\d*$/i;
+const otherKey =
+  /(?:secret|token|credential|super_?digest|authorization|(?:api|access|secret|private)[_.-]?key)s?\d*$/i;
+/** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
+const jaasKey = /^user_./;
+
+/** Maximum number of characters that are examined before a key, and at the end of a key. */
+const lookBehind = 80;
+
+const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
+const spaces = /[ \t]+(?![ \t-])/y;
+/** Leads from the name to the value of a pair in Kubernetes YAML, JSON or Hadoop-style XML. */
+const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
+const xmlValue = /(?:<\/name>\s*<value)?>/y;
+/** The rest of a pair that has its value before its name. */
+const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
+/** Credentials that have no key, by the word before them. The group is the secret. */
+const credentials: ReadonlyMap<string, RegExp> = new Map([
+  ["digest", /[ :]["']?[^\s:]{1,80}:(\S+)/dy],
+  ["-u", / ["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
+  ["--user", /[ =]["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
+]);
+const urlPassword = /:\/\/[^\s:/@]{0,80}:([^\s/]{1,200})@/dy;
+
+const javaException = /(?:[a-z]\w{0,40}\.){2,12}[\w$]{0,80}(?:Exception|Error)\b/y;
+const port = /:\d{1,5}\b/y;
+const openingQuote = /\\?["']|“/y;
+
+const lineEnd = /[\r\n]/g;
+const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
+const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
+const closingQuotes: Readonly<Record<string, RegExp>> = {
+  // A quote that more text follows directly does not end the value: 'it''s', "a"b.
+  '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
+  "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
+  '\\"': /(?<!\\)\\"|[\r\n]/g,
+  "\\'": /\\'|[\r\n]/g,
+  "“": /[”\r\n]/g,
+};
+const nextLine = /\r?\n([ \t]*)/y;
+
+/** Returns where the secrets in a text are, in order and without overlaps. A secret can span several lines. */
+export function findSecrets(text: string): Span[] {
+  if (!hint.test(text)) return [];
+  const spans: Span[] = [];
+  const words = /[\w.-]+|密码/g;
+  for (let word = words.exec(text); word; word = words.exec(text)) {
+    const span = secretAfter(text, word[0], word.index);
+    if (!span || span.to <= span.from) continue;
+    spans.push(span);
+    words.lastIndex = span.to;
+  }
+  return spans;
+}
+
+function isSecretKey(word: string): boolean {
+  const end = word.slice(-lookBehind);
+  return passwordKey.test(end) || otherKey.test(end) || jaasKey.test(word);
+}
+
+/** Returns the secret that the word at `start` introduces, if any. */
+function secretAfter(text: string, word: string, start: number): Span | undefined {
+  const end = start + word.length;
+  if (isSecretKey(word)) return valueOfKey(text, word, start);
+  const found = matchAt(word === "value" ? valueThenName : (credentials.get(word) ?? urlPassword), text, end);
+  const [from, to] = found?.indices?.[1] ?? [];
+  if (from === undefined || to === undefined) return undefined;
+  if (word !== "value") return { from, to };
+  // Unless the value opens its list item, the name that follows belongs to the next pair.
+  return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
+}
+
+/** Returns the value of the secret key at `start`, or undefined if the word is not used as a key there. */
+function valueOfKey(text: string, key: string, start: number): Span | undefined {
+  const end = start + key.length;
+  const before = textBefore(text, start);
+  const after = (pattern: RegExp) => (matchAt(pattern, text, end) ? pattern.lastIndex : undefined);
+
+  const inXml = /<(?:name>)?$/.test(before) ? after(xmlValue) : undefined;
+  if (inXml !== undefined) return { from: inXml, to: search(/[<\r\n]/g, text, inXml) };
+
+  const paired = after(pairedValue);
+  if (paired !== undefined) {
+    const indent = /\n([ \t]*)\S+[ \t]*$/.exec(text.slice(end, paired))?.[1];
+    return indent === undefined ? inlineValue(text, paired, nextSetting) : blockValue(text, paired, indent.length);
+  }
+
+  const isOption = key.startsWith("-");
+  const prefix = /(?:^|[\r\n])([ \t\ufeff]*(?:[-#] *|export )?)["']?$/.exec(before)?.[1];
+  const beginsLine = prefix !== undefined && !isOption;
+  // Options and Java properties can have a space in place of the equals sign.
+  const from = after(separator) ?? (isOption || (beginsLine && /\w[._]\w/.test(key)) ? after(spaces) : undefined);
+  if (from === undefined || matchAt(javaException, text, from)) return undefined;
+  const sign = text.slice(end, from);
+  const isPathOrHost = before.endsWith("/") || (matchAt(port, text, end) && !passwordKey.test(key.slice(-lookBehind)));
+  if (sign.startsWith(":") && isPathOrHost) return undefined;
+
+  if (beginsLine) return blockValue(text, from, sign.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
+  // In -e "KEY=two words", the quote before the key encloses the value too.
+  const enclosing = /^\\?["']/.test(sign) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
+  const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
+  return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : nextSetting));
+}
+
+/** Returns a value within a line: the text between its quotes, or up to `terminator` if it has none. */
+function inlineValue(text: string, from: number, terminator: RegExp): Span {
+  const quote = matchAt(openingQuote, text, from)?.[0] ?? "";
+  const start = from + quote.length;
+  return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
+}
+
+/** Returns the rest of a line, with the lines that continue it: after a backslash, or indented by more than `indent`. */
+function blockValue(text: string, from: number, indent: number): Span {
+  let to = search(lineEnd, text, from);
+  for (let next = matchAt(nextLine, text, to); next; next = matchAt(nextLine, text, to)) {
+    if (text[to - 1] !== "\\" && (next[1] ?? "").length <= indent) break;
+    to = search(lineEnd, text, to + next[0].length);
+  }
+  return { from, to };
+}
+
+function textBefore(text: string, offset: number): string {
+  return text.slice(Math.max(0, offset - lookBehind), offset);
+}
+
+/** Runs a sticky pattern at an offset. */
+function matchAt(pattern: RegExp, text: string, offset: number): RegExpExecArray | null {
+  pattern.lastIndex = offset;
+  return pattern.exec(text);
+}
+
+/** Returns the offset of the next match of a global pattern, or the end of the text. */
+function search(pattern: RegExp, text: string, offset: number): number {
+  return matchAt(pattern, text, offset)?.index ?? text.length;
+}

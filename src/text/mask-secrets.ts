@@ -1,0 +1,53 @@
+/**
+ * Masks passwords and other secrets in input that is quoted in a result, an error or a note. Mask a text before shortening or
+ * escaping it, because both can separate a value from its key.
+ */
+import { findSecrets, type Span } from "./find-secrets.ts";
+
+/** Has a fixed length, so that it does not show the length of the secret. */
+const mask = "***";
+
+/** Returns the text with each secret replaced by `***`. Line numbers stay the same. */
+export function maskSecrets(text: string): string {
+  return maskSpans(text, findSecrets(text));
+}
+
+/**
+ * Returns a copy of plain data with every string masked.
+ *
+ * @param maskText replaces {@link maskSecrets} for strings that need more context
+ */
+export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = maskSecrets): T {
+  if (typeof data === "string") return maskText(data) as T;
+  if (Array.isArray(data)) return data.map((item) => maskSecretsIn(item, maskText)) as T;
+  if (typeof data !== "object" || data === null) return data;
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, maskSecretsIn(value, maskText)])) as T;
+}
+
+/**
+ * Returns a function that masks an excerpt of the source, even if the key of the secret is outside the excerpt. The function takes
+ * the offset from which to look for the excerpt. Returns undefined if the source has no secrets.
+ */
+export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
+  const secrets = findSecrets(source);
+  if (secrets.length === 0) return undefined;
+  return (excerpt, offset) => {
+    const later = source.indexOf(excerpt, offset);
+    const start = later >= 0 ? later : source.lastIndexOf(excerpt, offset);
+    if (start < 0) return excerpt;
+    const overlaps = secrets
+      .filter(({ from, to }) => to > start && from < start + excerpt.length)
+      .map(({ from, to }) => ({ from: Math.max(0, from - start), to: to - start }));
+    return maskSpans(excerpt, overlaps);
+  };
+}
+
+function maskSpans(text: string, spans: readonly Span[]): string {
+  let masked = "";
+  let end = 0;
+  for (const { from, to } of spans) {
+    masked += text.slice(end, from) + text.slice(from, to).replace(/\S[^\r\n]*/g, mask);
+    end = to;
+  }
+  return masked + text.slice(end);
+}
