@@ -10,7 +10,7 @@ setWording(worded);
 export { builtin, readScenario } from "./app/descriptions.ts";
 export type { RunEvent } from "./app/run-event.ts";
 export { type CompareOptions, compare } from "./library/compare.ts";
-export { type DiagnoseOptions, diagnose, type Files, type TraceLogsOptions, traceLogs } from "./library/logs.ts";
+export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/logs.ts";
 export type { Settings, TextOptions } from "./library/options.ts";
 export type {
   ClusterDescription,
@@ -22,6 +22,7 @@ export type {
   ZxidText,
 } from "./library/scenario.ts";
 export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
+export type { Files } from "./library/sources.ts";
 export {
   type ExplainOptions,
   explain,

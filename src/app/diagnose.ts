@@ -13,7 +13,9 @@ import type { LogRecord, LogWarning } from "../logs/record.ts";
 import type { Zone } from "../logs/zone.ts";
 import type { Fault } from "../problems/fault.ts";
 import { InputError, type PlacedFault } from "../problems/input-error.ts";
+import { maskFault } from "../problems/mask-faults.ts";
 import { Tally } from "../protocols/zookeeper/replay/tally.ts";
+import { maskSecretsIn } from "../text/mask-secrets.ts";
 import { otherFault, toldApart } from "./diagnose-files.ts";
 import { readElections } from "./elections.ts";
 import { openEnsembles } from "./open-logs.ts";
@@ -39,6 +41,10 @@ export interface DiagnosisChoice {
   readonly guessed?: ReadonlySet<string> | undefined;
   /** Whether some that should be there were lost, as with the end of an archive. */
   readonly isCut?: boolean | undefined;
+  /** Problems with paths that the caller could not turn into files. */
+  readonly absent?: readonly PlacedFault[] | undefined;
+  /** Whether a file can be read only once, like standard input. */
+  readonly hasStream?: boolean | undefined;
 }
 
 /** What reading has to say before the diagnosis is there. */
@@ -53,13 +59,31 @@ export interface DiagnosisNotes {
  *
  * @param open opens each file in turn; what is damaged in it is told to `warn`
  * @param zone of times that do not say theirs
+ * @returns a result in which secrets are masked
+ * @throws InputError if no file has anything to diagnose
  */
 export async function diagnose(
   files: readonly string[],
   open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
   zone: Zone,
   notes: DiagnosisNotes,
-  { ignored = new Set(), since, until, guessed = new Set(), isCut = false }: DiagnosisChoice = {},
+  choice: DiagnosisChoice = {},
+): Promise<Diagnosed> {
+  const { diagnosis, others, faults } = await diagnoseFiles(files, open, zone, notes, choice);
+  const refused = [...(choice.absent ?? []), ...faults];
+  if (isEmpty(diagnosis)) {
+    const reasons = [...refused, ...others];
+    throw new InputError(reasons.length > 0 ? reasons : files.map((file) => ({ file, fault: ["notLog"] })));
+  }
+  return { diagnosis: maskSecretsIn(diagnosis), others: others.map(maskFault), faults: refused.map(maskFault) };
+}
+
+async function diagnoseFiles(
+  files: readonly string[],
+  open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
+  zone: Zone,
+  notes: DiagnosisNotes,
+  { ignored = new Set(), since, until, guessed = new Set(), isCut = false, hasStream = false }: DiagnosisChoice,
 ): Promise<Diagnosed> {
   const assumed = new Map<string, Assumed[]>();
   const silent = new Set<string>();
@@ -130,11 +154,13 @@ export async function diagnose(
     diagnoses.push(diagnoser.diagnose(tally.elections, isTold));
   }
   chosen.check();
-  const groups = groupsIn(diagnoses, files);
+  const groups = hasStream ? undefined : groupsIn(diagnoses, files);
   if (groups) {
     // That they are of several ensembles the first records did not show: each is read again by itself.
     const silent = { warn: () => {}, skew: () => {} };
-    const again = groups.map((group) => diagnose(group, open, zone, silent, { ignored, since, until, guessed, isCut }));
+    const again = groups.map((group) =>
+      diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
+    );
     const each = (await Promise.all(again)).map(({ diagnosis }) => diagnosis);
     return { diagnosis: together(each, groups), others, faults };
   }
@@ -171,7 +197,7 @@ function withUnread(diagnosis: Diagnosis, others: readonly PlacedFault[]): Diagn
 }
 
 /** Whether nothing was found that could be judged. */
-export function isEmpty({ looked: { logs, configs, myids, answers, dataFiles } }: Pick<Diagnosis, "looked">): boolean {
+function isEmpty({ looked: { logs, configs, myids, answers, dataFiles } }: Pick<Diagnosis, "looked">): boolean {
   return logs + configs + myids + answers + dataFiles === 0;
 }
 

@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-import { diagnose, isEmpty } from "../app/diagnose.ts";
+import { diagnose } from "../app/diagnose.ts";
 import { diagnosisText } from "../app/diagnosis-text.ts";
 import { isDataName } from "../diagnose/data-files.ts";
 import { isEpochFile } from "../diagnose/epoch-files.ts";
@@ -62,7 +62,11 @@ async function run(paths: readonly string[], options: Options, given: Io): Promi
     notes.warn(warning);
   });
   const { files, faults: absent } = findEach(paths, io, isBeside);
-  const { diagnosis, others, faults } = await diagnose(
+  const {
+    diagnosis,
+    others,
+    faults: refused,
+  } = await diagnose(
     files,
     (file, warn) => notes.watching(openLog(file, io, warn)),
     options.tz ?? 0,
@@ -76,11 +80,9 @@ async function run(paths: readonly string[], options: Options, given: Io): Promi
       until: momentOf("until", options.until, options.tz),
       guessed: new Set(files.filter((file) => !paths.includes(file) && (isManifest(file) || isCopied(file)))),
       isCut,
+      absent,
     },
-  );
-  notes.end();
-  const refused = [...absent, ...faults];
-  if (isEmpty(diagnosis)) throw new InputError([...refused, ...others]);
+  ).finally(() => notes.end());
   const texts = problemsOf(languageFor(options.lang, io.env));
   for (const { fault, ...place } of summedUp([...refused, ...others])) {
     io.stderr.write(`zk-elect: ${formatProblem({ ...place, message: worded(fault, texts) })}\n`);

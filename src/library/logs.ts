@@ -2,16 +2,13 @@ import { diagnose as diagnoseFiles } from "../app/diagnose.ts";
 import { diagnosisText } from "../app/diagnosis-text.ts";
 import { traceElections } from "../app/elections.ts";
 import { openLogs } from "../app/open-logs.ts";
-import type { LogSource } from "../logs/read-log.ts";
 import type { Zone } from "../logs/zone.ts";
 import { InputError } from "../problems/input-error.ts";
 import type { TraceEvent, TraceLine } from "../trace/events.ts";
 import { formatOf, type TextOptions } from "./options.ts";
 import type { Run } from "./simulate.ts";
+import { type Files, isStream, openFile } from "./sources.ts";
 import { styleOf } from "./style.ts";
-
-/** Files by their names, which say what is a myid file, and which server a log is of. */
-export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
 /** The options of `zk-elect trace`. */
 export interface TraceLogsOptions {
@@ -31,7 +28,7 @@ export interface TraceLogsOptions {
 export async function traceLogs(files: Files, { all, election, zone = 0 }: TraceLogsOptions = {}): Promise<Run> {
   checkFiles(files);
   const known = { members: [], timing: {}, zone };
-  const sources = Object.keys(files).map((file) => sourceOf(file, files));
+  const sources = Object.keys(files).map((file) => openFile(file, files, () => {}));
   const logs = await openLogs(sources, known, { warn: () => {} });
   if (logs.logged.size === 0 || logs.alone.length > 0) {
     throw new InputError(logs.known.files.map((file) => ({ file, fault: ["notServerLog"] })));
@@ -72,22 +69,19 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
   const style = styleOf(options);
   checkFiles(files);
   const notes = { warn: () => {}, skew: () => {} };
-  const { diagnosis, others } = await diagnoseFiles(Object.keys(files), (file) => sourceOf(file, files), zone, notes);
-  const { logs, configs, myids } = diagnosis.looked;
-  if (logs + configs + myids === 0) throw new InputError(others);
+  const { diagnosis } = await diagnoseFiles(
+    Object.keys(files),
+    (file, warn) => openFile(file, files, warn),
+    zone,
+    notes,
+    {
+      hasStream: Object.values(files).some(isStream),
+    },
+  );
   return diagnosisText(diagnosis, format, () => style);
 }
 
 /** @throws InputError when there is none */
 function checkFiles(files: Files): void {
   if (Object.keys(files ?? {}).length === 0) throw new InputError([{ path: "files", fault: ["emptyFile"] }]);
-}
-
-function sourceOf(file: string, files: Files): LogSource {
-  const content = files[file] ?? "";
-  return { file, chunks: typeof content === "string" || content instanceof Uint8Array ? whole(content) : content };
-}
-
-async function* whole(content: string | Uint8Array): AsyncGenerator<Uint8Array> {
-  yield typeof content === "string" ? new TextEncoder().encode(content) : content;
 }

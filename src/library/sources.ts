@@ -1,0 +1,66 @@
+/** Opens the files that a caller of the library passes in memory, as the command opens files on disk. */
+import { beginsGzip, readableBytes } from "../archives/packed.ts";
+import { withHead } from "../encoding.ts";
+import type { LogSource } from "../logs/read-log.ts";
+import type { LogWarning } from "../logs/record.ts";
+import { InputError } from "../problems/input-error.ts";
+
+type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
+
+/** Files by their names, which say what is a myid file, and which server a log is of. */
+export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
+
+/** Opens one of the files. Reading it throws an InputError if there is no such file, or if it is not text or gzipped text. */
+export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
+  return { file, chunks: readableBytes(file, bytesOf(file, files, warn)) };
+}
+
+/** Returns whether the content is a stream, which can be read only once. */
+export function isStream(content: Content): content is AsyncIterable<Uint8Array> {
+  return typeof content !== "string" && !(content instanceof Uint8Array);
+}
+
+async function* bytesOf(file: string, files: Files, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
+  if (!Object.hasOwn(files, file)) throw new InputError([{ file, fault: ["refused", ["ENOENT"]] }]);
+  const chunks = withHead(chunksOf(files[file] ?? ""), 2);
+  for await (const first of chunks) {
+    if (beginsGzip(first)) yield* gunzip(first, chunks, () => warn({ file, kind: "broken-archive", args: [] }));
+    else {
+      yield first;
+      yield* chunks;
+    }
+  }
+}
+
+async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
+  if (isStream(content)) yield* content;
+  else yield typeof content === "string" ? new TextEncoder().encode(content) : content;
+}
+
+/** Compressed bytes per step. Small, so that the output of one step fits in memory. */
+const stepBytes = 16 << 10;
+
+/** Unpacks gzip as far as it is intact. It avoids node:zlib, because the library is also bundled for browsers. */
+async function* gunzip(
+  first: Uint8Array,
+  rest: AsyncIterable<Uint8Array>,
+  onBroken: () => void,
+): AsyncGenerator<Uint8Array> {
+  const { readable, writable } = new DecompressionStream("gzip");
+  const writer = writable.getWriter();
+  const write = async (chunk: Uint8Array) => {
+    for (let at = 0; at < chunk.length; at += stepBytes)
+      await writer.write(new Uint8Array(chunk.subarray(at, at + stepBytes)));
+  };
+  const feed = async () => {
+    await write(first);
+    for await (const chunk of rest) await write(chunk);
+    await writer.close();
+  };
+  feed().catch((error: unknown) => writer.abort(error).catch(() => {}));
+  try {
+    yield* readable;
+  } catch {
+    onBroken();
+  }
+}
