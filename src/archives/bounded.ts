@@ -1,17 +1,8 @@
 /** Keeps from unpacking without end what was made to fill memories and disks. */
 import type { Fault } from "../problems/fault.ts";
 import { InputError } from "../problems/input-error.ts";
+import { isTooMuch } from "./unpack-limit.ts";
 import { unpacked } from "./unpacked.ts";
-
-/** So much, in bytes, may come of anything that is packed. */
-export const harmless = 256 << 20;
-/** Beyond that no more than so many times what it is packed: logs become 10 to 50 times as much. */
-export const mostTimes = 250;
-
-/** Whether something unpacks to more than logs do. */
-export function isTooMuch(made: number, packed: number): boolean {
-  return made > harmless && made > packed * mostTimes;
-}
 
 /**
  * The bytes, unpacked.

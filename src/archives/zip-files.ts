@@ -2,11 +2,12 @@
 import { constants, inflateRawSync } from "node:zlib";
 import type { Fault } from "../problems/fault.ts";
 import { InputError } from "../problems/input-error.ts";
-import { bounded, isTooMuch } from "./bounded.ts";
+import { bounded } from "./bounded.ts";
 import { Near } from "./bytes.ts";
 import { type Found, headBytes, type Stored, wantedOf } from "./contents.ts";
 import { BrokenArchive, type Raw } from "./raw.ts";
 import type { Room } from "./room.ts";
+import { isTooMuch } from "./unpack-limit.ts";
 import { inflated } from "./unpacked.ts";
 import { packedFrom, type ZipMember, zipMembers } from "./zip.ts";
 

@@ -1,5 +1,6 @@
 /** Opens the files that a caller of the library passes in memory, as the command opens files on disk. */
-import { beginsGzip, readableBytes } from "../archives/packed.ts";
+import { beginsGzip, readableBytes, unpackingWith } from "../archives/packed.ts";
+import { isTooMuch } from "../archives/unpack-limit.ts";
 import { withHead } from "../encoding.ts";
 import type { LogSource } from "../logs/read-log.ts";
 import type { LogWarning } from "../logs/record.ts";
@@ -24,7 +25,7 @@ async function* bytesOf(file: string, files: Files, warn: (warning: LogWarning) 
   if (!Object.hasOwn(files, file)) throw new InputError([{ file, fault: ["refused", ["ENOENT"]] }]);
   const chunks = withHead(chunksOf(files[file] ?? ""), 2);
   for await (const first of chunks) {
-    if (beginsGzip(first)) yield* gunzip(first, chunks, () => warn({ file, kind: "broken-archive", args: [] }));
+    if (beginsGzip(first)) yield* gunzip(file, first, chunks, warn);
     else {
       yield first;
       yield* chunks;
@@ -42,15 +43,20 @@ const stepBytes = 16 << 10;
 
 /** Unpacks gzip as far as it is intact. It avoids node:zlib, because the library is also bundled for browsers. */
 async function* gunzip(
+  file: string,
   first: Uint8Array,
   rest: AsyncIterable<Uint8Array>,
-  onBroken: () => void,
+  warn: (warning: LogWarning) => void,
 ): AsyncGenerator<Uint8Array> {
   const { readable, writable } = new DecompressionStream("gzip");
   const writer = writable.getWriter();
+  let [packed, unpacked] = [0, 0];
   const write = async (chunk: Uint8Array) => {
-    for (let at = 0; at < chunk.length; at += stepBytes)
-      await writer.write(new Uint8Array(chunk.subarray(at, at + stepBytes)));
+    for (let at = 0; at < chunk.length; at += stepBytes) {
+      const step = new Uint8Array(chunk.subarray(at, at + stepBytes));
+      packed += step.length;
+      await writer.write(step);
+    }
   };
   const feed = async () => {
     await write(first);
@@ -59,8 +65,14 @@ async function* gunzip(
   };
   feed().catch((error: unknown) => writer.abort(error).catch(() => {}));
   try {
-    yield* readable;
+    for await (const piece of readable) {
+      unpacked += piece.length;
+      if (isTooMuch(unpacked, packed)) break;
+      yield piece;
+    }
   } catch {
-    onBroken();
+    warn({ file, kind: "broken-archive", args: [] });
   }
+  if (isTooMuch(unpacked, packed))
+    throw new InputError([{ file, fault: ["unpacksToMore", unpackingWith("gzip -dk", file)] }]);
 }
