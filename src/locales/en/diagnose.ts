@@ -31,9 +31,21 @@ import { leftOutFinding } from "./left-out.ts";
 import { machineFindings } from "./machine-findings.ts";
 import { mishapFindings } from "./mishaps.ts";
 import { inPast } from "./past.ts";
+import {
+  changeFiles,
+  folders,
+  freeDiskSpace,
+  joinIfUsed,
+  nameServers,
+  oneAtATime,
+  rebuildFrom,
+  rescueOverwritten,
+  restart,
+  restoreLostData,
+  resyncFromLeader,
+} from "./procedures.ts";
 import { serverFindings, serves, speech } from "./server-findings.ts";
 import { abortCures, settingCures, unfitCure } from "./start-cures.ts";
-import { changeFiles, folders, freeDiskSpace, joinIfUsed, nameServers, oneAtATime, rebuildFrom, rescueOverwritten, restart, restoreLostData, resyncFromLeader } from "./procedures.ts";
 
 const connect: Record<ConnectCause, string> = {
   refused: "the connection is refused",

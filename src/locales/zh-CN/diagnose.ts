@@ -29,9 +29,21 @@ import { after, before, list, servers } from "./grammar.ts";
 import { leftOutFinding } from "./left-out.ts";
 import { machineFindings } from "./machine-findings.ts";
 import { mishapFindings } from "./mishaps.ts";
+import {
+  changeFiles,
+  folders,
+  freeDiskSpace,
+  joinIfUsed,
+  nameServers,
+  oneAtATime,
+  rebuildFrom,
+  rescueOverwritten,
+  restart,
+  restoreLostData,
+  resyncFromLeader,
+} from "./procedures.ts";
 import { serverFindings, serves, speech } from "./server-findings.ts";
 import { abortCures, settingCures, unfitCure } from "./start-cures.ts";
-import { changeFiles, folders, freeDiskSpace, joinIfUsed, nameServers, oneAtATime, rebuildFrom, rescueOverwritten, restart, restoreLostData, resyncFromLeader } from "./procedures.ts";
 
 const connect: Record<ConnectCause, string> = {
   refused: "连接被拒绝",

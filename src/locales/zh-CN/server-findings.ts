@@ -3,9 +3,17 @@ import type { ExitCode, Killer, PodEnsemble, Unstarted } from "../../diagnose/fi
 import type { serverFindings as english, speech as englishSpeech } from "../en/server-findings.ts";
 import { duration, leaderName, of, timeOf, turnedAway } from "./finding-words.ts";
 import { after, amid, before, list, servers } from "./grammar.ts";
+import {
+  folders,
+  joinServers,
+  nameServers,
+  oneAtATime,
+  restart,
+  restoreLostData,
+  resyncFromLeader,
+} from "./procedures.ts";
 import { standAlone } from "./stand-alone.ts";
 import { flawCures } from "./start-cures.ts";
-import { folders, joinServers, nameServers, oneAtATime, restart, restoreLostData, resyncFromLeader } from "./procedures.ts";
 
 /** What is left of an ensemble of which only a list of its pods is there. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
