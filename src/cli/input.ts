@@ -106,9 +106,7 @@ async function describedIn(name: string): Promise<Description | undefined> {
       : undefined;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const isAlmost = error.faults.some(
-      ({ fault: [kind, , command] }) => almost.includes(kind) || (kind === "noDescription" && command),
-    );
+    const isAlmost = error.faults.some(({ fault: [kind] }) => almost.includes(kind));
     if (isAlmost) throw new InputError(error.faults.map(inArgument));
     return undefined;
   }

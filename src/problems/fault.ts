@@ -46,7 +46,7 @@ export type Fault = Readonly<
    * A text in none of the formats, by its first line; with the command that asks what is understood of it, and the flags, or the
    * fields of servers, for the rest.
    */
-  | ["noDescription", line: string, command?: string, others?: readonly string[]]
+  | ["noDescription", line: string]
   /** The picture of an election that the program prints for people. */
   | ["isBoard"]
   /** Of another program, or in another format. */
@@ -200,13 +200,13 @@ export type Fault = Readonly<
   | ["leaderDown", sid: number]
   /** Something happens to the leader, and nothing says who that is. */
   | ["leaderUnsaid"]
-  /** A sentence says that something happens to so many servers; with the flag that names them. */
-  | ["whichUnsaid", found: string, flag: string]
+  /** A sentence says that something happens to a number of servers, without naming them. */
+  | ["whichUnsaid", found: string]
   /** Sentences say more of the servers than is read. */
   | ["tooMuchSaid", max: number]
   | ["tooWordy", max: number]
-  /** A sentence beside a list of servers, and the flags for what it says. */
-  | ["unclearSentence", found: string, flags: readonly string[]]
+  /** A sentence, or a part of one, that is not understood. */
+  | ["unclearSentence", found: string]
   | ["unsettled", events: number, ms: number]
 
   // Arguments.

@@ -3,7 +3,7 @@ import type { Fault } from "../problems/fault.ts";
 import { InputError } from "../problems/input-error.ts";
 import { quote } from "../problems/show.ts";
 import type { Fact } from "./sentences/facts.ts";
-import { ends, longest, type Part, partsOf, read, type Sentence } from "./sentences/sentence.ts";
+import { ends, longest, type Part, partsOf, read, readSpecific, type Sentence } from "./sentences/sentence.ts";
 import { simplified } from "./sentences/simplified.ts";
 import { whoAt } from "./sentences/who.ts";
 import { wordsOf } from "./sentences/words.ts";
@@ -27,9 +27,9 @@ export function isProse(text: string): boolean {
 
 /** Whether it is no part of a list: it asks, or tells what a list does not, or nothing of these servers. */
 function isBeside({ text, said, general }: Sentence, isBesideVotes = false): boolean {
-  const { facts, isAsked, unread, hasNumbers, hasTalk, names } = said;
+  const { facts, isAsked, hasUnreadEvent, hasNumbers, hasTalk, names } = said;
   // `S1 votes for S2`
-  const isNothing = general !== undefined || (!hasNumbers && unread.length === 0 && (hasTalk || names.length === 0));
+  const isNothing = general !== undefined || (!hasNumbers && !hasUnreadEvent && (hasTalk || names.length === 0));
   if (facts.length === 0 && !isAsked && isNothing) return isProse(text);
   // `The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table below`
   const isStory = facts.some(({ says }) => says === "leader" || says === "event");
@@ -37,7 +37,7 @@ function isBeside({ text, said, general }: Sentence, isBesideVotes = false): boo
     isStory && (isBesideVotes || (says === "members" && /下表|table|below/i.test(text)));
   return (
     !facts.some(({ says }) => lists.has(says) && !isAgain(says)) &&
-    (isAsked || facts.some((fact) => fact.says !== "more" || fact.flags.length > 0))
+    (isAsked || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
   );
 }
 
@@ -95,8 +95,27 @@ export function besideList(text: string): readonly Sentence[] {
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
     // Together they may say more.
-    return first ? [read({ text: text.slice(first.at, part.at + part.text.length), at: first.at })] : [];
+    const trailing = first
+      ? [
+          (whole?.said.names.length ? readSpecific : read)({
+            text: text.slice(first.at, part.at + part.text.length),
+            at: first.at,
+          }),
+        ]
+      : [];
+    return from > 0 ? [...leadingEvent(part), ...trailing] : trailing;
   });
+}
+
+/** Returns the clauses before the first number if they describe an event: "When it crashes, S1 has…". A list would skip them as its title. */
+function leadingEvent({ text, at }: Part): readonly Sentence[] {
+  const [title] = /^\D*[,:]/.exec(text) ?? [];
+  if (title === undefined) return [];
+  const sentence = readSpecific({ text: title, at });
+  const { facts, hasUnreadEvent } = sentence.said;
+  const isEvent =
+    hasUnreadEvent || facts.some(({ says }) => /^(?:event|start|absent|split|heal|unsupported)$/.test(says));
+  return isEvent && !facts.some(({ says }) => lists.has(says)) ? [sentence] : [];
 }
 
 /** What begins with a name of its own behind the votes of a sentence, or asks for one of them; and what leads to them before. */
@@ -109,8 +128,8 @@ function aroundVotes({ text, at }: Part): readonly Sentence[] {
   const behind = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
   const rest = text.slice(end + behind);
   const isOwn = rest.includes("?") || whoAt(wordsOf(simplified(rest)), 0) !== undefined;
-  const isEmpty = ({ said: { facts, unread, names, hasNumbers } }: Sentence) =>
-    facts.length + unread.length + names.length === 0 && !hasNumbers;
+  const isEmpty = ({ said: { facts, hasUnreadEvent, names, hasNumbers } }: Sentence) =>
+    facts.length + names.length === 0 && !hasUnreadEvent && !hasNumbers;
   return [{ text: title, at }, ...(isOwn ? [{ text: rest, at: at + end + behind }] : [])]
     .map(read)
     .filter((part) => part.text !== "" && (isBeside(part) || (text.includes("?") && isEmpty(part))));
@@ -126,11 +145,9 @@ export function refuseUnread(text: string, file: string, lines: ReadonlySet<numb
   for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {
     if (lines.has(index + 1) || line.trim() === "") continue;
     for (const part of partsOf(line, 0, ends.sentence)) {
-      const isLong = part.text.length > longest;
-      const { facts, unread } = isLong ? { facts: [], unread: [] } : read(part).said;
-      const flags = [...unread, ...facts.flatMap((fact) => (fact.says === "more" ? fact.flags : []))];
-      if (!isLong && flags.length === 0 && facts.every(({ says }) => lists.has(says))) continue;
-      const fault: Fault = ["unclearSentence", quote(part.text.trim()), flags];
+      const said = part.text.length > longest ? undefined : read(part).said;
+      if (said && !said.hasUnreadEvent && said.facts.every(({ says }) => lists.has(says))) continue;
+      const fault: Fault = ["unclearSentence", quote(part.text.trim())];
       throw new InputError([{ file, line: index + 1, column: part.at + part.text.search(/\S/) + 1, fault }]);
     }
   }

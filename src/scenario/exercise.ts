@@ -1,5 +1,4 @@
 /** A list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?" */
-import type { Fault } from "../problems/fault.ts";
 import { InputError } from "../problems/input-error.ts";
 import { quote } from "../problems/show.ts";
 import { besideList, isProse, isRow, lists } from "./beside-list.ts";
@@ -10,6 +9,7 @@ import type { StepFlag } from "./flag-values.ts";
 import { applyFlags } from "./flags.ts";
 import { positionAt } from "./lines.ts";
 import { unknownZxid } from "./schema.ts";
+import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
 import type { Fact } from "./sentences/facts.ts";
 import { ends, longest, longestExercise, type Part, partsOf, read, type Sentence } from "./sentences/sentence.ts";
 import { withoutOutcomes } from "./sentences/story.ts";
@@ -89,8 +89,7 @@ function refuseOdd(text: string, file: string, sentences: readonly Part[], readL
     )
   )
     return;
-  const fault: Fault = ["unclearSentence", quote(first.text.trim()), first.said.unread];
-  throw new InputError([{ file, ...positionAt(text, first.at + first.text.search(/\S/)), fault }]);
+  throw notUnderstood(first, text, file);
 }
 
 function listIn(text: string, readList: ReadList): Description | undefined {
@@ -109,22 +108,27 @@ function withSentences(list: Description, sentences: readonly Sentence[], text: 
   const known = knownIn(whole);
   refuseStrangers(sentences, known.sids, text, file);
   const told = toldBy(sentences, facts, known);
-  const faults = (told?.left ?? []).map(({ fact, flags }) => {
-    const { text: found = "", at = 0 } = sentences.find(({ said }) => said.facts.includes(fact)) ?? {};
-    const [flag = ""] = flags;
-    const isAny = fact.says === "event" && fact.who.any !== undefined;
-    const fault: Fault =
-      fact.says === "event" && flag === "--leader"
-        ? ["leaderUnsaid"]
-        : isAny
-          ? ["whichUnsaid", quote(found.trim()), flag]
-          : ["unclearSentence", quote(found.trim()), flags];
-    return { file, ...positionAt(text, at + found.search(/\S/)), fault };
-  });
-  const [first] = faults;
-  if (first) throw new InputError([first]);
+  const unused = told?.unused ?? [];
+  refuseIncomplete(sentences, unused[0], known.leader !== undefined || told?.flags.leader !== undefined, text, file);
+  const unclear = findUnaccounted(sentences, unused);
+  if (unclear) throw notUnderstood(unclear, text, file);
   if (!told || Object.values(told.flags).length === 0) return whole;
   return { ...applyFlags(whole, told.flags), toldAs: [...(whole.toldAs ?? []), ...argumentsOf(told.flags, {})] };
+}
+
+/** @throws {InputError} if `fact` is an event that is understood, but the text does not say which servers it affects */
+function refuseIncomplete(
+  sentences: readonly Sentence[],
+  fact: Fact | undefined,
+  hasLeader: boolean,
+  text: string,
+  file: string,
+): void {
+  if (fact?.says !== "event") return;
+  const { text: found = "", at = 0 } = sentences.find(({ said }) => said.facts.includes(fact)) ?? {};
+  const place = { file, ...positionAt(text, at + found.search(/\S/)) };
+  if (fact.who.meant === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
+  if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
 /** @throws {InputError} for talk of a server that is nowhere described */
@@ -133,8 +137,7 @@ function refuseStrangers(sentences: readonly Sentence[], sids: readonly number[]
     ({ said }) => said.facts.length === 0 && !said.isAsked && said.names.some((sid) => !sids.includes(sid)),
   );
   if (!odd) return;
-  const fault: Fault = ["unclearSentence", quote(odd.text.trim()), []];
-  throw new InputError([{ file, ...positionAt(text, odd.at + odd.text.search(/\S/)), fault }]);
+  throw notUnderstood(odd, text, file);
 }
 
 /** What the list says already, as far as sentences may build on it. */

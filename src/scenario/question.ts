@@ -3,68 +3,36 @@ import { InputError } from "../problems/input-error.ts";
 import { quote } from "../problems/show.ts";
 import type { Description } from "./description.ts";
 import { argumentsOf } from "./flag-arguments.ts";
-import type { ScenarioFlags } from "./flag-values.ts";
 import { applyFlags } from "./flags.ts";
 import { positionAt } from "./lines.ts";
-import type { Fact } from "./sentences/facts.ts";
+import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
 import { ends, longest, longestExercise, partsOf, read } from "./sentences/sentence.ts";
 import { withoutOutcomes } from "./sentences/story.ts";
 import { factsOf, toldBy } from "./told-flags.ts";
 
-interface Question {
-  /** All that is said, as flags; undefined where nothing says which servers there are. */
-  readonly flags: ScenarioFlags | undefined;
-  /** What cannot be said so: the first such sentence, and the flags for such things. */
-  readonly left?: { readonly text: string; readonly at: number; readonly flags: readonly string[] };
-}
-
 /**
- * What a text says that has no list of servers.
+ * Reads a text that consists only of sentences.
  *
- * @throws {InputError} where that is too much
+ * @throws {InputError} if any part of it is not understood, or if it does not say which servers there are
  */
-function questionIn(text: string, file: string): Question {
+export function readQuestion(text: string, file: string): Description {
   const plain = text.normalize("NFKC");
   if (plain.length > longestExercise) throw new InputError([{ file, fault: ["tooWordy", longestExercise] }]);
   const parts = partsOf(plain, 0, ends.sentence);
   const sentences = withoutOutcomes(parts.filter((part) => part.text.length <= longest).map(read));
-  const facts = factsOf(sentences, plain, file);
-  const told = toldBy(sentences, facts);
-  const leftTo = (fact: Fact) => told?.left.filter((one) => one.fact === fact).flatMap(({ flags }) => flags) ?? [];
-  const odd = sentences.find(({ said }) => said.facts.some((fact) => told?.left.some((one) => one.fact === fact)));
+  const told = toldBy(sentences, factsOf(sentences, plain, file));
+  if (!told) {
+    const [line = ""] = text.trim().split("\n", 1);
+    throw new InputError([
+      { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
+    ]);
+  }
   const unclear =
-    odd ??
-    parts.find(({ text: long }) => long.length > longest) ??
-    sentences.find(({ said }) => said.hasNumbers || said.unread.length > 0);
-  if (!unclear) return { flags: told?.flags };
-  const flags = [...new Set(facts.flatMap(leftTo))];
-  return { flags: told?.flags, left: { text: unclear.text.trim(), at: unclear.at, flags } };
-}
-
-/**
- * The ensemble that a text of sentences alone tells of.
- *
- * @throws {InputError} where something in it is not understood, with the flags that ask the rest
- */
-export function readQuestion(text: string, file: string): Description {
-  const { flags, left } = questionIn(text, file);
-  const toldAs = flags && argumentsOf(flags, {});
-  if (flags && toldAs && !left) return { ...applyFlags(undefined, flags), toldAs: ["simulate", ...toldAs] };
-  const question = text.trim();
-  const [line = ""] = question.split("\n", 1);
-  const found = quote(left?.text ?? line.trim());
-  const at = left?.at ?? text.search(/\S/);
-  const command = toldAs && ["zk-elect simulate", ...toldAs].join(" ");
-  throw new InputError([
-    {
-      file,
-      ...positionAt(text, at),
-      fault:
-        command && left && left.flags.length > 0
-          ? ["noDescription", found, command, left.flags]
-          : ["noDescription", found],
-    },
-  ]);
+    findUnaccounted(sentences, told.unused) ??
+    parts.find((part) => part.text.length > longest) ??
+    sentences.find(({ said }) => said.hasNumbers || said.hasUnreadEvent);
+  if (unclear) throw notUnderstood(unclear, plain, file);
+  return { ...applyFlags(undefined, told.flags), toldAs: ["simulate", ...argumentsOf(told.flags, {})] };
 }
 
 const sentence = /(?:\S+\s+){4}\S|\p{Script=Han}{3}.*[，。？、,?]/u;

@@ -3,7 +3,7 @@ import { InputError } from "../problems/input-error.ts";
 import type { ScenarioFlags, StepFlag } from "./flag-values.ts";
 import { positionAt } from "./lines.ts";
 import { unknownZxid } from "./schema.ts";
-import type { Event, Fact } from "./sentences/facts.ts";
+import type { Fact } from "./sentences/facts.ts";
 import type { Sentence } from "./sentences/sentence.ts";
 import type { Who } from "./sentences/who.ts";
 
@@ -20,8 +20,8 @@ export interface Known {
 
 export interface Told {
   readonly flags: ScenarioFlags;
-  /** What cannot be taken over, with the flags that say such things. */
-  readonly left: readonly { readonly fact: Fact; readonly flags: readonly string[] }[];
+  /** The facts that the flags do not express. The flags must not be run unless this is empty. */
+  readonly unused: readonly Fact[];
 }
 
 type Of<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
@@ -29,9 +29,11 @@ type Of<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
 /** Most ensembles have fewer. */
 export const mostServers = 99;
 
+const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
+
 /** Gathers what one fact after another says. */
 class Teller {
-  private readonly left: { fact: Fact; flags: readonly string[] }[] = [];
+  private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
   private readonly facts: readonly Fact[];
   private readonly known: Known | undefined;
@@ -42,6 +44,9 @@ class Teller {
   private readonly down: Set<number>;
   /** Who was down before anybody led. */
   private readonly absent = new Set<number>();
+  private hasStarted = false;
+  /** Whether a step may have replaced the first leader, so that "the leader" may be another server. */
+  private mayHaveNewLeader = false;
 
   constructor(facts: readonly Fact[], known: Known | undefined) {
     this.facts = facts;
@@ -55,8 +60,8 @@ class Teller {
     return this.facts.filter((fact): fact is Of<Says> => fact.says === says);
   }
 
-  private leave(fact: Fact, ...flags: readonly string[]): void {
-    this.left.push({ fact, flags });
+  private leave(fact: Fact): void {
+    this.unused.push(fact);
   }
 
   /** Who there is, as far as the sentences alone tell. */
@@ -113,21 +118,22 @@ class Teller {
     this.findLeader(isStory);
     const observers = this.all("observers").flatMap((fact) => {
       if (fact.sids.every(this.isMember)) return fact.sids;
-      this.leave(fact, "--observers");
+      this.leave(fact);
       return [];
     });
     for (const fact of this.facts) this.take(fact);
-    for (const fact of this.all("more")) this.leave(fact, ...fact.flags);
+    for (const fact of this.all("unsupported")) this.leave(fact);
     const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
-    for (const fact of given.length > 0 ? [] : this.all("data")) this.leave(fact, "--zxid");
-    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.leave(fact, "--servers");
+    const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
+    for (const fact of this.all("data")) if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.leave(fact);
+    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.leave(fact);
     const start = this.start();
     const zxid = this.values("zxid");
     const epoch = this.values("epoch");
     const isCounted = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
     const steps = [...(start === undefined ? [] : [{ flag: "start", text: start } as const]), ...this.steps];
     return {
-      left: this.left,
+      unused: this.unused,
       flags: {
         ...(!this.known && { servers: isCounted ? String(this.sids.length) : this.sids.join(",") }),
         ...(zxid !== undefined && { zxid }),
@@ -141,16 +147,28 @@ class Teller {
 
   /** Who leads at first. Where the servers start, and behind a failure, it is said how the election ended. */
   private findLeader(isStory: boolean): void {
-    if (isStory) return;
+    if (isStory) {
+      // A leader that is named before the first start is not an outcome of the starts.
+      const before = this.facts.slice(
+        0,
+        this.facts.findIndex(({ says }) => says === "start"),
+      );
+      for (const fact of before) if (fact.says === "leader" && fact.sid !== this.leader) this.leave(fact);
+      return;
+    }
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
       // `S3 was elected. Now it crashes.`
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
-      if (fact.isOutcome && !this.facts.slice(at).some(fails)) continue;
+      if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
+        // Later events would happen under a leader that the flags do not name.
+        if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.leave(fact);
+        continue;
+      }
       if (this.leader !== undefined && firstEvent !== -1 && at > firstEvent) continue;
-      if (this.leader !== undefined || !this.isMember(fact.sid)) this.leave(fact, "--leader");
+      if (this.leader !== undefined || !this.isMember(fact.sid)) this.leave(fact);
       else this.leader = fact.sid;
     }
     const isNeeded = this.all("event").some(({ who }) => who.meant === "leader" || who.meant === "followers");
@@ -162,13 +180,26 @@ class Teller {
     if (fact.says === "event") this.happen(fact);
     else if (fact.says === "absent") {
       const who = this.whom(fact.who);
-      if (!who?.every(this.isMember)) this.leave(fact, "--start");
-      else for (const sid of who) this.absent.add(sid).add(sid);
+      const started = this.all("start").flatMap((start) => start.who.sids);
+      const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
+      if (fact.who.meant === "others" && started.length > 0) {
+        for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
+      } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.leave(fact);
+      else for (const sid of who) this.absent.add(sid);
+    } else if (fact.says === "start") {
+      // The flags run all starts before the other steps.
+      const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
+      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.leave(fact);
+      // "Then S3 starts" does not say which servers started before it.
+      const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
+      if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.leave(fact);
+      this.hasStarted = true;
+      if (fact.who.sids.length > 0) this.last = fact.who.sids;
     } else if (fact.says === "up") this.stay(fact);
     else if (fact.says === "split") this.split(fact);
     else if (fact.says === "heal") {
       if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
-      else this.leave(fact, "--heal");
+      else this.leave(fact);
     } else if (fact.says === "leader" || fact.says === "observers") {
       this.last = fact.says === "leader" ? [fact.sid] : fact.sids;
     }
@@ -178,18 +209,22 @@ class Teller {
     const { event, isTogether } = fact;
     const who = this.whom(fact.who);
     const isDown = (sid: number) => this.down.has(sid);
-    if (!who || who.length === 0 || !who.every(this.isMember)) {
-      this.leave(fact, fact.who.meant === "leader" && this.leader === undefined ? "--leader" : flagOf[event]);
+    if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
+      this.leave(fact);
       return;
     }
     this.last = who;
+    if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
       // `After it crashes` tells again what has happened.
       const sids = who.filter((sid) => !isDown(sid));
-      if (sids.length === 0) return;
+      if (sids.length === 0) {
+        if (fact.isFurther) this.leave(fact);
+        return;
+      }
       const isAll = this.sids.every((sid) => isDown(sid) || sids.includes(sid));
       if (isAll && this.isUnled()) {
-        this.leave(fact, flagOf[event]);
+        this.leave(fact);
         return;
       }
       for (const sid of sids) this.down.add(sid);
@@ -207,11 +242,25 @@ class Teller {
     const isPossible =
       event === "restart" ? who.every(isDown) && !who.some((sid) => this.absent.has(sid)) : !who.some(isDown);
     if (!isPossible) {
-      this.leave(fact, flagOf[event]);
+      this.leave(fact);
       return;
     }
     if (event === "restart") for (const sid of who) this.down.delete(sid);
     this.steps.push({ flag: event, text: who.join(",") });
+  }
+
+  /** Whether the event is described as the first or the last, but has another place in the text. */
+  private isMisplaced(fact: Of<"event">): boolean {
+    const steps = this.facts.filter(isStep);
+    return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
+  }
+
+  /** Whether the event refers to a role that a new election may have given to another server. */
+  private isAmbiguous({ who, event, isBackReference }: Of<"event">): boolean {
+    if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
+    if (!this.mayHaveNewLeader || (who.meant !== "leader" && who.meant !== "followers")) return false;
+    const isOldLeader = who.meant === "leader" && this.down.has(this.leader ?? -1);
+    return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
   }
 
   /** `The whole cluster restarts`: who is up goes down first. Where nothing was told before, all start together. */
@@ -232,13 +281,13 @@ class Teller {
         ? any === up.length
         : (this.whom(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
     const isAll = sids.length < 2 || sids.length === up.length;
-    if (!isSame || (!isAll && meant === undefined)) this.leave(fact, "--fail");
+    if (!isSame || (!isAll && meant === undefined)) this.leave(fact);
   }
 
   /** Whether who fails has no part in the election that is asked about: nobody leads yet, and the servers differ. */
   private isUnled(): boolean {
     const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
-    return this.leader === undefined && differ && this.steps.length === 0;
+    return this.leader === undefined && differ && this.steps.length === 0 && !this.hasStarted;
   }
 
   private split(fact: Of<"split">): void {
@@ -252,9 +301,11 @@ class Teller {
         ? [...fact.sides, ...(rest.length > 0 ? [rest] : [])]
         : [first, others(first)];
     this.last = first;
-    const isClear = sides.every((side) => side.length > 0 && side.every(this.isMember));
+    const isStale = fact.who?.meant === "leader" && this.mayHaveNewLeader;
+    this.mayHaveNewLeader = true;
+    const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
     if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
-    else this.leave(fact, "--partition");
+    else this.leave(fact);
   }
 
   /** The starts that are told one by one, or in an order. */
@@ -271,7 +322,7 @@ class Teller {
     for (const fact of this.all("start")) {
       const isOut = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.meant === "it";
       if (isOut || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
-        this.leave(fact, "--start");
+        this.leave(fact);
         return undefined;
       }
     }
@@ -292,10 +343,20 @@ class Teller {
       return inOrder ? sids.map(String) : [sids.join("+")];
     };
     const isMarked = starts.some(({ when }) => when !== undefined);
-    const before = starts.filter(({ when }) => when !== "last").flatMap(groupsOf);
-    const after = starts.filter(({ when }) => when === "last").flatMap(groupsOf);
+    const isLate = ({ when }: Of<"start">) => when === "last" || when === "later";
+    const before = starts.filter((fact) => !isLate(fact)).flatMap(groupsOf);
+    const after = starts.filter(isLate).flatMap(groupsOf);
     const isRestNamed = starts.some(({ who }) => who.sids.length === 0);
     const between = isMarked && !isRestNamed && rest.length > 0 ? (inTurn ? rest.map(String) : [rest.join("+")]) : [];
+    for (const [at, fact] of starts.entries()) {
+      const isMisplaced =
+        (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
+        (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
+      // "S1 starts first, then S2" does not say whether the other servers start at all.
+      const isRestUnclear =
+        between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
+      if (isMisplaced || isRestUnclear) this.leave(fact);
+    }
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
@@ -308,11 +369,20 @@ class Teller {
     const facts = this.all(says);
     if (facts.length === 0) return undefined;
     const values = new Map<number, number>();
-    for (const fact of facts) {
+    for (const [index, fact] of facts.entries()) {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      if (!isKnown) this.leave(fact, `--${says}`);
+      // Only a value for all servers can be overridden, and only by a value for named servers.
+      const isDefault =
+        fact.of.length > 0 &&
+        facts
+          .slice(0, index)
+          .every(
+            (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
+          );
+      const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
+      if (!isKnown || (isChanged && !isDefault)) this.leave(fact);
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
@@ -325,26 +395,19 @@ class Teller {
       const [fact] = facts;
       const isMissing = says === "epoch" ? !this.known.hasEpochs : !isOther && given.some(isUnknown);
       const isNew = isMissing && values.size === this.sids.length;
-      if (fact && isOther && !isNew) this.leave(fact, `--${says}`);
+      if (fact && isOther && !isNew) this.leave(fact);
       if (!isNew) return undefined;
     }
     if (values.size === 0) return undefined;
     const all = this.sids.map((sid) => values.get(sid));
     if (says === "epoch" && all.includes(undefined)) {
-      for (const fact of facts) this.leave(fact, "--epoch");
+      for (const fact of facts) this.leave(fact);
       return undefined;
     }
     const isAll = facts.length === 1 && facts[0]?.values.length === 1 && values.size === this.sids.length;
     return isAll ? String(all[0]) : all.map((value) => value ?? "-").join(",");
   }
 }
-
-const flagOf: Readonly<Record<Event, string>> = {
-  fail: "--fail",
-  restart: "--restart",
-  pause: "--pause",
-  resume: "--resume",
-};
 
 /**
  * Undefined where nothing says which servers there are.

@@ -129,7 +129,7 @@ describe("wrong usage", () => {
     ["simulate Late_Joiner", 'no scenario or file "Late_Joiner"; did you mean late-joiner?'],
     [
       "simulate 三台服务器依次启动，网络中断，谁是Leader？",
-      'expected a cluster description (YAML, JSON, a table or zoo.cfg), found "三台服务器依次启动,网络中断,谁是Leader?"; a question in words is asked with flags, this one begins so: zk-elect simulate --servers 3 --start 1,2,3; the rest is said by --partition',
+      '"三台服务器依次启动,网络中断,谁是Leader?" is not understood; reword it, or use flags. An example of flags, unrelated to your text: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
     ],
     ["explain --step 9", "--step: no step 9; the last one is 1"],
     [

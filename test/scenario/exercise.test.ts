@@ -152,7 +152,7 @@ test.each([
   "The network is down between them.",
 ])("%j beside a table is refused by its name, not passed over", async (sentence) => {
   expect(await problemsOf(`${table}\n${sentence}`, "f")).toEqual([
-    expect.stringMatching(new RegExp(`^f:7:1: "${sentence}" is not understood; leave it out`)),
+    expect.stringMatching(new RegExp(`^f:7:1: "${sentence}" is not understood; reword it`)),
   ]);
 });
 
@@ -236,8 +236,8 @@ test("votes of three numbers without a heading are told how they were read", asy
   expect(await noted("(epoch, zxid, sid): (1, 8, 1), (1, 9, 2), (1, 9, 3)")).toBe("");
 });
 
-test("what happens to some servers is refused with the flag that names them", async () => {
-  const which = '"Two followers crash." does not say which; leave it out, and name them, for example --fail 1,2';
+test("an event that does not name its servers is refused", async () => {
+  const which = '"Two followers crash." does not say which servers; name them by their ids';
   expect(await problemsOf(`${list} leader. Two followers crash.`, "f")).toEqual([`f:1:41: ${which}`]);
 });
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { run } from "../cli/fake-io.ts";
 import { problemsOf } from "./helpers.ts";
 
 const expected = "1:1: expected a cluster description, an object with the field servers, found";
@@ -72,26 +71,16 @@ describe("one line for one mistake", () => {
 });
 
 test.each([
-  // Each of these has something that is not understood, and the rest is carried over.
-  ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "--servers 3 --leader 2; --fail"],
-  [
-    "5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?",
-    "--servers 5 --zxid 8,8,8,7,7 --leader 3; --fail",
-  ],
+  ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "Server 1 does not crash."],
+  ["5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?", "If 2 fail, who is next?"],
   [
     "Six servers in two data centers. Server 6 is the leader. The link between them fails.",
-    "--servers 6 --leader 6; --partition",
+    "Six servers in two data centers.",
   ],
-  ["三台服务器的权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "--servers 3 --zxid 5,6,7; weight in a file"],
-  ["Some servers elect somebody, and then what?", undefined],
-])("a question that is not wholly understood is answered with its flags, or with an example: %s", async (text, flags) => {
+  ["三台服务器的权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3"],
+  ["Some servers elect somebody, and then what?", "Some servers elect somebody"],
+])("a question that is not fully understood is quoted, with a fixed example of flags: %s", async (text, part) => {
   const [problem] = await problemsOf(text, "f");
-  const [command, others] = flags?.split("; ") ?? [];
-  const end =
-    others === undefined
-      ? "for example: zk-elect simulate .*$"
-      : `this one begins so: zk-elect simulate ${command}; the rest is said by ${others}$`;
-  expect(problem).toMatch(new RegExp(`, ${end}`));
-  // What is suggested runs.
-  if (command !== undefined) expect((await run(["simulate", ...command.split(" ")])).code).toBe(0);
+  expect(problem).toContain(part);
+  expect(problem).toMatch(/: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5$/);
 });

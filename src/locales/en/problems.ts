@@ -10,7 +10,6 @@ const sidsText = (sids: Sids) =>
   "from" in sids ? `${sids.from} to ${sids.to}` : `${sids.first.join(", ")}${sids.more ? ", …" : ""}`;
 const havingServers = (sids: readonly number[]) =>
   `${form(sids, "server", "servers")} ${list(sids)} ${form(sids, "has", "have")}`;
-const flagOrField = (name: string) => (name.startsWith("-") ? name : `${name} in a file`);
 const near = (words: readonly string[]) => `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
 
 /** Everything that can be wrong with what the user gave, in English. */
@@ -37,8 +36,8 @@ export const en: Problems = {
   brokenArchive: "is compressed, and damaged or cut short; copy it again",
   isBoard: "is the picture of an election; zk-elect simulate --json prints what can be read again",
   isMarkup: "is a web page or XML, not a cluster description; save its text alone",
-  noDescription: (line, command, others = []) =>
-    `expected a cluster description (YAML, JSON, a table or zoo.cfg), found ${line}; a question in words is asked with flags, ${command === undefined ? `for example: ${flagExample}` : `this one ${others.length > 0 ? "begins " : ""}so: ${command}`}${others.length > 0 ? `; the rest is said by ${list(others.map(flagOrField))}` : ""}`,
+  noDescription: (line) =>
+    `expected a cluster description (YAML, JSON, a table or zoo.cfg), found ${line}; a question in words is asked with flags, for example: ${flagExample}`,
   isImage: (kind) => `is an image (${kind}), and only text is read`,
   isData: (which) =>
     `is a ${which === "log" ? "transaction log" : "snapshot"} of ZooKeeper, which holds data and says nothing of the servers; give what the server logs: zookeeper*.out, zookeeper.log, docker logs, kubectl logs or journalctl`,
@@ -186,9 +185,9 @@ export const en: Problems = {
   leaderWeightless: (sid) => `server ${sid} has weight 0 and cannot lead`,
   leaderStarts: (sid, by) =>
     `server ${sid} leads before the first step, yet ${say(by)} starts it; leave out ${say(by)}, or the leader`,
-  unclearSentence: (found, flags) =>
-    `${found} is not understood; leave it out${flags.length > 0 ? `, and say it with ${list(flags.map(flagOrField))}` : ", or say it with flags, for example --fail 3"}`,
-  whichUnsaid: (found, flag) => `${found} does not say which; leave it out, and name them, for example ${flag} 1,2`,
+  unclearSentence: (found) =>
+    `${found} is not understood; reword it, or use flags. An example of flags, unrelated to your text: ${flagExample}`,
+  whichUnsaid: (found) => `${found} does not say which servers; name them by their ids`,
   tooMuchSaid: (max) =>
     `the sentences up to here say more than ${max} things of the servers; leave out what does not matter, or write them as steps`,
   tooWordy: (max) => `has more than ${max} characters, too many for sentences; leave out what does not matter`,

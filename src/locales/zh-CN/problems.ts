@@ -10,7 +10,6 @@ const mustBe = (what: Phrase) => `应为${after(say(what))}`;
 const found = (what: Phrase) => `实际是${after(say(what))}`;
 const sidsText = (sids: Sids) =>
   "from" in sids ? `${sids.from} 到 ${sids.to}` : `${list(sids.first)}${sids.more ? "……" : ""}`;
-const flagOrField = (name: string) => (name.startsWith("-") ? name : `文件里的 ${name}`);
 const near = (words: readonly string[]) => `是否想写 ${list(words)}？`;
 
 const unknown: Record<Kind, string> = {
@@ -48,8 +47,8 @@ export const zhCN: Problems = {
   brokenArchive: "是压缩文件，但已损坏或不完整；请重新复制",
   isBoard: "是选举过程图；zk-elect simulate --json 的输出才能再次读取",
   isMarkup: "是网页或 XML，不是集群描述；请只保存其中的文字",
-  noDescription: (line, command, others = []) =>
-    `应为集群描述（YAML、JSON、表格或 zoo.cfg），实际是 ${line}；文字题目请用选项写出，${command === undefined ? `例如：${flagExample}` : `这一题${others.length > 0 ? "的开头" : ""}是：${command}`}${others.length > 0 ? `；其余请用 ${list(others.map(flagOrField))} 写出` : ""}`,
+  noDescription: (line) =>
+    `应为集群描述（YAML、JSON、表格或 zoo.cfg），实际是 ${line}；文字题目请用选项写出，例如：${flagExample}`,
   isImage: (kind) => `是 ${kind} 图片，只能读取文字`,
   isData: (which) =>
     `是 ZooKeeper 的${which === "log" ? "事务日志" : "快照"}，只存数据，看不出服务器的状况；请给出服务器的运行日志：zookeeper*.out、zookeeper.log，或 docker logs、kubectl logs、journalctl 的输出`,
@@ -181,9 +180,9 @@ export const zhCN: Problems = {
   leaderWeightless: (sid) => `服务器 ${sid} 的权重为 0，不能当 Leader`,
   leaderStarts: (sid, by) =>
     `服务器 ${sid} 在第一个步骤之前已是 Leader，${before(say(by))}却又启动它；请去掉${amid(say(by))}或 Leader`,
-  unclearSentence: (found, flags) =>
-    `没有读懂${found}；请删去这一句，${flags.length > 0 ? `用 ${list(flags.map(flagOrField))} 写出` : "或用选项写出，例如 --fail 3"}`,
-  whichUnsaid: (found, flag) => `${found}没有说明是哪几台；请删去这一句，并用选项写明，例如 ${flag} 1,2`,
+  unclearSentence: (found) =>
+    `没有读懂${found}；请换一种说法，或改用选项。选项的写法示例（与本题无关）：${flagExample}`,
+  whichUnsaid: (found) => `${found}没有说明是哪几台服务器；请写明它们的编号`,
   tooMuchSaid: (max) => `到这里为止，文字对服务器的说明已超过 ${max} 条；请删去无关的句子，或改写成 steps`,
   tooWordy: (max) => `超过 ${max} 个字符，作为文字描述太长；请删去无关的句子`,
   leaderUnsaid: "没有说明谁是 Leader；请补充，例如：S3 是 Leader。",

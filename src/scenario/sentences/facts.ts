@@ -1,8 +1,9 @@
 /** What a sentence says of an ensemble: who leads, what happens to whom, in which order; and what it asks. */
+import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./accounting.ts";
 import { numbersAt, type Who, whoAt } from "./who.ts";
 import type { Kind, Word } from "./words.ts";
 
-/** What is said has the place of its words: `at` is where they begin, `end` is behind them. */
+/** Offsets in the sentence: `at` is the word that produced the fact, and `end` is after the last word that was read for it. */
 interface Placed {
   readonly at: number;
   readonly end: number;
@@ -19,14 +20,32 @@ export type Fact = Placed &
     /** `isOutcome`: it is how the election ended, as far as the text tells. */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
-    | { readonly says: "event"; readonly event: Event; readonly who: Who; readonly isTogether?: true }
-    /** `when`: before or after all others; `inOrder`: each in turn. */
-    | { readonly says: "start"; readonly who: Who; readonly when?: "first" | "last"; readonly inOrder?: true }
+    | {
+        readonly says: "event";
+        readonly event: Event;
+        readonly who: Who;
+        readonly isTogether?: true;
+        /** Marked as a further event, by "then", "too" or "again". */
+        readonly isFurther?: boolean;
+        /** In a clause such as "after it crashes", which can refer to an event that was already described. */
+        readonly isBackReference?: boolean;
+        /** Described as the first or the last event. */
+        readonly when?: "first" | "last";
+      }
+    /** `when`: before or after all others; `inOrder`: each in turn. "later" is after some others, not necessarily all. */
+    | {
+        readonly says: "start";
+        readonly who: Who;
+        /** Described as following another start: "then S3 starts", `3号后启动`. */
+        readonly isFurther?: boolean;
+        readonly when?: "first" | "later" | "last";
+        readonly inOrder?: true;
+      }
     | { readonly says: "absent"; readonly who: Who }
     /** These are up, and no others. */
     | { readonly says: "up"; readonly who: Who }
     /** Whose data is newer, without a number. */
-    | { readonly says: "data" }
+    | { readonly says: "data"; readonly isEqual?: boolean }
     /** No second side: all others. `isLink`: only these two do not reach each other. */
     | {
         readonly says: "split";
@@ -35,15 +54,19 @@ export type Fact = Placed &
         readonly who?: Who;
       }
     | { readonly says: "heal" }
-    /** It matters, and cannot be taken over: the flags that say such things. */
-    | { readonly says: "more"; readonly flags: readonly string[] }
+    /** Something that matters and that the reader cannot express. `isRecognized`: its words are in the lexicon. */
+    | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );
 
 export interface Said {
   readonly facts: readonly Fact[];
   readonly isAsked: boolean;
-  /** Flags for what it may say beside its facts. */
-  readonly unread: readonly string[];
+  /** Whether it has no facts, although it has a word that could change the election. */
+  readonly hasUnreadEvent: boolean;
+  /** The words that no fact accounts for. */
+  readonly gaps: readonly Gap[];
+  /** Whether nothing in it is understood, so that it may describe an event in unknown words. */
+  readonly isOpaque: boolean;
   /** Whether it has numbers of which it is not known what they count. */
   readonly hasNumbers: boolean;
   /** The servers that are named. */
@@ -52,11 +75,18 @@ export interface Said {
   readonly hasTalk: boolean;
 }
 
-/** Words that change an election, and the flags that say such things. */
-const flagOf: Readonly<Partial<Record<Kind, string>>> = {
-  ...{ down: "--fail", lose: "--fail", back: "--restart", pause: "--pause", wipe: "--wipe", observer: "--observers" },
-  ...{ cut: "--partition", split: "--partition", network: "--partition", weight: "weight" },
-};
+/** Words that change an election. */
+const changing: ReadonlySet<Kind> = new Set<Kind>([
+  ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
+]);
+
+const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
+
+/** Words that can stand between a subject and a further verb without introducing another subject. */
+const connecting: ReadonlySet<Kind> = new Set<Kind>([
+  ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
+  ...(["it", "whether", "not", "word", "label"] as const),
+]);
 
 type Content<One = Fact> = One extends Placed ? Omit<One, "at" | "end"> : never;
 
@@ -66,14 +96,13 @@ const isTalk = ({ kind }: Word) => kind === "talk" || kind === "elected" || kind
 export const isName = ({ kind, value }: Word) => value !== undefined && (kind === "name" || kind === "letter");
 
 /** Whether it is one server, or some, of whom something can be said that changes the election. */
-const isOne = (who: Who | undefined): who is Who =>
+const isOne = (who: Who | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
 
 /** All servers, and not only all of those that were just spoken of. */
 const wholeOf = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
-const isNamed = (who: Who | undefined): who is Who =>
-  who !== undefined && (who.sids.length > 0 || who.meant === "leader");
+const isNamed = (who: Who | undefined): boolean => who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
 /** Whether something happens that no word here tells: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
 function hasStray(words: readonly Word[]): boolean {
@@ -113,7 +142,14 @@ class Reader {
   private lastField: "zxid" | "epoch" | undefined;
   private subjectFrom = 0;
   private unknownFrom: number | undefined;
-  private begin = 0;
+  /** Index of the word that is being handled. */
+  private trigger = 0;
+  private notAt = 0;
+  /** Indexes of the words that name the subject. */
+  private subjectWords: number[] = [];
+  private readonly consumed = new Set<number>();
+  private readonly actions: number[] = [];
+  private readonly claims: number[] = [];
   private at = 0;
   private readonly words: readonly Word[];
   private readonly isQuestion: boolean;
@@ -123,19 +159,21 @@ class Reader {
     this.isQuestion = isQuestion;
   }
 
-  read(): Said {
+  read(text: string): Said {
     // `Is S3 the leader?`
     if (this.isQuestion && /^(?:is|are)$/.test(this.words[0]?.text ?? "")) this.ask();
     while (this.at < this.words.length) this.word();
     this.leave();
-    if (!this.isAsked && this.facts.length > 0 && hasStray(this.words)) this.more();
+    if (this.awaits === "observers") this.refuse();
+    if (!this.isAsked && this.facts.length > 0 && hasStray(this.words)) this.refuseUnknown();
     const isRead = this.facts.length > 0 || this.isAsked;
-    const unread = isRead ? [] : this.words.flatMap(({ kind }) => flagOf[kind] ?? []);
-    const { facts, isAsked, hasNumbers } = this;
+    const { facts, isAsked, hasNumbers, words, consumed, actions, claims } = this;
     return {
       facts,
       isAsked,
-      unread: [...new Set(unread)],
+      hasUnreadEvent: !isRead && words.some(({ kind }) => changing.has(kind)),
+      isOpaque: !isRead && isOpaque(text, words),
+      gaps: findGaps(text, { words, consumed, actions, claims }),
       hasNumbers,
       names: this.words.filter(isName).map(({ value = 0 }) => value),
       hasTalk: this.words.some(isTalk),
@@ -145,9 +183,11 @@ class Reader {
   private word(): void {
     const word = this.words[this.at];
     if (!word) return;
+    this.trigger = this.at;
     const who = this.whoHere();
     if (who) {
       this.name(who.found, who.next);
+      for (let at = this.trigger; at < this.at; at++) this.subjectWords.push(at);
       return;
     }
     this.at++;
@@ -245,20 +285,40 @@ class Reader {
   private leave(): void {
     const { subject } = this;
     if (subject?.any !== undefined && !subject.isPart && !this.isToldOf)
-      this.add({ says: "count", count: subject.any });
-    const isOpen = isOne(subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
+      this.addAboutSubject({ says: "count", count: subject.any });
+    const isOpen = subject !== undefined && isOne(subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
+    const lastWord = this.subjectWords.at(-1);
+    if (lastWord !== undefined && isInRemark(this.words, lastWord)) this.consumeSubject();
     const last = this.facts.findLast(({ says }) => says !== "count");
     // `S5 crashes, then S3`; `S5 crashes, and so does the leader`
     const isSame = this.isThen || this.isAlso;
     if (isOpen && isSame && last?.says === "event") {
-      this.add({ says: "event", event: last.event, who: subject });
+      this.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
       this.isThen = false;
-    } else if (isOpen && isSame && last?.says === "start" && !last.inOrder) this.add({ says: "start", who: subject });
+    } else if (isOpen && isSame && last?.says === "start" && !last.inOrder)
+      this.addAboutSubject({ says: "start", who: subject });
     else if (isOpen && (this.unknownFrom !== undefined || this.isAlso || last?.says === "event"))
-      this.add({ says: "more", flags: [] });
+      this.addAboutSubject({ says: "unsupported", isRecognized: false });
+    // "S1 crashes, then the rest"
+    const isGroup =
+      /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !this.isToldOf && !this.hasTalk;
+    if (isGroup && isSame && !this.asksHere && last !== undefined && actionFacts.has(last.says))
+      this.addAboutSubject({ says: "unsupported", isRecognized: true });
+    // "Who wins among S1 and S2?" is answered only if no other server is up.
+    const opener = this.words[(this.subjectWords[0] ?? 0) - 1]?.text ?? "";
+    const isAmong = /^(?:among|between|of)$/.test(opener) || this.words[(lastWord ?? -2) + 1]?.text === "中";
+    if (
+      subject &&
+      subject.sids.length > 1 &&
+      this.isQuestion &&
+      isAmong &&
+      !this.facts.some((fact) => fact.end > this.subjectFrom)
+    )
+      this.addAboutSubject({ says: "up", who: subject });
     // What stands before a server may be said of it: `a fire destroys S3`.
     if (subject !== undefined) this.unknownFrom = undefined;
     this.subject = undefined;
+    this.subjectWords = [];
     this.isToldOf = false;
     this.hasTalk = false;
     this.isAlso = false;
@@ -270,14 +330,66 @@ class Reader {
     return isUnknown && isOne(this.subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
   }
 
+  /** Adds a fact that accounts for the subject and for the words of the current step. */
   private add(content: Content): void {
-    const last = this.words[this.at - 1];
-    const end = last ? last.at + last.text.length : 0;
-    this.facts.push({ ...content, at: this.words[this.begin]?.at ?? 0, end } as Fact);
+    this.consume();
+    this.addAboutSubject(content, this.trigger);
   }
 
-  private more(...flags: string[]): void {
-    this.tell({ says: "more", flags });
+  /** Adds a fact that accounts for the subject only. `origin` is the index of the word that produced it. */
+  private addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
+    const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
+    if (!isAboutOthers) this.consumeSubject();
+    if (actionFacts.has(content.says)) this.actions.push(origin);
+    if (!/^(?:count|members|data|unsupported)$/.test(content.says) && !("isOutcome" in content))
+      this.claims.push(origin);
+    const last = this.words[this.at - 1];
+    const end = last ? last.at + last.text.length : 0;
+    this.facts.push({ ...content, at: this.words[origin]?.at ?? 0, end } as Fact);
+  }
+
+  private refuse(): void {
+    this.tell({ says: "unsupported", isRecognized: true });
+  }
+
+  private refuseUnknown(): void {
+    this.tell({ says: "unsupported", isRecognized: false });
+  }
+
+  /** Marks the words of the current step as accounted for. */
+  private consume(): void {
+    for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
+  }
+
+  private consumeSubject(): void {
+    for (const at of this.subjectWords) this.consumed.add(at);
+  }
+
+  /** Accounts for the pending negation. Call this only where the negation has been taken into account. */
+  private consumeNot(): void {
+    if (this.isNot) this.consumed.add(this.notAt);
+    this.isNot = false;
+  }
+
+  /** Whether the words before the current verb name servers other than the parsed subject: "and another node crashes". */
+  private hasUnparsedSubject(): boolean {
+    const { subject, words, trigger } = this;
+    if (subject?.any !== undefined) return false;
+    const before = clauseAround(words, trigger).filter((word) => words.indexOf(word) < trigger);
+    const has = (...kinds: readonly Kind[]) => before.some(({ kind }) => kinds.includes(kind));
+    // "A follower" and "half of the followers" are not all followers.
+    if (subject?.meant === "followers")
+      return (
+        has("unit", "talk") ||
+        before.some(({ text }) => /^(?:an?|one|一个)$/.test(text) || (text === "follower" && !has("all")))
+      );
+    if (subject?.meant === "all" || subject?.meant === "others") return has("follower", "observer", "talk");
+    const isNamedHere =
+      subject !== undefined &&
+      before.some((word) => word.at === this.subjectFrom || this.subjectWords.includes(words.indexOf(word)));
+    if (isNamedHere)
+      return before.some(({ kind, at }) => at > this.subjectFrom && /^(?:follower|network|others)$/.test(kind));
+    return before.some((word) => !connecting.has(word.kind) && !this.actions.includes(words.indexOf(word)));
   }
 
   /** Says it of the subject; how many there are is said with it. */
@@ -302,17 +414,20 @@ class Reader {
   }
 
   /** What happens to the subject, or to whom is named behind it: `S3 crashes`, `挂了2台`, `the loss of S3`. */
-  private happen(event: Event, flag: string): void {
+  private happen(event: Event): void {
+    const order = this.orderOfEvent();
     this.isThen = false;
     const isTogether = this.isNear("together");
     const { subject } = this;
     if (subject?.meant === "network") {
-      this.more("--partition");
+      this.refuse();
       return;
     }
     if (this.isNot) {
-      if (isNamed(subject)) this.more(flag);
-      this.isNot = false;
+      if (isNamed(subject)) this.refuse();
+      // "The others do not fail" changes nothing.
+      else if (subject?.any === undefined && subject?.meant !== "it") this.consume();
+      this.consumeNot();
       return;
     }
     let who = subject;
@@ -331,16 +446,30 @@ class Reader {
           who = { sids: [], any: who.sids[0] ?? 0 };
       }
     }
-    if (!who && this.asksHere) this.more(flag);
+    if ((!who && this.asksHere) || (who === subject && this.hasUnparsedSubject())) this.refuse();
     // `S3, down`: a word alone belongs to the list.
     else if (who || this.words.length > 1) {
       const inTurn = this.isNear("inTurn") ? (who?.sids ?? []) : [];
       const each: readonly Who[] =
         inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], meant: "it" }];
-      for (const one of each) this.add({ says: "event", event, who: one, ...(isTogether && { isTogether }) });
+      for (const one of each) this.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
       this.subject = who;
     }
     this.isToldOf = true;
+  }
+
+  /** Returns what the words around the current event say about its place among the events. */
+  private orderOfEvent(): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
+    const clause = clauseAround(this.words, this.trigger);
+    const from = this.words.indexOf(clause[0] as Word);
+    const [opener = "", closer = ""] = [this.words[from - 1]?.text, this.words[from + clause.length]?.text];
+    const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
+    const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
+    return {
+      isFurther: this.isThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
+      isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
+      ...(when && { when }),
+    };
   }
 
   /** Whether there is such a word up to the next comma, here or before. */
@@ -373,7 +502,12 @@ class Reader {
       this.at = who?.next ?? this.at;
       skip();
     }
-    if (this.words[this.at]?.kind !== "number") return;
+    if (this.words[this.at]?.kind !== "number") {
+      // "S1 has the highest zxid" compares data without giving a value.
+      const isCompared = clauseAround(this.words, this.trigger).some(({ kind }) => kind === "talk");
+      if (says !== "sid" && isCompared && !this.asksHere && isOne(this.subject)) this.add({ says: "data" });
+      return;
+    }
     const { found: values, next } = numbersAt(this.words, this.at);
     if (next === this.at) return;
     this.at = next;
@@ -381,11 +515,16 @@ class Reader {
     const last = this.words.slice(0, this.at - 1).findLast(isName)?.value;
     if (isIts && of.length === 0 && values.length === 1) {
       if (last === undefined) {
-        this.more(`--${says}`);
+        this.refuse();
         return;
       }
       of = [last];
     }
+    // In "S1 starts with zxid 9", the value is not that of every server.
+    const isShared =
+      this.subject?.sids.length === 1 && clauseAround(this.words, this.trigger).some(({ kind }) => kind === "all");
+    const isAboutSome = isOne(this.subject) || this.subject?.isPart;
+    if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
     this.tell(says === "sid" ? { says: "members", sids: values } : { says, of, values });
   }
 
@@ -414,10 +553,11 @@ class Reader {
       const { subject } = this;
       const isOther = before?.kind === "and" || (this.isToldOf && (this.isThen || before?.kind !== "is"));
       if (this.asksHere) {
+        if (this.words[0]?.kind === "is") this.consumeSubject();
         this.isToldOf = true;
       } else if (subject && subject.sids.length > 0 && !isOther) {
         const [sid = 0] = subject.sids;
-        if (this.isNot) this.more("--leader");
+        if (this.isNot) this.refuse();
         else if (subject.sids.length > 1) this.mean("leader");
         else this.add({ says: "leader", sid });
         this.isToldOf = true;
@@ -436,16 +576,24 @@ class Reader {
     observer: () => {
       const { subject } = this;
       if (this.asksHere) return;
+      this.consume();
       if (subject && subject.sids.length > 0 && !this.isToldOf) {
-        if (this.isNot) this.more("--observers");
+        if (this.isNot) this.refuse();
         else this.add({ says: "observers", sids: subject.sids });
         this.isToldOf = true;
-      } else if (subject?.any !== undefined || subject?.meant !== undefined) this.more("--observers");
+      } else if (subject?.any !== undefined || subject?.meant !== undefined) this.refuse();
       else this.awaits = "observers";
     },
     follower: () => {
-      if (this.subject && this.subject.sids.length > 0) this.isToldOf = true;
-      else this.mean("followers");
+      // "S3 crashes, and a follower too" introduces another server.
+      const isAnother =
+        this.isToldOf &&
+        clauseAround(this.words, this.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
+        this.words[this.at]?.kind === "also";
+      if (this.subject && this.subject.sids.length > 0 && !isAnother) {
+        this.consumeSubject();
+        this.isToldOf = true;
+      } else this.mean("followers");
     },
     it: () => {
       if (!this.subject || this.isToldOf) this.mean("it");
@@ -462,39 +610,38 @@ class Reader {
     network: () => {
       if (!this.subject || this.isToldOf) this.mean("network");
     },
-    down: () => this.happen("fail", "--fail"),
+    down: () => this.happen("fail"),
     lose: () => {
       // `The cluster loses its leader`
       while (this.words[this.at]?.kind === "it") this.at++;
       const isLeader = this.words.slice(this.at, this.at + 3).some(({ kind }) => kind === "leader");
       if (!whoAt(this.words, this.at) && !isLeader) {
         // `S3 loses its rack`
-        if (isNamed(this.subject)) this.more("--fail");
+        if (isNamed(this.subject)) this.refuse();
         return;
       }
       this.leave();
-      this.happen("fail", "--fail");
+      this.happen("fail");
     },
     failure: () => {
       const isTold = this.asksHere || this.words.some(({ kind }) => kind === "joint");
-      if (this.words[this.at]?.text === "of" || (this.subject?.meant === "leader" && isTold))
-        this.happen("fail", "--fail");
+      if (this.words[this.at]?.text === "of" || (this.subject?.meant === "leader" && isTold)) this.happen("fail");
     },
-    back: () => this.happen("restart", "--restart"),
+    back: () => this.happen("restart"),
     pause: () => {
-      if (this.subject) this.happen("pause", "--pause");
+      if (this.subject) this.happen("pause");
     },
-    resume: () => this.happen("resume", "--resume"),
-    wipe: () => this.more("--wipe"),
+    resume: () => this.happen("resume"),
+    wipe: () => this.refuse(),
     write: () => {
       const isCounted = [this.at - 2, this.at, this.at + 1].some((at) => this.words[at]?.kind === "number");
-      if (isCounted) this.more("--write");
+      if (isCounted) this.refuse();
       this.hasTalk = true;
     },
     weight: () => {
       const isGiven = this.words.slice(this.at).some(({ kind }) => kind === "number");
       if (!isGiven && !this.subject?.sids.length) return;
-      this.more("weight");
+      this.refuse();
       while (
         ["is", "fill", "number"].includes(this.words[this.at]?.kind ?? "") ||
         /^[,:=、]$/.test(this.words[this.at]?.text ?? "")
@@ -504,7 +651,7 @@ class Reader {
     start: () => this.start(),
     inTurn: () => this.order(),
     first: () => this.patch("first"),
-    last: () => this.patch("last"),
+    last: ({ text }) => this.patch(text === "later" ? "later" : "last"),
     cut: () => this.cut(),
     split: () => this.split(),
     heal: () => {
@@ -526,9 +673,22 @@ class Reader {
     },
     not: () => {
       this.isNot = true;
+      this.notAt = this.trigger;
+      // "No data" and "not a majority" need no fact. A negation about a particular server does.
+      const clause = clauseAround(this.words, this.trigger);
+      const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
+      const isAboutData =
+        clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
+        (!isOne(this.subject) || this.facts.at(-1)?.says === "members");
+      // 不同 means "different".
+      const isIdiom = this.words[this.at]?.text === "同" && this.words[this.at - 1]?.text === "不";
+      const isAboutNobody =
+        !this.subject &&
+        clause.every(({ kind, value }) => value === undefined && !/^(?:leader|zxid|epoch|kind)$/.test(kind));
+      if (this.asksHere || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) this.consume();
     },
     joint: () => {
-      if (this.isUnclear()) this.more();
+      if (this.isUnclear()) this.refuseUnknown();
       // Who is spoken of stays the same until another is named.
       this.asksHere = false;
       this.isNot = false;
@@ -549,18 +709,19 @@ class Reader {
       const who = subject ?? behind?.found;
       this.at = behind?.next ?? this.at;
       if (this.asksHere || !who) return;
+      if (this.isNot && who.meant === "all") return;
       if (this.isNot) this.add({ says: "event", event: "fail", who });
       else if (who.meant !== "others" && who.meant !== "all") this.add({ says: "up", who });
-      this.isNot = false;
+      this.consumeNot();
       this.subject = who;
       this.isToldOf = true;
     },
-    data: () => {
-      if (!this.asksHere) this.add({ says: "data" });
+    data: ({ text }) => {
+      if (!this.asksHere) this.add({ says: "data", isEqual: /same|一样/.test(text) });
       this.hasTalk = true;
       this.isToldOf = this.subject !== undefined;
     },
-    except: () => this.more("--fail"),
+    except: () => this.refuse(),
     work: () => {
       this.hasTalk = true;
     },
@@ -576,42 +737,74 @@ class Reader {
         this.tell({ says: this.lastField, of: [sid], values: [value] });
       // `3 votes`, `votes for 3`
       else if (this.words[this.at]?.kind !== "talk" && before?.kind !== "talk") this.hasNumbers = true;
+      else if (!/^(?:zxid|epoch)$/.test(this.words[this.at]?.kind ?? "")) this.consume();
     },
     word: ({ at }) => {
       this.unknownFrom ??= at;
     },
     sign: ({ text }) => {
-      if (text !== ",") return;
-      this.isNot = false;
-      if (!this.asksHere || this.isToldOf) this.begin = this.subject && !this.isToldOf ? this.begin : this.at;
+      if (text === ",") this.isNot = false;
     },
   };
 
   private start(): void {
     const { subject } = this;
-    if (this.asksHere) return;
+    if (this.asksHere) {
+      // "Who leads after startup?"
+      if (!isOne(subject)) this.consume();
+      return;
+    }
     if (this.isNot) {
-      if (subject && subject.meant !== "others") this.add({ says: "absent", who: subject });
-      this.isNot = false;
+      if (subject && !this.hasUnparsedSubject()) this.add({ says: "absent", who: subject });
+      this.consumeNot();
     } else if (
       this.awaits === "order" ||
       (subject?.meant === "it" && this.isNear("inTurn")) ||
       this.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
     ) {
       // The order is told beside it.
+      this.consume();
     } else {
       const isLate =
         /join|加入/.test(this.words[this.at - 1]?.text ?? "") ||
         (this.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
           this.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text)));
-      const when = isLate || this.isNear("last") ? "last" : this.isNear("first") ? "first" : undefined;
+      const isLast = clauseAround(this.words, this.trigger).some(
+        ({ kind, text }) => kind === "last" && text !== "later",
+      );
+      const when = isLast
+        ? "last"
+        : isLate || this.isNear("last")
+          ? "later"
+          : this.isNear("first")
+            ? "first"
+            : undefined;
       const behind = subject && subject.any === undefined ? undefined : whoAt(this.words, this.at);
       // `3 servers: start 1, then 2`
       if (behind) this.leave();
       const who = behind?.found ?? subject;
       this.at = behind?.next ?? this.at;
-      if (who?.any !== undefined) this.add({ says: "count", count: who.any });
-      if (who && who.any === undefined) this.add({ says: "start", who, ...(when && { when }) });
+      // "At startup" names nobody, and all servers start by default.
+      if (
+        !who &&
+        !clauseAround(this.words, this.trigger).some(
+          ({ kind, text }) => kind === "unit" || /^(?:an?|word)$/.test(text) || kind === "word",
+        )
+      )
+        this.consume();
+      // In "5 servers, start …", the count is not the subject of the verb.
+      const isCountOnly =
+        who === subject &&
+        clauseAround(this.words, this.trigger).some(
+          ({ at, value }) => value !== undefined && at > (this.words[this.trigger]?.at ?? 0),
+        ) &&
+        !this.isNear("inTurn") &&
+        !this.isNear("zxid");
+      if (who?.any !== undefined && isCountOnly) this.refuse();
+      else if (who?.any !== undefined) this.add({ says: "count", count: who.any });
+      const opener = this.words[this.words.indexOf(clauseAround(this.words, this.trigger)[0] as Word) - 1];
+      const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
+      if (who && who.any === undefined) this.add({ says: "start", who, isFurther, ...(when && { when }) });
     }
     this.isToldOf = true;
   }
@@ -622,12 +815,20 @@ class Reader {
       const [to, last] = this.words.slice(at + 1, at + 3);
       return /^(?:name|number)$/.test(kind) && to?.kind === "from" && (value ?? 0) > (last?.value ?? Infinity);
     });
-    if (isDown || /descending|reverse|大到小|高到低|[倒逆]序/.test(this.words.map(({ text }) => text).join(""))) {
-      this.more("--start");
+    if (
+      isDown ||
+      /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/.test(
+        this.words.map(({ text }) => text).join(""),
+      )
+    ) {
+      this.refuse();
       return;
     }
     // `5号和4号先后宕机`
-    if (subject && (this.isNear("down") || this.isNear("back") || this.isNear("pause"))) return;
+    if (subject && (this.isNear("down") || this.isNear("back") || this.isNear("pause"))) {
+      if (subject.sids.length > 1) this.consume();
+      return;
+    }
     if (subject && subject.sids.length > 1) {
       const last = this.facts.at(-1);
       if (last?.says === "start" && last.who === subject) this.facts.pop();
@@ -651,7 +852,7 @@ class Reader {
   }
 
   /** `starts last`: of whom it was said just before. */
-  private patch(when: "first" | "last"): void {
+  private patch(when: "first" | "later" | "last"): void {
     const last = this.facts.at(-1);
     const isNext = this.words[this.at - 2]?.text === ",";
     if (last?.says === "start" && !last.inOrder && !last.when && this.isToldOf && !isNext)
@@ -668,7 +869,7 @@ class Reader {
     const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
     if (!this.isNot && !from && (subject?.meant === "it" || subject?.meant === "leader"))
       this.tell({ says: "split", sides: [[]], who: subject });
-    else if (this.isNot || sides.some(({ length }) => length === 0)) this.more("--partition");
+    else if (this.isNot || sides.some(({ length }) => length === 0)) this.refuse();
     else this.tell({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
   }
 
@@ -686,12 +887,12 @@ class Reader {
     // `into 1, 2 and 3, 4, 5`
     const { sids = [], before } = first ?? {};
     const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
-    if (this.isNot || !first || more.length > 8 || (!second && before === undefined)) this.more("--partition");
+    if (this.isNot || !first || more.length > 8 || (!second && before === undefined)) this.refuse();
     else this.tell({ says: "split", sides });
   }
 }
 
-/** @param words of one sentence */
-export function factsIn(words: readonly Word[], isQuestion: boolean): Said {
-  return new Reader(words, isQuestion).read();
+/** Parses one sentence. `words` are the words of `text`. */
+export function factsIn(text: string, words: readonly Word[]): Said {
+  return new Reader(words, text.includes("?")).read(text);
 }

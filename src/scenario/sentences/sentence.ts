@@ -40,17 +40,37 @@ export function partsOf(text: string, from: number, end: RegExp): readonly Part[
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
 }
 
+/** Parses a clause that is known to be about these servers, even if it would be a general rule by itself. */
+export function readSpecific({ text, at }: Part): Sentence {
+  const plain = simplified(text);
+  return { text, at, said: factsIn(plain, wordsOf(plain)) };
+}
+
 export function read({ text, at }: Part): Sentence {
   const plain = simplified(text);
   const words = wordsOf(plain);
-  const said = factsIn(words, text.includes("?"));
-  if (said.isAsked || said.facts.some(isOfServers) || !isGeneral(plain, words)) return { text, at, said };
-  return { text, at, said: { ...said, facts: [], unread: [], hasNumbers: false }, general: said.facts };
+  const said = factsIn(plain, words);
+  // In "When it crashes, …", "it" is a server of an earlier sentence.
+  const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
+  const refersBack = subject?.text === "it" || subject?.text === "它";
+  if (
+    said.isAsked ||
+    (refersBack && said.facts.some(({ says }) => says === "event")) ||
+    said.facts.some(isOfServers) ||
+    !isGeneral(plain, words)
+  )
+    return { text, at, said };
+  return {
+    text,
+    at,
+    said: { ...said, facts: [], gaps: [], isOpaque: false, hasUnreadEvent: false, hasNumbers: false },
+    general: said.facts,
+  };
 }
 
 /** Whether it is said of servers that are named. */
 function isOfServers(fact: Fact): boolean {
   if (fact.says === "event" || fact.says === "start" || fact.says === "absent") return fact.who.sids.length > 0;
   if (fact.says === "split") return fact.who === undefined;
-  return fact.says !== "more" && fact.says !== "count" && fact.says !== "heal";
+  return fact.says !== "unsupported" && fact.says !== "count" && fact.says !== "heal";
 }

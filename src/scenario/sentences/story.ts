@@ -6,7 +6,7 @@ interface Read {
 }
 
 /** What happens in a step beside its start. */
-const happens: ReadonlySet<Fact["says"]> = new Set(["event", "split", "heal", "observers", "zxid", "epoch"]);
+const happens: ReadonlySet<Fact["says"]> = new Set(["event", "split", "heal", "absent", "observers", "zxid", "epoch"]);
 
 function startOf({ said }: Read): Fact | undefined {
   const [first] = said.facts.filter(({ says }) => says !== "count");
@@ -21,12 +21,12 @@ export function withoutOutcomes<Sentence extends Read>(sentences: readonly Sente
     const { said } = sentence;
     const start = startOf(sentence);
     if (at < begin || (!said.hasTalk && !start)) return sentence;
-    const facts = said.facts.filter((fact) => fact === start || (happens.has(fact.says) && !isOfNobody(fact)));
-    return { ...sentence, said: { ...said, facts, unread: [], hasNumbers: false } };
+    const facts = said.facts.filter((fact) =>
+      fact.says === "start"
+        ? fact.who.sids.length > 0 || fact.who.meant === "others"
+        : happens.has(fact.says) || (fact.says === "unsupported" && fact.isRecognized),
+    );
+    const gaps = said.gaps.filter(({ isComment }) => !isComment);
+    return { ...sentence, said: { ...said, facts, gaps, hasUnreadEvent: false, hasNumbers: false } };
   });
-}
-
-/** `它发出去的报文没有响应` */
-function isOfNobody(fact: Fact): boolean {
-  return fact.says === "event" && fact.who.sids.length === 0 && fact.who.meant !== "leader";
 }
