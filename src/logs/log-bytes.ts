@@ -15,7 +15,7 @@ export async function* searchable(chunks: AsyncIterable<Uint8Array>): AsyncGener
   let isFirst = true;
   let half = "";
   const encoder = new TextEncoder();
-  for await (const bytes of withHead(chunks, 2)) {
+  for await (const bytes of withHead(splitLarge(chunks), 2)) {
     const wide = isFirst ? wideEncodingOf(bytes) : undefined;
     if (wide) decoder = new TextDecoder(wide);
     isFirst = false;
@@ -31,6 +31,16 @@ export async function* searchable(chunks: AsyncIterable<Uint8Array>): AsyncGener
     yield Buffer.from(text.slice(0, text.length - half.length).replace(blanks, " "), "latin1");
   }
   if (half !== "") yield Buffer.from(half, "latin1");
+}
+
+/** Maximum size of a piece. Readers split the first piece into lines, and an archive may deliver a whole file at once. */
+const maxPiece = 1 << 20;
+
+async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    // An empty piece signals a pause, and must be passed on.
+    for (let at = 0; at === 0 || at < chunk.length; at += maxPiece) yield chunk.subarray(at, at + maxPiece);
+  }
 }
 
 /** Quicker than to replace what is not there; most pieces have not even the first byte of one. */

@@ -3,6 +3,7 @@ import { headOf, wholeText } from "../../src/app/diagnose-inputs.ts";
 import { Tail } from "../../src/diagnose/signs.ts";
 import { withoutComment } from "../../src/diagnose/trailing-comment.ts";
 import { LineFinder } from "../../src/logs/line-finder.ts";
+import { searchable } from "../../src/logs/log-bytes.ts";
 import { maxRun, shortenLongRuns } from "../../src/logs/long-runs.ts";
 
 async function* chunksOf(text: string) {
@@ -23,6 +24,12 @@ test.each([" ", "1", "a", ".", "/", ","])("no reader gets a run of %j that is lo
   const line = `dataDir= ${unit.repeat(unit === " " ? maxRun - 2 : maxRun)} x`;
   const whole = `${line}\nclientPort=2181\n`;
   expect(texts).toEqual([whole, whole, whole, line, "clientPort=2181"]);
+});
+
+test("a file that arrives at once, as from a zip, is read in pieces of 1 MiB", async () => {
+  const lengths: number[] = [];
+  for await (const piece of searchable(chunksOf("\n".repeat(2 ** 21 + 5)))) lengths.push(piece.length);
+  expect(lengths).toEqual([2 ** 20, 2 ** 20, 5]);
 });
 
 test("long lists, command lines and JSON objects are kept whole", () => {
