@@ -1,7 +1,8 @@
+import { maxOf } from "../trace/extremes.ts";
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
 import { inFull, type JoinHeads, shareColumns, shortened, slice } from "./board/columns.ts";
 import type { Style } from "./style.ts";
-import { widestWord, widthOf, wrap, wrapLabel } from "./width.ts";
+import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./width.ts";
 
 type TextStyle = Pick<Style, "chalk" | "width">;
 
@@ -17,6 +18,8 @@ interface Candidate {
   readonly gap: 1 | 2;
   /** What its cells mean, where the lines above the board do not say it. */
   readonly legend?: string | undefined;
+  /** Maximum width of a column heading; a longer one takes several lines. Absent: headings are not wrapped. */
+  readonly maxHeadWidth?: number;
 }
 
 /**
@@ -46,20 +49,22 @@ export function boardToText(board: Board, join: JoinHeads, style: TextStyle): st
   const fitting = candidates.find((candidate) => leastWidth(candidate) <= style.width);
   if (fitting) return lines(fitting, style);
   const wide = candidates.at(-1)?.board ?? board;
-  const parts: string[] = [];
+  // The heading of a shared column lists its servers, and can be wider than the whole line.
+  const maxHeadWidth = Math.max(narrowestLabel, style.width - leastLabelWidth(wide) - margin - countWidth(wide));
+  const part = (from: number, to: number): Candidate => ({ board: slice(wide, from, to), gap: margin, maxHeadWidth });
+  const parts: string[][] = [];
   for (let from = 0; from < wide.columns.length; ) {
     let to = from + 1;
-    while (to < wide.columns.length && leastWidth({ board: slice(wide, from, to + 1), gap: margin }) <= style.width)
-      to++;
-    parts.push(...(from > 0 ? [""] : []), ...lines({ board: slice(wide, from, to), gap: margin }, style));
+    while (to < wide.columns.length && leastWidth(part(from, to + 1)) <= style.width) to++;
+    parts.push(from > 0 ? [""] : [], lines(part(from, to), style));
     from = to;
   }
-  return parts;
+  return parts.flat();
 }
 
 /** That board, and where its cells are still told apart, with its columns nearer to each other. */
 function nearer(board: Board, legend?: string): Candidate[] {
-  const widths = columnWidths(board);
+  const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
       // A blank must be left before each `*`, and cells of several words would run together.
@@ -70,32 +75,42 @@ function nearer(board: Board, legend?: string): Candidate[] {
   return [{ board, gap: margin, legend }, ...(hasRoom ? [{ board, gap: 1, legend } as const] : [])];
 }
 
-function columnWidths({ columns, rows }: Board): number[] {
-  return columns.map((head, column) =>
-    Math.max(widthOf(head), ...rows.map(({ cells }) => widthOf(cells[column]?.text ?? ""))),
+/** Returns the lines of each column's heading. */
+function headLines({ board, maxHeadWidth }: Candidate): string[][] {
+  return board.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
+}
+
+function columnWidths(candidate: Candidate): number[] {
+  return headLines(candidate).map((head, column) =>
+    maxOf([...head, ...candidate.board.rows.map(({ cells }) => cells[column]?.text ?? "")].map(widthOf)),
   );
 }
 
 function countWidth({ counts, rows }: Board): number {
   if (counts === undefined) return 0;
-  return margin + Math.max(widthOf(counts), ...rows.map(({ count }) => widthOf(count ?? "")));
+  return margin + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
 }
 
 /** Columns that are taken by everything but the labels. */
-function bodyWidth({ board, gap }: Candidate): number {
-  return columnWidths(board).reduce((sum, width) => sum + width + gap, 0) + countWidth(board);
+function bodyWidth(candidate: Candidate): number {
+  const { board, gap } = candidate;
+  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board);
 }
 
 function leastWidth(candidate: Candidate): number {
-  const { rows } = candidate.board;
+  return leastLabelWidth(candidate.board) + bodyWidth(candidate);
+}
+
+function leastLabelWidth(board: Board): number {
+  const { rows } = board;
   const words = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widestWord(row.label)] : []));
-  const least = Math.min(Math.max(narrowestLabel, ...words), widestLabel);
-  return Math.min(labelWidth(candidate.board), least) + bodyWidth(candidate);
+  const least = Math.min(Math.max(narrowestLabel, maxOf(words)), widestLabel);
+  return Math.min(labelWidth(board), least);
 }
 
 function labelWidth({ rows }: Board): number {
   const widths = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widthOf(row.label)] : []));
-  return Math.min(widestLabel, Math.max(0, ...widths));
+  return Math.min(widestLabel, Math.max(0, maxOf(widths)));
 }
 
 function indentOf({ within }: BoardRow): string {
@@ -104,15 +119,17 @@ function indentOf({ within }: BoardRow): string {
 
 function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
   const { board, gap, legend } = candidate;
-  const widths = columnWidths(board);
-  const labels = Math.min(labelWidth(board), width - bodyWidth(candidate));
+  const widths = columnWidths(candidate);
+  // If a single column is too wide for the line, the line overflows and the labels stay readable.
+  const labels = Math.min(labelWidth(board), Math.max(narrowestLabel, width - bodyWidth(candidate)));
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
   const blanks = " ".repeat(gap);
-  const head = [
-    " ".repeat(labels),
-    ...board.columns.map((text, column) => blanks + pad(text, widths[column] ?? 0)),
-    ...(board.counts === undefined ? [] : [" ".repeat(margin) + board.counts]),
-  ];
+  const heads = headLines(candidate);
+  const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
+    const columns = heads.map((texts, column) => blanks + pad(texts[line] ?? "", widths[column] ?? 0));
+    const counts = board.counts === undefined || line > 0 ? "" : " ".repeat(margin) + board.counts;
+    return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
+  });
   const body = board.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
@@ -128,7 +145,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
     const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
     return [line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
   });
-  return [...(legend === undefined ? [] : wrap(legend, width)), chalk.dim(head.join("").trimEnd()), ...body];
+  return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
 }
 
 function toned({ text, tone, changed }: BoardCell, chalk: Style["chalk"]): string {
