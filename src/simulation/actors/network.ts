@@ -4,6 +4,7 @@ import { Channels } from "../channel.ts";
 import type { Links } from "../links.ts";
 import { randomNumbers } from "../random.ts";
 import { Timeline } from "../timeline.ts";
+import { interleave } from "./interleave.ts";
 
 /** Something on its way. */
 export interface Envelope<M> {
@@ -78,43 +79,27 @@ export class Network<M> {
     const envelopes = this.#inFlight.take();
     for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;
     if (envelopes.length < 2) return envelopes;
-    const batches = batchesOf(envelopes);
-    const mixed: Envelope<M>[] = [];
-    while (batches.length > 0) {
-      const at = Math.floor(this.#random() * batches.length);
-      const batch = batches[at];
-      const envelope = batch?.envelopes[batch.taken++];
-      if (envelope) mixed.push(envelope);
-      if (batch?.taken === batch?.envelopes.length) batches.splice(at, 1);
-    }
-    return mixed;
+    return interleave(batchesOf(envelopes), this.#random);
   }
-}
-
-/** What arrives together on one connection, in order. */
-interface Batch<M> {
-  readonly from: Address;
-  readonly to: Address;
-  readonly envelopes: Envelope<M>[];
-  taken: number;
 }
 
 /** Up to so many envelopes a connection's batch is looked for, which costs less than to keep them in maps. */
 const fewEnvelopes = 32;
 
-function batchesOf<M>(envelopes: readonly Envelope<M>[]): Batch<M>[] {
-  const batches: Batch<M>[] = [];
-  const byEnds = envelopes.length > fewEnvelopes ? new Map<Address, Map<Address, Batch<M>>>() : null;
+/** Groups envelopes by connection, in the order of each connection's first envelope. */
+function batchesOf<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][] {
+  const batches: Envelope<M>[][] = [];
+  const byEnds = envelopes.length > fewEnvelopes ? new Map<Address, Map<Address, Envelope<M>[]>>() : null;
   for (const envelope of envelopes) {
     const { from, to } = envelope;
-    const batch = byEnds ? byEnds.get(from)?.get(to) : batches.find((one) => one.from === from && one.to === to);
+    const batch = byEnds ? byEnds.get(from)?.get(to) : batches.find((one) => one[0]?.from === from && one[0].to === to);
     if (batch) {
-      batch.envelopes.push(envelope);
+      batch.push(envelope);
       continue;
     }
-    const added = { from, to, envelopes: [envelope], taken: 0 };
+    const added = [envelope];
     batches.push(added);
-    byEnds?.set(from, (byEnds.get(from) ?? new Map<Address, Batch<M>>()).set(to, added));
+    byEnds?.set(from, (byEnds.get(from) ?? new Map<Address, Envelope<M>[]>()).set(to, added));
   }
   return batches;
 }

@@ -1,4 +1,4 @@
-import type { Heard } from "./state.ts";
+import type { Heard } from "./answers.ts";
 
 interface Candidate {
   readonly sid: number;

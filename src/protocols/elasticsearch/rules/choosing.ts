@@ -1,4 +1,5 @@
 /** The time for answers is over: ZenDiscovery.findMaster. */
+import { answersBySid } from "./answers.ts";
 import { choose, inOrder } from "./choose.ts";
 import type { Pinged } from "./events.ts";
 import { elect, join } from "./joining.ts";
@@ -9,7 +10,7 @@ import { after, idle, isEligible, isRedundant, type Node, type ZenStep } from ".
 /** The round of pings is over: it joins the master that it heard of, or elects one (ZenDiscovery.findMaster). */
 export function findMaster(node: Node): ZenStep {
   if (node.role.kind !== "pinging") return idle(node);
-  const { heard } = node.role;
+  const heard = [...answersBySid(node.role.answers).values()];
   const { minimumMasterNodes: need, order } = node.options;
   const seen = [...heard, ...(isEligible(node) ? [{ sid: node.sid, version: node.version }] : [])];
   const candidates = inOrder(

@@ -1,11 +1,12 @@
 /** A node without a master asks everybody whom they see: UnicastZenPing, ZenDiscovery.pingAndWait. */
-import { after, type Heard, idle, isRedundant, masterOf, type Node, type ZenEffect, type ZenStep } from "./state.ts";
+import { answersBySid, type Heard } from "./answers.ts";
+import { after, idle, isRedundant, masterOf, type Node, type ZenEffect, type ZenStep } from "./state.ts";
 
 /** A round of pings begins: three times within pingTimeout it asks whoever has not answered yet. */
 export function ping(node: Node): ZenStep {
   const state: Node = {
     ...node,
-    role: { kind: "pinging", heard: [] },
+    role: { kind: "pinging", answers: null },
     round: node.round + 1,
     ...{ nodes: [], publication: null, pending: null },
   };
@@ -28,7 +29,8 @@ export const endAttempt: readonly ZenEffect[] = ["round", "ask 2", "ask 3", "joi
 export function ask(node: Node): ZenStep {
   const { role, round } = node;
   if (role.kind !== "pinging") return idle(node);
-  const silent = node.peers.filter((peer) => !role.heard.some(({ sid }) => sid === peer));
+  const heard = answersBySid(role.answers);
+  const silent = node.peers.filter((peer) => !heard.has(peer));
   const redundant = isRedundant(node);
   const message = { kind: "ping", round, ...(redundant && { vain: true as const }) } as const;
   return {
@@ -46,6 +48,5 @@ export function answerPing(node: Node, from: number, asked: { round: number; vai
 /** Somebody answers; to an earlier round it comes too late. */
 export function hear(node: Node, what: Heard, round: number): ZenStep {
   if (node.role.kind !== "pinging" || round !== node.round) return idle(node);
-  const others = node.role.heard.filter(({ sid }) => sid !== what.sid);
-  return idle({ ...node, role: { kind: "pinging", heard: [...others, what] } });
+  return idle({ ...node, role: { kind: "pinging", answers: { newest: what, earlier: node.role.answers } } });
 }

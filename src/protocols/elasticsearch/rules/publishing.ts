@@ -94,7 +94,7 @@ export function unwatch(sids: readonly number[]): ZenEffect[] {
  */
 export function stepDown(node: Node, why: SteppedDown["why"], have: number): ZenStep {
   const { sid, options } = node;
-  const { state, effects } = become(node, { kind: "pinging", heard: [] }, "stepped-down");
+  const { state, effects } = become(node, { kind: "pinging", answers: null }, "stepped-down");
   const event = { type: "stepped-down", sid, why, have, need: options.minimumMasterNodes } as const;
   const told = toOthers(node, members(node), { kind: "not-master" });
   const ended = unwatch(members(node));

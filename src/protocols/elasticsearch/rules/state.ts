@@ -1,21 +1,15 @@
 import { counterOf } from "../../../zxid.ts";
 import type { ActorState, Address, Effect, Ensemble, Step } from "../../protocol.ts";
+import type { Answers } from "./answers.ts";
 import type { Reason, ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";
-
-/** What a node was told in a round of pings. */
-export interface Heard {
-  readonly sid: number;
-  readonly master: number | null;
-  readonly version: number;
-}
 
 /** What a node is doing. */
 export type Role =
   | { readonly kind: "down" }
   /** It has no master, and collects answers. */
-  | { readonly kind: "pinging"; readonly heard: readonly Heard[] }
+  | { readonly kind: "pinging"; readonly answers: Answers }
   /** It has asked to join; `refusals` so far. */
   | { readonly kind: "joining"; readonly master: number; readonly refusals: number }
   /** It has chosen itself, and waits for joins. */
@@ -34,7 +28,7 @@ export interface Node {
   /** All others. */
   readonly peers: readonly number[];
   /** Every master-eligible node. */
-  readonly eligible: readonly number[];
+  readonly eligible: ReadonlySet<number>;
   readonly role: Role;
   /** Rounds of pings that it has begun. */
   readonly round: number;
@@ -70,7 +64,7 @@ export type ZenStep = Step<Node, ZenMessage, ZenEvent>;
 export function begin({ servers, leader, options }: Ensemble<ZenOptions>): ReadonlyMap<Address, Node> {
   const newest = servers.find(({ sid }) => sid === leader)?.zxid;
   const sids = servers.map(({ sid }) => sid);
-  const eligible = servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
+  const eligible = new Set(servers.filter(({ role }) => role === "participant").map(({ sid }) => sid));
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
@@ -99,7 +93,7 @@ export function crash({ sid, options, peers, eligible, round }: Node): Node {
 }
 
 export function isEligible(node: Node, sid = node.sid): boolean {
-  return node.eligible.includes(sid);
+  return node.eligible.has(sid);
 }
 
 /** Of a master: its nodes, as it has them, committed or not. */
@@ -109,7 +103,7 @@ export function members(node: Node): readonly number[] {
 
 /** How many of these may become master. */
 export function eligibleOf(node: Node, sids: readonly number[]): number {
-  return sids.filter((sid) => node.eligible.includes(sid)).length;
+  return sids.filter((sid) => node.eligible.has(sid)).length;
 }
 
 /** Whom it takes for the master. */

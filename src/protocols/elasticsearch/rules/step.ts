@@ -1,4 +1,5 @@
 import type { Address, Input } from "../../protocol.ts";
+import { withoutAnswersOf } from "./answers.ts";
 import { findMaster } from "./choosing.ts";
 import * as faults from "./fault-detection.ts";
 import { joinAgain, joined, joinRefused, joinsMissing, pingAgain, unjoined } from "./joining.ts";
@@ -13,7 +14,7 @@ export function step(node: Node, input: Input<ZenMessage>): ZenStep {
     case "initial-leader":
       return withLeader(node, input.leader, input.up);
     case "start":
-      return after(become({ ...node, version: 0 }, { kind: "pinging", heard: [] }, input.reason), ping);
+      return after(become({ ...node, version: 0 }, { kind: "pinging", answers: null }, input.reason), ping);
     case "message":
       return receive(node, input.from, input.message);
     case "timer":
@@ -112,8 +113,8 @@ function disconnected(node: Node, gone: number): ZenStep {
   const { role } = node;
   switch (role.kind) {
     case "pinging": {
-      const heard = role.heard.filter(({ sid }) => sid !== gone);
-      return idle({ ...node, role: { ...role, heard }, joins: node.joins.filter((sid) => sid !== gone) });
+      const answers = withoutAnswersOf(role.answers, gone);
+      return idle({ ...node, role: { ...role, answers }, joins: node.joins.filter((sid) => sid !== gone) });
     }
     case "joining":
       return role.master === gone ? pingAgain(node, "crashed") : idle(node);

@@ -1,0 +1,38 @@
+/**
+ * Merges queues into one list in a random order that keeps each queue's own order. Each draw picks one of the queues that
+ * still have items, counted from the first. A Fenwick tree finds that queue, so n items take O(n log n) time.
+ *
+ * @param queues none of them empty
+ * @param random returns a number in [0, 1); called once per item
+ */
+export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
+  const count = queues.length;
+  // Entry i is the number of unfinished queues among the (i & -i) queues that end with queue i, counted from 1.
+  const unfinished = [0];
+  const taken: number[] = [];
+  for (let i = 1; i <= count; i++) {
+    unfinished.push(i & -i);
+    taken.push(0);
+  }
+  const firstStride = 1 << (31 - Math.clz32(count));
+  const merged: T[] = [];
+  for (let left = count; left > 0; ) {
+    let skip = Math.floor(random() * left);
+    let at = 0;
+    for (let stride = firstStride; stride > 0; stride >>= 1) {
+      if (at + stride > count) continue;
+      const within = unfinished[at + stride] as number;
+      if (within > skip) continue;
+      skip -= within;
+      at += stride;
+    }
+    const queue = queues[at] as readonly T[];
+    const next = taken[at] as number;
+    merged.push(queue[next] as T);
+    taken[at] = next + 1;
+    if (next + 1 < queue.length) continue;
+    left--;
+    for (let i = at + 1; i <= count; i += i & -i) unfinished[i] = (unfinished[i] as number) - 1;
+  }
+  return merged;
+}
