@@ -34,6 +34,18 @@ function compareWithNode(label, args, runs) {
   );
 }
 
+/** Times two commands in turn, and prints the ratio of their medians. */
+function compareCommands(label, args, otherArgs, runs) {
+  const own = [];
+  const other = [];
+  for (let run = 0; run < runs; run++) {
+    other.push(processMs([program, ...otherArgs]));
+    own.push(processMs([program, ...args]));
+  }
+  const [ms, otherMs] = [median(own), median(other)];
+  print(label, `${ms.toFixed(0)} ms, ${otherArgs[0]} ${otherMs.toFixed(0)} ms: ratio ${(ms / otherMs).toFixed(2)}`);
+}
+
 /** Runs a snippet in a process of its own, which prints one JSON value. */
 function inProcess(source) {
   const prelude = `import * as zk from ${JSON.stringify(library)};`;
@@ -94,5 +106,6 @@ print("10,000 writes one after another, with events", writes("Array(10000).fill(
 compareWithNode("compare five-server-restart --runs 1000", ["compare", "five-server-restart", "--runs", "1000"], 3);
 compareWithNode("simulate --servers 101, tables", ["simulate", "--servers", "101"], 7);
 compareWithNode("simulate --servers 1001, tables", ["simulate", "--servers", "1001"], 3);
+compareCommands("explain --servers 1001", ["explain", "--servers", "1001"], ["simulate", "--servers", "1001"], 3);
 await benchReading(program, print, median);
 benchLogs(program, print, median);

@@ -49,12 +49,17 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
+  /** By server: its latest vote whose notification was discarded. Only the row that holds this vote can still cite it. */
+  readonly #uncited = new Map<number, VoteEvent>();
+  readonly #condensed: boolean;
 
   /**
    * @param states of each server when the trace begins
    * @param leader whom those that are up follow then
+   * @param condensed whether the explanation cites only those notifications that changed a vote
    */
-  constructor(states: ReadonlyMap<number, ServerState>, leader: number | null) {
+  constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
+    this.#condensed = condensed;
     this.#states = new Map(states);
     for (const [sid, state] of states) if (leader !== null && state !== "DOWN") this.#leaders.set(sid, leader);
   }
@@ -99,13 +104,27 @@ export class EventIndex {
     return this.#lostLeader.get(looking);
   }
 
+  /** Drops the entries for an event that no row holds any more, unless another fact can cite it. */
+  discard(event: VoteEvent | ReceiveEvent): void {
+    if (event.type === "vote") {
+      if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
+      return;
+    }
+    const cast = this.#castOn.get(event);
+    if (!cast || this.#broken.has(cast)) return;
+    this.#castOn.delete(event);
+    this.#lines.delete(event);
+    this.#uncited.set(event.sid, cast);
+  }
+
   add(event: TraceEvent, line: number): void {
     if (event.type === "send") {
       this.sends++;
       this.seen.add(event.sid);
       return;
     }
-    this.#lines.set(event, line);
+    // A large election has millions of notifications, and a WeakMap of that size is very slow.
+    if (!this.#condensed || event.type !== "receive" || mayChangeVote(event)) this.#lines.set(event, line);
     if (!("sid" in event)) return;
     const { sid } = event;
     this.seen.add(sid);
@@ -173,6 +192,10 @@ export class EventIndex {
     this.#lastReceived.delete(sid);
     this.#lastNews.delete(sid);
   }
+}
+
+function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
+  return outcome === "adopted" || outcome === "joined" || rule !== undefined;
 }
 
 /** Whether a vote can have been cast on a notification: where events are missing, the last one may not be its cause. */

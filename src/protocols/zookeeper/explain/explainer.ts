@@ -30,9 +30,9 @@ export class Explainer {
     this.#header = header;
     this.#ledger = new ElectionTracker(header);
     this.#condenses = condenses && servers.length > condensedAbove;
-    this.#story = new StoryBuilder(header, condenses);
+    this.#story = new StoryBuilder(header, condenses, (event) => this.#notes.discard(event));
     this.#account = new TransactionTracker(header);
-    this.#notes = new EventIndex(statesBefore(header.cluster), leader);
+    this.#notes = new EventIndex(statesBefore(header.cluster), leader, this.#condenses);
   }
 
   /** @param line its place in the trace; the header is line 1 */

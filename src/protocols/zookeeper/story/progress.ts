@@ -1,6 +1,9 @@
 import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../../../trace/events.ts";
 import type { Proposal, Row } from "./story.ts";
 
+/** Called when a row of a large ensemble replaces a vote or a notification with a later one. */
+export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
+
 /** What is known of one server while its events go by, and its rows in the section that is being told. */
 export class Progress {
   readonly sid: number;
@@ -18,7 +21,10 @@ export class Progress {
   /** The round in which its last vote stands. */
   #castIn = 1;
 
-  constructor(sid: number, state: ServerState) {
+  readonly #onDiscard: OnDiscard | undefined;
+
+  constructor(sid: number, state: ServerState, onDiscard?: OnDiscard) {
+    this.#onDiscard = onDiscard;
     this.sid = sid;
     this.state = state;
   }
@@ -48,6 +54,7 @@ export class Progress {
   cast(event: VoteEvent, keeps: boolean): void {
     const row = this.#row(event.round);
     if (keeps && row.cast) row.castBefore.push(row.cast);
+    else if (row.cast) this.#onDiscard?.(row.cast);
     row.cast = event;
     row.holds = event.vote;
     row.tally = undefined;
@@ -90,7 +97,10 @@ export class Progress {
     row.heardCount++;
     const against = event.by === "electionEpoch" && event.rule ? this.#initial : this.#vote;
     if (keeps) row.heard.push({ event, against });
-    else if (event.outcome === "adopted" || event.outcome === "joined") row.heard.splice(0, 1, { event, against });
+    else if (event.outcome === "adopted" || event.outcome === "joined") {
+      if (row.heard[0]) this.#onDiscard?.(row.heard[0].event);
+      row.heard[0] = { event, against };
+    }
   }
 
   /**

@@ -13,7 +13,7 @@ import { withMembers } from "../../../trace/members.ts";
 import { statesBefore } from "../../../trace/states-before.ts";
 import type { Batch } from "./batch.ts";
 import { History } from "./history.ts";
-import { Progress } from "./progress.ts";
+import { type OnDiscard, Progress } from "./progress.ts";
 import { roundsOf } from "./rounds.ts";
 import { type Section, type Story, together } from "./story.ts";
 
@@ -32,6 +32,7 @@ export class StoryBuilder {
   /** With those who are members now. */
   #cluster: TraceCluster;
   readonly #condensed: boolean;
+  readonly #onDiscard: OnDiscard | undefined;
   readonly #history: History;
   readonly #progress = new Map<number, Progress>();
   readonly #sections: Section[] = [];
@@ -46,12 +47,14 @@ export class StoryBuilder {
   #section: Section;
 
   /** @param condenses whether a large ensemble's notifications are summed up instead of kept */
-  constructor(header: Header, condenses: boolean) {
+  constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
+    this.#onDiscard = onDiscard;
     this.#header = header;
     this.#cluster = header.cluster;
     this.#history = new History(header);
     this.#condensed = condenses && header.cluster.servers.length > condensedAbove;
-    for (const [sid, state] of statesBefore(header.cluster)) this.#progress.set(sid, new Progress(sid, state));
+    for (const [sid, state] of statesBefore(header.cluster))
+      this.#progress.set(sid, new Progress(sid, state, onDiscard));
     this.#section = this.#newSection(0, undefined);
   }
 
@@ -131,7 +134,7 @@ export class StoryBuilder {
   }
 
   #server(sid: number): Progress {
-    const progress = this.#progress.get(sid) ?? new Progress(sid, "DOWN");
+    const progress = this.#progress.get(sid) ?? new Progress(sid, "DOWN", this.#onDiscard);
     this.#progress.set(sid, progress);
     return progress;
   }
