@@ -1,3 +1,4 @@
+import { maxOf, minOf } from "../../../trace/extremes.ts";
 import type { Occurrence } from "../../../trace/occurrence.ts";
 import type { Statement } from "../../presenter.ts";
 import { refusals } from "./candidacies.ts";
@@ -13,12 +14,12 @@ export function late(step: Step): Statement<LateFact>[] {
     const those = ballots.filter(({ event }) => `${event.candidate} ${event.pre}` === key);
     const terms = those.map(({ event }) => event.term);
     const { candidate = 0, pre = false } = those[0]?.event ?? {};
-    const last = Math.max(...terms);
+    const last = maxOf(terms);
     const newest = new Map(those.filter(({ event }) => event.term === last).map(({ event }) => [event.sid, event]));
     const yes = [...newest.values()].filter(({ granted }) => granted).map(({ sid }) => sid);
     const no = refusals([...newest.values()].filter(({ granted }) => !granted));
     return {
-      fact: { kind: "late", candidate, pre, first: Math.min(...terms), last, yes, no },
+      fact: { kind: "late", candidate, pre, first: minOf(terms), last, yes, no },
       lines: those.map(({ line }) => line),
     };
   });

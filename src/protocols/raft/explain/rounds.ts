@@ -1,3 +1,4 @@
+import { maxOf, minOf } from "../../../trace/extremes.ts";
 import type { Occurrence } from "../../../trace/occurrence.ts";
 import type { AnyEvent } from "../../../trace/protocol-events.ts";
 import { ascending } from "../../../trace/sids.ts";
@@ -31,22 +32,29 @@ export function roundsOf(
   step: Step,
   story: Story,
 ): { readonly shown: readonly Round[]; readonly likewise: Likewise | undefined; readonly rest: readonly Round[] } {
-  const rounds: Round[] = [];
-  for (const candidacy of step.candidacies) {
-    const { sid, term, pre } = candidacy.event;
-    // Before a term that never begins the same server asks again and again.
-    const at = rounds.findIndex((round) => {
-      return round.term === term && round.pre === pre && round.candidacies.every(({ event }) => event.sid !== sid);
-    });
-    const round = rounds[at];
-    if (round) rounds[at] = { ...round, candidacies: [...round.candidacies, candidacy] };
-    else rounds.push({ term, pre, candidacies: [candidacy] });
-  }
+  const rounds = groupIntoRounds(step.candidacies);
   const end = rounds.findIndex(isWon);
   const inVain = end < 0 ? rounds.length : Math.max(0, end - 1);
   if (inVain <= mostInVain) return { shown: rounds, likewise: undefined, rest: [] };
   const hidden = rounds.slice(shownInVain, inVain);
   return { shown: rounds.slice(0, shownInVain), likewise: likewiseOf(hidden, story), rest: rounds.slice(inVain) };
+}
+
+/** Groups candidacies by term. A server can ask for pre-votes in one term repeatedly; its nth attempt is in the nth round. */
+function groupIntoRounds(candidacies: readonly Candidacy[]): Round[] {
+  const rounds = new Map<string, Round & { readonly candidacies: Candidacy[] }>();
+  const attempts = new Map<string, number>();
+  for (const candidacy of candidacies) {
+    const { sid, term, pre } = candidacy.event;
+    const serverKey = `${term} ${pre} ${sid}`;
+    const attempt = (attempts.get(serverKey) ?? 0) + 1;
+    attempts.set(serverKey, attempt);
+    const roundKey = `${term} ${pre} ${attempt}`;
+    const round = rounds.get(roundKey);
+    if (round) round.candidacies.push(candidacy);
+    else rounds.set(roundKey, { term, pre, candidacies: [candidacy] });
+  }
+  return [...rounds.values()];
 }
 
 function likewiseOf(rounds: readonly Round[], { majority }: Story): Likewise {
@@ -55,8 +63,8 @@ function likewiseOf(rounds: readonly Round[], { majority }: Story): Likewise {
   return {
     rounds,
     pre: rounds.every(({ pre }) => pre),
-    first: Math.min(...terms),
-    last: Math.max(...terms),
+    first: minOf(terms),
+    last: maxOf(terms),
     candidates: ascending(candidacies.map(({ event }) => event.sid)),
     unanswered: candidacies.every(({ ballots }) => ballots.length + 1 < majority),
     lines: candidacies.map(({ line }) => line),

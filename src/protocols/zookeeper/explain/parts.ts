@@ -1,4 +1,5 @@
 import type { DecideEvent, Header, ServerState } from "../../../trace/events.ts";
+import { minOf } from "../../../trace/extremes.ts";
 import { groupBy } from "../../../trace/group-by.ts";
 import { groupSupportOf, supportOf } from "../../../trace/quorum.ts";
 import { ascending, sidsOf } from "../../../trace/sids.ts";
@@ -180,7 +181,7 @@ function shortFact(
       kind: "short",
       ...{ sids, vote, supporters, support: supportOf(cluster, supporters), pending: quorum },
       ...(groups && { groups }),
-      ms: end - Math.min(end, ...began),
+      ms: end - Math.min(end, minOf(began)),
       events: ascending(group.flatMap((proposal) => (proposal.tally ? [notes.lineOf(proposal.tally)] : []))),
     },
   ];

@@ -1,5 +1,6 @@
 import { InputError } from "../../../problems/input-error.ts";
 import { summary } from "../../../problems/show.ts";
+import { maxOf } from "../../../trace/extremes.ts";
 
 /** @throws InputError for servers that are not configured */
 export function checkServers(asked: readonly number[], servers: readonly { readonly sid: number }[]): void {
@@ -21,5 +22,5 @@ export function checkRounds(
   path: "--round" | "--rounds",
 ): void {
   if (!asked || rounds.some((round) => round >= asked.from && round <= asked.to)) return;
-  throw new InputError([{ path, fault: ["noRound", asked.from, Math.max(0, ...rounds)] }]);
+  throw new InputError([{ path, fault: ["noRound", asked.from, Math.max(0, maxOf(rounds))] }]);
 }

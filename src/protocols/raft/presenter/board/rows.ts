@@ -1,4 +1,5 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
+import { maxOf, minOf } from "../../../../trace/extremes.ts";
 import type { OwnRow } from "../../../board/part.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/rounds.ts";
 import type { Candidacy, Step, Story } from "../../explain/story.ts";
@@ -17,10 +18,12 @@ const mostInVain = 3;
 export function termRows(step: Step, context: Context): OwnRow[] {
   const { shown, likewise, rest } = roundsOf(step, context.story);
   const alike: Round[][] = [];
+  let lastLooks: string | undefined;
   for (const round of [...shown, ...(likewise?.rounds ?? []), ...rest]) {
-    const last = alike.at(-1);
-    if (last && looksOf(last, context) === looksOf([round], context)) last.push(round);
+    const looks = looksOf(round, context);
+    if (looks === lastLooks) alike.at(-1)?.push(round);
     else alike.push([round]);
+    lastLooks = looks;
   }
   const won = alike.findIndex((rounds) => rounds.some(isWon));
   const inVain = won < 0 ? alike.length : won;
@@ -35,13 +38,13 @@ function isWon({ candidacies }: Round): boolean {
 
 function labelOf(rounds: readonly Round[], words: RaftBoardWords): string {
   const terms = rounds.map(({ term }) => term);
-  const [first, last] = [Math.min(...terms), Math.max(...terms)];
+  const [first, last] = [minOf(terms), maxOf(terms)];
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
 /** What tells a term apart from the one before it. */
-function looksOf(rounds: readonly Round[], { story, words }: Context): string {
-  const { cells, most, wins } = answersOf(rounds, story, words);
+function looksOf(round: Round, { story, words }: Context): string {
+  const { cells, most, wins } = answersOf([round], story, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
   return `${sorted.join()} ${most} ${wins}`;
 }
@@ -69,7 +72,7 @@ function answersOf(rounds: readonly Round[], { majority }: Story, words: RaftBoa
   const cells = new Map<number, BoardCell>();
   for (const candidacy of candidacies) answer(candidacy, cells, words);
   for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
-  const most = Math.max(...candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
+  const most = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
   return { cells, most, wins: candidacies.some(({ won, event }) => won || (event.pre && most >= majority)) };
 }
 

@@ -12,6 +12,7 @@ import {
 } from "../../../../locales/en/grammar.ts";
 import { type Span, spanText } from "../../../../locales/shared/numbers.ts";
 import type { Rule, ServerState, StateReason } from "../../../../trace/events.ts";
+import { maxOf } from "../../../../trace/extremes.ts";
 import type { GroupSupport, Support } from "../../../../trace/quorum.ts";
 import type { Criterion, Field, Loss, ReportedFact } from "../../explain/facts.ts";
 import { zab } from "./explain-phases.ts";
@@ -383,7 +384,7 @@ export const en = {
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
     const doubled = rest.every((ms, at) => ms === 2 * (waits[at] ?? 0));
-    const longest = Math.max(first, ...rest);
+    const longest = Math.max(first, maxOf(rest));
     const twice = rest.length === 1 ? `then for ${longest} ms` : `then twice as long each time, up to ${longest} ms`;
     const more = doubled ? twice : `then ${rest.length} times more, up to ${longest} ms`;
     const wait = rest.length === 0 ? `for ${first} ms` : `for ${first} ms, ${more}`;

@@ -1,6 +1,7 @@
 import type { Block } from "../../../../render/document.ts";
 import { condensedAbove } from "../../../../trace/condensed.ts";
 import type { Vote } from "../../../../trace/events.ts";
+import { maxOf } from "../../../../trace/extremes.ts";
 import { groupBy } from "../../../../trace/group-by.ts";
 import { ascending, sidsOf } from "../../../../trace/sids.ts";
 import { sameVote } from "../../explain/compare.ts";
@@ -32,7 +33,7 @@ export function roundBlocks(rounds: readonly number[], facts: readonly Fact[], p
       ...(selection.source && { note: sourceNote(kinds, facts, context.explanation.quorum.unit) }),
     };
   });
-  return [heading(Math.max(...rounds), facts, part, context), ...blocks];
+  return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
 /** As in the tables: after the last vote was cast, votes are only counted, or answers arrive. */

@@ -1,6 +1,7 @@
 import { numbers } from "../../../../locales/shared/steps.ts";
 import { clean } from "../../../../render/clean.ts";
 import type { StateReason } from "../../../../trace/events.ts";
+import { minOf } from "../../../../trace/extremes.ts";
 import { groupBy } from "../../../../trace/group-by.ts";
 import { sidsOf } from "../../../../trace/sids.ts";
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/facts.ts";
@@ -101,7 +102,7 @@ function stepTexts({ step, facts }: Part, { explanation, messages, words }: Cont
 /** When the first server of a part decided, in ms. */
 export function decidedAt({ facts }: Part): number | undefined {
   const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
-  return times.length === 0 ? undefined : Math.min(...times);
+  return times.length === 0 ? undefined : minOf(times);
 }
 
 /** Crashes that a log tells after the first decision: until then these servers took part. */

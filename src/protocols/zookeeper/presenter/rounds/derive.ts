@@ -2,6 +2,7 @@ import type { Becoming } from "../../../../locales/en/tables.ts";
 import type { Span } from "../../../../locales/shared/numbers.ts";
 import { byState } from "../../../../render/by-state.ts";
 import type { Header, ServerState, TraceCluster } from "../../../../trace/events.ts";
+import { maxOf, minOf } from "../../../../trace/extremes.ts";
 import { groupBy } from "../../../../trace/group-by.ts";
 import { ascending, sidsOf } from "../../../../trace/sids.ts";
 import type { Section } from "../../story/story.ts";
@@ -36,7 +37,7 @@ export function observersOf({ cluster }: Header): ReadonlySet<number> {
 
 /** The least and the most of some numbers. */
 export function spanOf(numbers: readonly number[]): Span {
-  return [Math.min(...numbers), Math.max(...numbers)];
+  return [minOf(numbers), maxOf(numbers)];
 }
 
 /** Elections (logical clocks) that servers of this section began in, lowest first. */

@@ -2,6 +2,7 @@ import { spanText } from "../../../../locales/shared/numbers.ts";
 import { zhCN as frame } from "../../../../locales/zh-CN/explanation.ts";
 import { amount, list, servers, unknownNeed } from "../../../../locales/zh-CN/grammar.ts";
 import type { StateReason } from "../../../../trace/events.ts";
+import { maxOf } from "../../../../trace/extremes.ts";
 import type { GroupSupport, Support } from "../../../../trace/quorum.ts";
 import type { Criterion, Loss } from "../../explain/facts.ts";
 import type { ExplainMessages, Judged, Lost, Winner } from "../en/explain.ts";
@@ -282,7 +283,7 @@ export const zhCN: ExplainMessages = {
     const again = "每次都再次尝试联系其他服务器";
     if (rest.length === 0) return `${who} 先后在 ${first} ms、${second} ms 内没有收到新消息，${again}。`;
     const doubled = waits.every((ms, at) => at === 0 || ms === 2 * (waits[at - 1] ?? 0));
-    const more = `${doubled ? "此后每次加倍" : `此后又等了 ${rest.length + 1} 次`}，最长 ${Math.max(...waits)} ms`;
+    const more = `${doubled ? "此后每次加倍" : `此后又等了 ${rest.length + 1} 次`}，最长 ${maxOf(waits)} ms`;
     return `${who} 没有收到新消息：先等 ${first} ms，${more}，${again}。`;
   },
   counted: (sids, vote, support, supporters) => {
