@@ -16,7 +16,7 @@ export async function gathered(source: Source): Promise<readonly PlacedLine<AnyL
   const { cluster } = source;
   const add = (line: AnyLine) => placed.push({ line, place: placed.length + 1 });
   add(traceHeader(cluster));
-  add((await systemOf(cluster.protocol)).simulate(cluster, add));
+  add((await systemOf(cluster.protocol)).simulate(cluster, add, { keepsEvents: true }));
   return placed;
 }
 

@@ -44,7 +44,9 @@ async function run(scenario: string | undefined, options: SimulateOptions, io: I
     const isPlayed = options.play && options.format === "table" && io.stdout.isTTY && !io.stdinIsPiped;
     const printer = await printerOf(system, shownOptions, isPlayed ? gathered : output, io);
     printer.line(traceHeader(cluster));
-    const last = system.simulate(cluster, (event) => printer.line(event));
+    // Only JSON is printed line by line.
+    const keepsEvents = options.format !== "ndjson" && options.format !== "json";
+    const last = system.simulate(cluster, (event) => printer.line(event), { keepsEvents });
     printer.line(last);
     if (isPlayed) await (await import("./play.ts")).play(board.join(""), languageFor(options.lang, io.env), io);
     return last;

@@ -43,7 +43,7 @@ export async function run(scenario: Scenario, options: ScenarioOptions = {}): Pr
   const cluster = clusterOf(scenario, options);
   const system = await systemOf(cluster.protocol);
   const events: RunEvent[] = [];
-  const result = system.simulate(cluster, (event) => events.push(event as RunEvent));
+  const result = system.simulate(cluster, (event) => events.push(event as RunEvent), { keepsEvents: true });
   return { header: traceHeader(cluster), events, result };
 }
 

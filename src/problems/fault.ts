@@ -208,6 +208,8 @@ export type Fault = Readonly<
   /** A sentence, or a part of one, that is not understood. */
   | ["unclearSentence", found: string]
   | ["unsettled", events: number, ms: number]
+  | ["waitTooLong", step: number, ms: number, maxEvents: number]
+  | ["waitTraceTooLong", step: number, ms: number, maxLines: number]
 
   // Arguments.
   | ["noServers"]

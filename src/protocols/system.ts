@@ -100,9 +100,10 @@ export interface System {
    * Runs the steps of the cluster. The same cluster gives the same events and the same result.
    *
    * @param emit given each event as it happens
-   * @throws InputError when it does not come to rest within the limit on events
+   * @param options `keepsEvents`: the caller keeps the events in memory, so a wait may add only a limited number
+   * @throws InputError if the run exceeds the limit on events, or a wait is going to
    */
-  simulate(cluster: Cluster, emit?: (event: AnyEvent) => void): AnyResult;
+  simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
   /** @throws InputError for a step or a server that the trace does not have */
   tables(options: TableOptions, style: () => Style): Promise<Tables>;
   /** @throws InputError for what the trace does not have */

@@ -143,6 +143,8 @@ const problems: Samples<Fault> = {
   leaderStarts: ["leaderStarts", 2, ["written", "--start"]],
   leaderDown: ["leaderDown", 3],
   unsettled: ["unsettled", 2_000_000, 12],
+  waitTooLong: ["waitTooLong", 2, 86_400_000, 5_000_000],
+  waitTraceTooLong: ["waitTraceTooLong", 2, 86_400_000, 500_000],
   noServers: ["noServers"],
   valueCount: ["valueCount", 2, 3, { first: [1, 2, 4], more: false }],
   noScenario: ["noScenario", '"nowhere"'],

@@ -194,7 +194,11 @@ export const en: Problems = {
   leaderUnsaid: "nothing says who the leader is; add, for example: S3 is the leader.",
   leaderDown: (sid) => `server ${sid} is down after the last step and cannot lead`,
   unsettled: (events, ms) =>
-    `the cluster has not settled after ${events} events in one step, ${ms} ms into the scenario; \`for\` can end a step early`,
+    `the cluster has not settled after ${events} events, ${ms} ms into the scenario; \`for\` can end a step early`,
+  waitTooLong: (step, ms, maxEvents) =>
+    `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; shorten its \`wait\` or \`for\``,
+  waitTraceTooLong: (step, ms, maxLines) =>
+    `step ${step} lasts ${ms} ms, which would add more trace lines than the ${maxLines} that are kept in memory for waits; shorten its \`wait\` or \`for\``,
 
   // Arguments.
   noServers: "no servers; give --servers, a file, or the name of a built-in scenario",

@@ -187,8 +187,11 @@ export const zhCN: Problems = {
   tooWordy: (max) => `超过 ${max} 个字符，作为文字描述太长；请删去无关的句子`,
   leaderUnsaid: "没有说明谁是 Leader；请补充，例如：S3 是 Leader。",
   leaderDown: (sid) => `服务器 ${sid} 在最后一个步骤之后没有运行，不能当 Leader`,
-  unsettled: (events, ms) =>
-    `集群在一个步骤里经过 ${events} 个事件仍未稳定（场景的第 ${ms} ms）；可用 \`for\` 提前结束步骤`,
+  unsettled: (events, ms) => `集群经过 ${events} 个事件仍未稳定（场景的第 ${ms} ms）；可用 \`for\` 提前结束步骤`,
+  waitTooLong: (step, ms, maxEvents) =>
+    `第 ${step} 步持续 ${ms} ms，模拟将超过 ${maxEvents} 个事件的上限；请缩短这一步的 \`wait\` 或 \`for\``,
+  waitTraceTooLong: (step, ms, maxLines) =>
+    `第 ${step} 步持续 ${ms} ms，等待期间产生的 trace 将超过内存中最多保留的 ${maxLines} 行；请缩短这一步的 \`wait\` 或 \`for\``,
 
   noServers: "没有服务器；请给出 --servers、文件或内置场景的名称",
   flagTwice: (first, second) => `给了两次（${first} 和 ${second}），只应给一次`,

@@ -113,7 +113,9 @@ function asFarAsKnown(explanation: ProtocolExplanation<Fact>, trace: ProtocolTra
 
 function simulated(simulate: System["simulate"], cluster: Cluster): Placed {
   const events: ProtocolEvent[] = [];
-  const result = simulate(cluster, (event) => events.push(event as ProtocolEvent)) as ProtocolResult;
+  const result = simulate(cluster, (event) => events.push(event as ProtocolEvent), {
+    keepsEvents: true,
+  }) as ProtocolResult;
   const trace = { header: traceHeader(cluster), events, result };
   return { trace, places: events.map((_, at) => at + 2), cutAfter: undefined };
 }

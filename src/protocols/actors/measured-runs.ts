@@ -23,6 +23,7 @@ export function measuredRuns({ protocol, presenter }: Loaded, cluster: Cluster, 
         events.push(event);
       };
       const observer: Observer = {
+        keepsEvents: true,
         messages: !again,
         untilRest: again === true,
         drawn: () => {

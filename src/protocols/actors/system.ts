@@ -16,7 +16,8 @@ export function actorSystem(part: DescriptionPart<unknown>, loaded: Loaded): Sys
   const { protocol, presenter } = loaded;
   const { name } = protocol;
   const optionsOf = (cluster: Cluster) => part.options(cluster.parts?.[name], cluster);
-  const simulate: System["simulate"] = (cluster, emit) => runProtocol(protocol, cluster, optionsOf(cluster), emit);
+  const simulate: System["simulate"] = (cluster, emit, options) =>
+    runProtocol(protocol, cluster, optionsOf(cluster), emit, options);
   return {
     name,
     questions: [],

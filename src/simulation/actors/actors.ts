@@ -15,6 +15,7 @@ import type { ProtocolResult } from "../../trace/protocol-events.ts";
 import { Links } from "../links.ts";
 import { randomNumbers } from "../random.ts";
 import { Timeline } from "../timeline.ts";
+import { WaitForecast } from "../wait-forecast.ts";
 import { Backlog } from "./backlog.ts";
 import { type Envelope, isAwaited, Network } from "./network.ts";
 import type { Observer } from "./observer.ts";
@@ -27,6 +28,8 @@ import { Timers } from "./timers.ts";
 const seedOfTimers = 0x7135;
 /** Inputs handled in one simulation; a protocol that never comes to rest is stopped there. */
 export const maxInputs = 5_000_000;
+/** Maximum number of trace lines that all `wait` and `for` periods of a run may add, if the caller keeps them in memory. */
+export const maxKeptWaitLines = 500_000;
 
 /**
  * How long, in ms, a server that was paused goes on as before until it handles what it missed. Its threads run again all
@@ -52,6 +55,8 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
   readonly #catchingUp = new Timeline<number>();
   /** Whether the description says of single links what they are like. */
   readonly #hasLinks: boolean;
+  /** Trace lines added during `wait` and `for` periods. */
+  #waitLines = 0;
   #now = 0;
   #lastNews = 0;
   #inputs = 0;
@@ -68,7 +73,7 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
     this.#ensemble = opening.ensemble;
     this.#report = new Reporter(emit, observer?.messages !== false);
     this.#observer = observer;
-    const onDraw = observer && (() => observer.drawn());
+    const onDraw = observer?.drawn;
     const links = Links.of(cluster);
     this.#hasLinks = links !== null;
     this.#network = new Network(cluster.network, links, onDraw);
@@ -93,8 +98,8 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
     this.#begin(action);
     this.#observe();
     this.#instant();
-    if (action.kind === "wait") this.#advance(begin + action.ms);
-    if (forMs !== undefined) this.#advance(begin + forMs);
+    if (action.kind === "wait") this.#advance(index, begin, action.ms);
+    if (forMs !== undefined) this.#advance(index, begin, forMs);
     else this.#settle(this.#observer?.untilRest === true && index === this.#cluster.steps.length - 1);
   }
 
@@ -114,7 +119,7 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #observe(): void {
-    if (!this.#observer) return;
+    if (!this.#observer?.vacant) return;
     const { leader, eligible } = this.#outcome();
     if (leader === null) this.#observer.vacant(eligible);
   }
@@ -307,11 +312,29 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
     return Math.min(this.#network.next(), this.#timers.next(), this.#catchingUp.next());
   }
 
-  /** Lets virtual time pass up to `until`. */
-  #advance(until: number): void {
+  /**
+   * Advances the clock to `ms` after the beginning of the step with this index.
+   *
+   * @throws InputError as soon as it is clear that the wait exceeds a limit
+   */
+  #advance(index: number, begin: number, ms: number): void {
+    const until = begin + ms;
+    const quietMs = this.#protocol.quietMs(this.#ensemble);
+    const inputs = new WaitForecast(this.#now, until, quietMs, maxInputs);
+    const lines = new WaitForecast(this.#now, until, quietMs, maxKeptWaitLines);
     for (let next = this.#nextTime(); next <= until; next = this.#nextTime()) {
+      const linesBefore = this.#report.lines;
       this.#now = next;
       this.#instant();
+      // The step's own election is not part of the wait: at 1,001 servers it alone has millions of lines.
+      if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
+      if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
+        throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);
+      }
+      if (!this.#observer?.keepsEvents) continue;
+      if (this.#waitLines > maxKeptWaitLines || lines.exceedsLimit(next, this.#waitLines, this.#lastNews)) {
+        throw new InputError([{ fault: ["waitTraceTooLong", index + 1, ms, maxKeptWaitLines] }]);
+      }
     }
     this.#now = Math.max(this.#now, until);
   }

@@ -1,11 +1,13 @@
-/** Told of a run what is no part of its trace. */
+/** What the caller of a run needs besides its trace. */
 export interface Observer {
-  /** Whether messages are told, too; they are counted all the same. */
-  readonly messages: boolean;
-  /** The last step may end as soon as the protocol is at rest: of the quiet time that would follow nothing is wanted. */
+  /** False: messages are counted but not emitted. */
+  readonly messages?: boolean;
+  /** The caller keeps all events in memory, so waits may add only a limited number of them. */
+  readonly keepsEvents?: boolean;
+  /** The last step may end as soon as the protocol is at rest, without the quiet period that would follow. */
   readonly untilRest?: boolean;
-  /** Chance has a say: where this is never called, every seed gives the same. */
-  drawn(): void;
-  /** A step has done what it does, and nothing has followed from it yet; there is no leader, and these could be. */
-  vacant(eligible: readonly number[]): void;
+  /** Called for each random number. If it is never called, every seed gives the same result. */
+  readonly drawn?: () => void;
+  /** Called right after a step's action if there is no leader, with the servers that could become leader. */
+  readonly vacant?: (eligible: readonly number[]) => void;
 }

@@ -12,6 +12,9 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   readonly #emit: Emit | undefined;
   readonly #tellsMessages: boolean;
   #messages = 0;
+  #lines = 0;
+  /** The last message and its content. A broadcast sends one message to many servers, and converts it only once. */
+  #last: { readonly message: M; readonly said: Pick<MessageEvent, "content"> } | undefined;
 
   constructor(emit: Emit | undefined, tellsMessages: boolean) {
     this.#emit = emit;
@@ -21,6 +24,11 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   /** Messages sent so far, signs of life aside. */
   get messages(): number {
     return this.#messages;
+  }
+
+  /** Number of protocol events and messages so far. Each is one line of a full trace. */
+  get lines(): number {
+    return this.#lines;
   }
 
   step(t: number, step: Step, index: number): void {
@@ -33,16 +41,25 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
 
   /** What the protocol tells itself. */
   event(t: number, event: E): void {
+    this.#lines++;
     // A spread behind other fields takes V8 many times as long.
     this.#emit?.(Object.assign({ type: event.type, t }, event));
   }
 
   message(t: number, from: Address, { to, message }: Extract<Effect<M, E>, { kind: "send" }>): void {
     this.#messages++;
+    this.#lines++;
     if (!this.#emit || !this.#tellsMessages) return;
-    const { kind, ...content } = message;
-    const said = Object.keys(content).length > 0 && { content: hexed(content) as typeof content };
-    this.#emit({ type: "message", t, from, to, kind, ...said });
+    if (this.#last?.message !== message) {
+      const { kind: _, ...content } = message;
+      this.#last = {
+        message,
+        said: Object.keys(content).length > 0 ? { content: hexed(content) as typeof content } : {},
+      };
+    }
+    const { kind } = message;
+    const { content } = this.#last.said;
+    this.#emit(content ? { type: "message", t, from, to, kind, content } : { type: "message", t, from, to, kind });
   }
 
   settled(t: number, leader: number | null): void {

@@ -30,6 +30,10 @@ export class Processes {
   notifications = 0;
   /** Notifications of servers to themselves, which never leave the process. */
   #loopback: Notification[] = [];
+  /** Maximum number of inputs in one step. */
+  readonly maxInputs: number;
+  /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
+  lastNews = 0;
   #inputs = 0;
   /** Counts what changes what anybody knows or may come to know. */
   #changes = 0;
@@ -53,6 +57,7 @@ export class Processes {
     this.#clock = clock;
     this.#report = report;
     this.#onDecided = onDecided;
+    this.maxInputs = inputsPerStep + inputsPerPair * nodes.length ** 2;
     this.#sentAgainAt = new Array(nodes.length).fill(-1);
   }
 
@@ -60,6 +65,11 @@ export class Processes {
   beginStep(changes: boolean): void {
     this.#inputs = 0;
     if (changes) this.#changes++;
+  }
+
+  /** Number of inputs handled in this step. */
+  get inputs(): number {
+    return this.#inputs;
   }
 
   /** Highest round of the votes cast in that election; 0 when there were none. */
@@ -97,6 +107,7 @@ export class Processes {
   /** The server looks for a leader, from what it has logged. */
   look(node: Node, reason: StateReason): void {
     const from = reason === "start" || reason === "restart" ? "DOWN" : (node.fle?.peerState ?? "DOWN");
+    this.lastNews = this.#clock.now;
     this.#heard.delete(node);
     this.#report?.forget(node);
     const input: Input = { kind: "look", zxid: node.history.zxid, currentEpoch: node.history.currentEpoch };
@@ -118,9 +129,8 @@ export class Processes {
 
   /** Gives a server something and keeps what it becomes. */
   #step(node: Node, input: Input): readonly Effect[] {
-    const limit = inputsPerStep + inputsPerPair * this.#nodes.length ** 2;
-    if (++this.#inputs > limit) {
-      throw new InputError([{ fault: ["unsettled", limit, this.#clock.now] }]);
+    if (++this.#inputs > this.maxInputs) {
+      throw new InputError([{ fault: ["unsettled", this.maxInputs, this.#clock.now] }]);
     }
     const before = this.#running(node);
     const { state, effects } = step(before, input);
@@ -192,6 +202,7 @@ export class Processes {
   #decide(node: Node, via: "quorum" | "joined"): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
     node.decided = node.fle?.current ?? null;
+    this.lastNews = this.#clock.now;
     this.#changes++;
     const { logicalClock } = this.#running(node);
     this.#report?.state(this.#clock.now, node, logicalClock, "LOOKING", via === "quorum" ? "elected" : "joined");
@@ -226,6 +237,7 @@ export class Processes {
     const delivered = this.#network.haveDelivered(node.index);
     const before = this.#running(node);
     this.#perform(node, before, this.#step(node, { kind: "timeout", delivered }));
+    if (node.fle?.notTimeout !== before.notTimeout) this.lastNews = this.#clock.now;
   }
 
   /** Hands servers what they told themselves. */

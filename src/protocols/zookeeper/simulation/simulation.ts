@@ -1,6 +1,8 @@
+import { InputError } from "../../../problems/input-error.ts";
 import type { Action, Cluster, Moment, Step } from "../../../scenario/cluster.ts";
 import { actionJson } from "../../../scenario/describe.ts";
 import { Links } from "../../../simulation/links.ts";
+import { WaitForecast } from "../../../simulation/wait-forecast.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../../trace/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Notification } from "../election/notification.ts";
@@ -82,8 +84,8 @@ export class Simulation {
     this.#wake(action.kind === "pause" || action.kind === "fail" ? action.sids : []);
     this.#begin(action);
     this.#instant();
-    if (action.kind === "wait") this.#advance(begin + action.ms);
-    if (forMs !== undefined) this.#advance(begin + forMs);
+    if (action.kind === "wait") this.#advance(index, begin, action.ms);
+    if (forMs !== undefined) this.#advance(index, begin, forMs);
     else this.#settle();
     this.#doom(next, undefined);
   }
@@ -308,11 +310,23 @@ export class Simulation {
     return Math.min(this.#nextArrival(), limit, this.#processes.nextTimeout());
   }
 
-  /** Lets virtual time pass up to `until`. */
-  #advance(until: number): void {
+  /**
+   * Advances the clock to `ms` after the beginning of the step with this index.
+   *
+   * @throws InputError as soon as it is clear that the wait exceeds the limit on events
+   */
+  #advance(index: number, begin: number, ms: number): void {
+    const until = begin + ms;
+    const processes = this.#processes;
+    const { tickTime, initLimit, syncLimit, maxNotificationInterval } = this.#cluster.timing;
+    const quietMs = 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
+    const forecast = new WaitForecast(this.#clock.now, until, quietMs, processes.maxInputs);
     for (let next = this.#nextTime(); next <= until && !this.#isOver; next = this.#nextTime()) {
       this.#clock.now = next;
       this.#instant();
+      if (forecast.exceedsLimit(next, processes.inputs, processes.lastNews)) {
+        throw new InputError([{ fault: ["waitTooLong", index + 1, ms, processes.maxInputs] }]);
+      }
     }
     if (this.#isOver) return;
     this.#clock.now = Math.max(this.#clock.now, until);
