@@ -178,14 +178,15 @@ function ledOn({ from, to, before }: Step, { overlaps }: Story): Told[] {
 
 /** Leaders that learned of a higher term, and those that still have not. */
 function steppedDown(step: Step): Told[] {
+  const stepDownLines = new Map<string, number>();
+  for (const { event, line } of ofType(step, "state").toReversed()) {
+    if (event.from === "LEADING") stepDownLines.set(`${event.sid} ${event.term}`, line);
+  }
   const told = ofType(step, "term").flatMap(({ event, line }): Told[] => {
-    const state = step.events.find(
-      ({ event: one }) =>
-        one.type === "state" && one.sid === event.sid && one.from === "LEADING" && one.term === event.term,
-    );
-    if (!state) return [];
+    const stepDownLine = stepDownLines.get(`${event.sid} ${event.term}`);
+    if (stepDownLine === undefined) return [];
     const { sid, was, term, from } = event;
-    return [{ fact: { kind: "steps-down", sid, was, term, from }, lines: [line, state.line] }];
+    return [{ fact: { kind: "steps-down", sid, was, term, from }, lines: [line, stepDownLine] }];
   });
   const [leader, ...stale] = step.leaders;
   for (const { sid, term } of stale) {
