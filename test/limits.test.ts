@@ -27,7 +27,7 @@ import { maxLength as maxServerList } from "../src/scenario/server-lines.ts";
 import { mostFacts } from "../src/scenario/told-flags.ts";
 import { maxLength as maxVoteList } from "../src/scenario/vote-text.ts";
 import { maxAliases, maxDepth as maxYamlDepth } from "../src/scenario/yaml-text.ts";
-import { maxInputs } from "../src/simulation/actors/actors.ts";
+import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actors.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
@@ -58,6 +58,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "replicas of a service that uses `{{.Task.Slot}}`": [maxTasks],
   "events in one step, under ZooKeeper": [inputsPerStep, inputsPerPair],
   "events in one run, under the other protocols": [maxInputs],
+  "trace lines that waits add, under the other protocols, except with `simulate --json`": [maxKeptWaitLines],
   "`--runs`": [maxRuns],
   "`--questions`": [mostQuestions],
   "simulations tried for one server": [maxTrials],
