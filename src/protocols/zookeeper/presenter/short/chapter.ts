@@ -201,8 +201,10 @@ function changeTexts(chapter: Chapter, { words, notation, known }: Context): str
 function brokenTexts({ votes, from, to }: Election, { words, view }: Context): string[] {
   const tallies = view.ofType("tally", { from: 0, to }).map(({ event }) => event as unknown as TallyEvent);
   const decided = view.ofType("decide", { from: 0, to }).map(({ event }) => event as unknown as DecideEvent);
+  // A large election has half a million votes, so each may search only its own server's tallies.
+  const talliesBySid = new Map(groupBy(tallies, ({ sid }) => `${sid}`).map((own) => [own[0].sid, own]));
   const waits = votes.flatMap(({ event: { sid, t, was } }) => {
-    const last = tallies.findLast((tally) => tally.sid === sid && tally.t <= t && tally.vote.leader === was?.leader);
+    const last = talliesBySid.get(sid)?.findLast((tally) => tally.t <= t && tally.vote.leader === was?.leader);
     const isOpen =
       last?.quorum === true && !decided.some((other) => other.sid === sid && other.t >= last.t && other.t <= t);
     return isOpen && t > last.t ? [t - last.t] : [];
