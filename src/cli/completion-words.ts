@@ -21,6 +21,12 @@ async function candidates(before: readonly string[], begun: string, program: Com
   const options = command?.options ?? [program, ...program.commands].flatMap((one) => one.options);
   const option = options.find((one) => [one.long, one.short].includes(before.at(-1)));
   if (option && !option.isBoolean() && option.required) return valuesOf(option, begun);
+  const [prefix, long] = /^(--[^=]+)=/.exec(begun) ?? [];
+  if (prefix !== undefined) {
+    const attached = options.find((one) => one.long === long);
+    const values = attached ? await valuesOf(attached, begun.slice(prefix.length)) : [];
+    return values.map((value) => prefix + value);
+  }
   if (begun.startsWith("-")) return (command ?? program).options.flatMap(({ long }) => long ?? []);
   if (!command || command.name() === "help") return names;
   const [argument] = command.registeredArguments;

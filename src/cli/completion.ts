@@ -8,10 +8,19 @@ import { langOption } from "./language.ts";
 /** Where nothing is known of the next word, each completes the names of files. */
 const scripts = {
   bash: `_zk_elect() {
+  # COMP_WORDS is split at "=" too, so the line is split here, at spaces only.
+  local line=\${COMP_LINE:0:COMP_POINT} words
+  IFS=$' \\t' read -ra words <<< "$line"
+  if [[ $line == *[[:blank:]] ]]; then words+=(""); fi
+  local last=\${words[\${#words[@]}-1]}
+  words=("\${words[@]:1}")
   local IFS=$'\\n'
-  COMPREPLY=($(zk-elect completion words -- "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null))
+  COMPREPLY=($(zk-elect completion words -- "\${words[@]}" 2>/dev/null))
   # A value follows at once.
   if [[ "\${COMPREPLY[0]}" == *= ]]; then compopt -o nospace; fi
+  # Bash replaces only $2, the part after the last "=".
+  local kept=\${last%"$2"}
+  COMPREPLY=("\${COMPREPLY[@]#"$kept"}")
 }
 complete -o default -F _zk_elect zk-elect
 `,
@@ -19,7 +28,11 @@ complete -o default -F _zk_elect zk-elect
 _zk_elect() {
   local -a found
   found=("\${(@f)$(zk-elect completion words -- "\${(@)words[2,CURRENT]}" 2>/dev/null)}")
-  if [[ -n "$found" ]]; then compadd -a found; else _files; fi
+  if [[ -z "$found" ]]; then compset -P '--[^=]#='; _files; return; fi
+  compadd -- \${found:#*=}
+  # A value follows at once.
+  compadd -S '' -- \${(M)found:#*=}
+  return 0
 }
 compdef _zk_elect zk-elect
 `,
