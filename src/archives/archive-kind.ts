@@ -1,5 +1,5 @@
 /** Detects the kind of an archive. Separate from packed.ts, which the library imports and which must not need node:zlib. */
-import { type ArchiveKind, documentOf, hex, isPacked } from "./packed.ts";
+import { type ArchiveKind, documentOf, hex, isPacked, packingOf } from "./packed.ts";
 import { BrokenArchive } from "./raw.ts";
 import { beginsTar } from "./tar.ts";
 import { unpacked } from "./unpacked.ts";
@@ -7,7 +7,8 @@ import { unpacked } from "./unpacked.ts";
 /** Which kind of archive begins so, of those that are read; undefined for anything else. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
   // One that is empty has only its end.
-  if (/^504b(?:0304|0506)/.test(hex(head))) return documentOf(head) === undefined ? "zip" : undefined;
+  if (hex(head).startsWith("504b0506") || packingOf(head)?.[0] === "zip")
+    return documentOf(head) === undefined ? "zip" : undefined;
   if (beginsTar(head)) return "tar";
   return isPacked(head) && beginsTar(await unpackedHead(head)) ? "tar.gz" : undefined;
 }

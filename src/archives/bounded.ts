@@ -1,8 +1,14 @@
 /** Keeps from unpacking without end what was made to fill memories and disks. */
 import type { Fault } from "../problems/fault.ts";
 import { InputError } from "../problems/input-error.ts";
-import { isTooMuch } from "./unpack-limit.ts";
+import { beginsGzip, unpackingWith } from "./packed.ts";
+import { BrokenArchive } from "./raw.ts";
+import { isTooMuch, mostTimes } from "./unpack-limit.ts";
 import { unpacked } from "./unpacked.ts";
+
+/** The first bytes are never held back, because many callers need only the start of a file. */
+const passedAtOnce = 256 << 10;
+const stepBytes = 16 << 10;
 
 /**
  * The bytes, unpacked.
@@ -18,14 +24,42 @@ export async function* bounded(
 ): AsyncGenerator<Uint8Array> {
   let [taken, made] = [0, 0];
   const counted = async function* () {
+    let isPacked = unpack === unpacked ? undefined : true;
     for await (const piece of packed) {
-      taken += piece.length;
-      yield piece;
+      if (piece.length > 0) isPacked ??= beginsGzip(piece);
+      // Packed input goes in small steps, so that the ratio is known early. An empty piece marks a pause, and is passed on.
+      const step = isPacked ? stepBytes : piece.length;
+      let at = 0;
+      do {
+        const part = piece.subarray(at, at + step);
+        taken += part.length;
+        yield part;
+        at += step;
+      } while (at < piece.length);
     }
   };
-  for await (const piece of unpack(counted())) {
-    made += piece.length;
-    if (isTooMuch(made, taken)) throw new InputError([{ file, fault }]);
-    yield piece;
+  // While the ratio is too high, output is held back: parsing it could take much longer than reaching the limit.
+  const held: Uint8Array[] = [];
+  try {
+    for await (const piece of unpack(counted())) {
+      made += piece.length;
+      if (isTooMuch(made, taken)) throw new InputError([{ file, fault }]);
+      held.push(piece);
+      if (made <= passedAtOnce || made <= taken * mostTimes) yield* held.splice(0);
+    }
+  } catch (error) {
+    if (error instanceof BrokenArchive) yield* held;
+    throw error;
   }
+  yield* held;
+}
+
+/**
+ * Returns the bytes of a file, unpacked if they are gzip.
+ *
+ * @param file its name for messages, `-` for standard input
+ * @throws {InputError} as soon as the unpacked size passes the limit
+ */
+export function gunzipBounded(file: string, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  return bounded(bytes, file, ["unpacksToMore", unpackingWith("gzip -dk", file)]);
 }

@@ -11,7 +11,7 @@ const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 
 /**
  * @param source a file, or what comes through a pipe
- * @param command what unpacks it; of one in another archive, that one
+ * @param outerCommand the command that unpacks the archive around this one, if there is one
  * @throws {InputError} where nothing of it can be read, or it unpacks to more than logs do
  */
 export async function openArchive(
@@ -19,11 +19,13 @@ export async function openArchive(
   source: Raw | AsyncIterable<Uint8Array>,
   kind: ArchiveKind,
   room: Room,
-  command = unpackingWith(commands[kind], file),
+  outerCommand?: string,
 ): Promise<{ readonly contents: Contents; readonly isBroken: boolean }> {
+  const commandWith = (tool: string) => outerCommand ?? unpackingWith(tool, file);
+  const command = commandWith(commands[kind]);
   const { files, isBroken } =
     kind === "zip"
-      ? await filesInZip(file, "part" in source ? source : await held(file, source), command, room)
+      ? await filesInZip(file, "part" in source ? source : await held(file, source), commandWith, room)
       : await filesInTar(file, source, kind, command, room);
   if (isBroken && files.length === 0) throw new InputError([{ file, fault: ["brokenArchive"] }]);
   return { contents: new Contents(files, command, isBroken), isBroken };

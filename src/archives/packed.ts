@@ -13,6 +13,9 @@ const packed: readonly (readonly [magic: string, kind: string, command: string])
   ["28b52ffd", "zstd", "zstd -d"],
   ["04224d18", "lz4", "lz4 -dk"],
   ["504b0304", "zip", "unzip"],
+  // `zip -s` writes one of these markers first, even if the archive fits in one segment.
+  ["504b0708504b0304", "zip", "unzip"],
+  ["504b3030504b0304", "zip", "unzip"],
   ["526172211a07", "rar", "unrar x"],
   ["377abcaf271c", "7z", "7z x"],
   ["1f9d", "compress", "uncompress -k"],

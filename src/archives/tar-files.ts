@@ -9,6 +9,7 @@ import { beginsGzip } from "./packed.ts";
 import type { Raw } from "./raw.ts";
 import { mostMegabytes, type Room } from "./room.ts";
 import { tarMembers } from "./tar.ts";
+import { isTooMuch } from "./unpack-limit.ts";
 
 /** @param room for what is packed, or comes through a pipe: logs are read side by side, and not in the order in which they lie there */
 export async function filesInTar(
@@ -25,6 +26,12 @@ export async function filesInTar(
   const bytes = new Bytes(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
   const members = tarMembers(bytes, (name, length) => heldOf(name, length, bytes, room, parts !== source));
   const files: Stored[] = [];
+  const byName = new Map<string, Stored>();
+  const add = (stored: Stored) => {
+    files.push(stored);
+    byName.set(keyOf(stored.name), stored);
+  };
+  let linkedBytes = 0;
   for (;;) {
     const next = await members.next();
     if (next.done) {
@@ -32,8 +39,20 @@ export async function filesInTar(
       const last = next.value ? undefined : files.pop();
       return { files: last ? [...files, { ...last, isCut: true }] : files, isBroken: !next.value };
     }
+    if ("target" in next.value) {
+      const target = byName.get(keyOf(next.value.target));
+      if (!target) continue;
+      // Each link is read like a copy, so many links to one file can multiply the work without limit.
+      linkedBytes += target.length;
+      if (isTooMuch(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
+        await members.return(false);
+        throw new InputError([{ file, fault: ["unpacksToMore", command] }]);
+      }
+      add({ ...target, name: next.value.name });
+      continue;
+    }
     const { name, from, length, isCut, taken } = next.value;
-    files.push({
+    add({
       name,
       length,
       isCut,
@@ -46,6 +65,10 @@ export async function filesInTar(
       },
     });
   }
+}
+
+function keyOf(name: Uint8Array): string {
+  return Buffer.from(name).toString("latin1");
 }
 
 /** What is held of a file: each part is packed by itself. */

@@ -14,6 +14,12 @@ export interface TarMember<Taken> {
   readonly isCut: boolean;
 }
 
+/** A hard link: another name for a file that comes earlier in the archive. */
+export interface TarLink {
+  readonly name: Uint8Array;
+  readonly target: Uint8Array;
+}
+
 const blockBytes = 512;
 /** More of a member's names and sizes is no archive that somebody made. */
 const mostOfHeader = 1 << 20;
@@ -24,7 +30,7 @@ export function beginsTar(bytes: Uint8Array): boolean {
 }
 
 /**
- * The ordinary files in an archive, in their order.
+ * The ordinary files and hard links in an archive, in their order.
  *
  * @param take may take as many of these bytes as a member has
  * @returns whether the archive is whole; what there is of its last member is told in any case
@@ -32,7 +38,7 @@ export function beginsTar(bytes: Uint8Array): boolean {
 export async function* tarMembers<Taken>(
   bytes: Bytes,
   take: (name: Uint8Array, length: number) => Promise<Taken>,
-): AsyncGenerator<TarMember<Taken>, boolean> {
+): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
     let said: Said = {};
     /** How many bytes the last member may have, or not. */
@@ -50,14 +56,15 @@ export async function* tarMembers<Taken>(
       }
       const type = String.fromCharCode(header[156] ?? 0);
       const stored = numberIn(header, 124, 12);
-      if (type === "L" || type === "x") {
+      if (type === "L" || type === "K" || type === "x") {
         if (stored > mostOfHeader) return false;
         const text = await bytes.take(stored);
         await bytes.skip(padding(stored));
-        said = type === "L" ? { ...said, name: untilZero(text) } : { ...said, ...saidIn(text) };
+        if (type === "x") said = { ...said, ...saidIn(text) };
+        else said = { ...said, [type === "L" ? "name" : "target"]: untilZero(text) };
         continue;
       }
-      if (type === "g" || type === "K") {
+      if (type === "g") {
         await bytes.skip(stored + padding(stored));
         continue;
       }
@@ -67,6 +74,7 @@ export async function* tarMembers<Taken>(
       const length = said.length ?? stored;
       const name = said.name ?? nameIn(header);
       const { isMapped } = said;
+      if (type === "1") yield { name, target: said.target ?? untilZero(header.subarray(157, 257)) };
       said = {};
       // Links and directories have no bytes. Some programs say all the same how long that is to which a link leads, and few write it.
       unsure = /[1-6]/.test(type) ? length : 0;
@@ -90,6 +98,8 @@ export async function* tarMembers<Taken>(
 /** What stands before a header, for what has no room in it. */
 interface Said {
   readonly name?: Uint8Array;
+  /** The name that a link points to. */
+  readonly target?: Uint8Array;
   readonly length?: number;
   /** Whether the bytes begin with the map of a sparse file. */
   readonly isMapped?: boolean;
@@ -108,6 +118,7 @@ function saidIn(text: Uint8Array): Said {
     const value = text.subarray(at + all.length, at + length - 1);
     if (key === "path") said.name ??= value;
     if (key === "GNU.sparse.name") said.name = value;
+    if (key === "linkpath") said.target = value;
     if (key === "size") said.length = Number(latin.decode(value));
     if (key === "GNU.sparse.major") said.isMapped = latin.decode(value) === "1";
     at += length;

@@ -14,9 +14,19 @@ import { packedFrom, type ZipMember, zipMembers } from "./zip.ts";
 /** What else members can be packed with: Windows does so with those of more than 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
 
-export async function filesInZip(file: string, raw: Raw, command: string, room: Room): Promise<Found> {
+/** The methods that `unzip` reads: stored, deflate, Deflate64 and bzip2. The others, and AES encryption, need 7-Zip. */
+const unzipMethods = [0, 8, 9, 12];
+
+/** @param commandWith returns the command that unpacks the archive with the given tool */
+export async function filesInZip(
+  file: string,
+  raw: Raw,
+  commandWith: (tool: string) => string,
+  room: Room,
+): Promise<Found> {
   const near = new Near(raw);
   const { members, isWhole } = await zipMembers(raw, near);
+  const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
   const tooMuch: Fault = ["unpacksToMore", command];
   const all = members.reduce((sum, { length }) => sum + length, 0);
   // Members may share their bytes.

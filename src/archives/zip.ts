@@ -102,7 +102,9 @@ function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
 /** Members of an archive without its list, by their own headers. */
 async function oneByOne(near: Near, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
-  for (let at = 0; (await signatureAt(near, at)) === signature.member && at + 30 <= end; ) {
+  // The first member follows a marker of 4 bytes if the archive was written by `zip -s`.
+  const first = (await signatureAt(near, 0)) === signature.member ? 0 : 4;
+  for (let at = first; (await signatureAt(near, at)) === signature.member && at + 30 <= end; ) {
     const header = await near.part(at, at + 30);
     const [flags, method] = [header.readUInt16LE(6), header.readUInt16LE(8)];
     const nameEnd = at + 30 + header.readUInt16LE(26);

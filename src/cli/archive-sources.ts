@@ -1,11 +1,11 @@
 /** Which files may be archives, and how they begin. */
 
 import { archiveKindOf } from "../archives/archive-kind.ts";
+import { gunzipBounded } from "../archives/bounded.ts";
 import { changesIn, withoutChanges } from "../archives/by-terminal.ts";
 import { isArchiveName, wholeOf } from "../archives/names.ts";
 import { type ArchiveKind, isPacked } from "../archives/packed.ts";
 import type { Raw } from "../archives/raw.ts";
-import { unpacked } from "../archives/unpacked.ts";
 import { textOf, withHead } from "../encoding.ts";
 import { untilHopeless } from "./endless.ts";
 import type { Io } from "./io.ts";
@@ -81,8 +81,8 @@ export async function begun(
   const { head, all } = await headOf(raw.part(0));
   const kind = await archiveKindOf(head);
   if (kind) return { kind, raw: all, io };
-  const bytes = () => untilHopeless(unpacked(all));
-  const text = () => textOf(unpacked(withoutPauses(all)));
+  const bytes = () => untilHopeless(gunzipBounded(file, all));
+  const text = () => textOf(gunzipBounded(file, withoutPauses(all)));
   const again =
     file === "-"
       ? { stdinBytes: bytes, stdin: text }

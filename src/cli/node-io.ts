@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { gunzipBounded } from "../archives/bounded.ts";
 import type { Raw } from "../archives/raw.ts";
-import { unpacked } from "../archives/unpacked.ts";
 import { decoded, textOf } from "../encoding.ts";
 import { untilHopeless } from "./endless.ts";
 import type { Sink, Terminal, World } from "./io.ts";
@@ -24,10 +24,13 @@ export function nodeIo(): World {
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     program: calledBy(process.argv[1] ?? ""),
     env: process.env,
-    stdin: () => (isTerminal(0) ? typed() : textOf(unpacked(process.stdin))),
-    read: (file) => textOf(unpacked(bytesOf(file))),
-    stdinBytes: () => sparing(untilHopeless(unpacked(withPauses(process.stdin)))),
-    readBytes: (file) => sparing(hasEnd(file) ? unpacked(bytesOf(file)) : untilHopeless(unpacked(bytesOf(file)))),
+    stdin: () => (isTerminal(0) ? typed() : textOf(gunzipBounded("-", process.stdin))),
+    read: (file) => textOf(gunzipBounded(file, bytesOf(file))),
+    stdinBytes: () => sparing(untilHopeless(gunzipBounded("-", withPauses(process.stdin)))),
+    readBytes: (file) => {
+      const bytes = gunzipBounded(file, bytesOf(file));
+      return sparing(hasEnd(file) ? bytes : untilHopeless(bytes));
+    },
     raw,
     beginning,
     list,

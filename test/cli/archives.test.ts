@@ -468,3 +468,65 @@ describe("what cannot be read of it", () => {
     });
   });
 });
+
+describe("less common archives", () => {
+  const config = recorded("zoo-1.cfg");
+  const diagnose = (name: string, bytes: Uint8Array) => runIn(placed({ [name]: bytes }), ["diagnose", name]);
+
+  test("a hard link is read like a copy, however the archive names its target", async () => {
+    const long = `${"a".repeat(120)}/zoo.cfg`;
+    const first = [
+      { name: "@", type: "L", text: long },
+      { name: "cut", text: config },
+    ];
+    const copies = ["zk2", "zk3", "zk4"].map((name) => ({ name: `${name}/zoo.cfg`, text: config }));
+    const links = [
+      { name: "@", type: "K", text: long },
+      { name: "zk2/zoo.cfg", type: "1" },
+      { name: "@", type: "x", text: `142 linkpath=${long}\n` },
+      { name: "zk3/zoo.cfg", type: "1" },
+      { name: "zk4/zoo.cfg", type: "1", target: "zk2/zoo.cfg" },
+    ];
+    const expected = await diagnose("a.tar", tarOf([...first, ...copies]));
+    expect(expected.out).toContain("4 configurations");
+    expect(await diagnose("a.tar", tarOf([...first, ...links]))).toEqual(expected);
+  });
+
+  test("hard links count towards the limit on the unpacked size", async () => {
+    const links = Array.from({ length: 300 }, (_, at) => ({ name: `${at}.log`, type: "1", target: "a.log" }));
+    const { code, err } = await diagnose(
+      "a.tgz",
+      gzipSync(tarOf([{ name: "a.log", text: "x".repeat(1 << 20) }, ...links])),
+    );
+    expect([code, err]).toEqual([2, expect.stringContaining("unpacks to more than")]);
+  });
+
+  test.each(["PK\x07\x08", "PK00"])("a zip that starts with the segment marker %j is read", async (marker) => {
+    const zip = zipOf({ "zk1/zoo.cfg": config });
+    const expected = await diagnose("a.zip", zip);
+    expect(expected.out).toContain("1 configuration");
+    expect(await diagnose("a.zip", Buffer.concat([Buffer.from(marker), zip]))).toEqual(expected);
+  });
+
+  test.each([
+    [14, "7z x a.zip"],
+    [95, "7z x a.zip"],
+    [12, "unzip a.zip"],
+  ])("the advice for zip method %i is a tool that reads it", async (method, command) => {
+    const { err } = await diagnose("a.zip", zipOf([{ name: "zk1/zoo.cfg", text: config, method }]));
+    expect(err).toContain(`unpack it first: ${command}\n`);
+  });
+
+  test("a highly compressed .gz below the limit is read to its end, even if it is cut off", async () => {
+    const packed = gzipSync(`${`${"x".repeat(63)}\n`.repeat(1 << 17)}${failing}`);
+    for (const bytes of [packed, packed.subarray(0, -4)]) {
+      expect((await diagnose("a.log.gz", bytes)).out).toContain("zk3");
+    }
+  });
+
+  test("a plain .gz that unpacks past the limit is refused like an archive", async () => {
+    const member = gzipSync(`${"x".repeat(1023)}\n`.repeat(1 << 13));
+    const { code, err } = await diagnose("a.log.gz", Buffer.concat(Array(40).fill(member)));
+    expect([code, err]).toEqual([2, expect.stringMatching(/unpacks to more than .*: gzip -dk \S*a\.log\.gz\n$/)]);
+  }, 60_000);
+});
