@@ -90,6 +90,8 @@ export type Fault = Readonly<
   | ["secondDocument"]
   /** Of servers. */
   | ["secondTable"]
+  /** A table row such as `#3,9`. */
+  | ["commentOrServer", row: string]
   | ["givenTwice", field: string]
   /** A column of numbers in a table that has no zxids. */
   | ["maybeZxids", column: string]

@@ -1,27 +1,37 @@
 /** The ensemble that containers are set up as: by a docker-compose file, or by Kubernetes manifests. */
 
-import type { PlacedFault } from "../problems/input-error.ts";
+import { InputError, type PlacedFault } from "../problems/input-error.ts";
 import { looksLikeCompose, readCompose } from "./compose.ts";
 import { type ContainerEnsemble, ensembleOf, isNamed, type Told } from "./container-ensemble.ts";
 import { type Description, type PodOrder, placeOfPath } from "./description.ts";
 import { serverOf } from "./entry-point.ts";
 import { fieldsOf } from "./fields-of.ts";
 import { containersIn, type KubernetesObject, objectsIn } from "./kubernetes-objects.ts";
+import { positionAt } from "./lines.ts";
 import { hasKnownId, serversIn } from "./manifest.ts";
 import { podOrderOf, startedIn } from "./pod-order.ts";
 import type { Property } from "./properties.ts";
-import { describedBy } from "./zoo-cfg.ts";
+import { readYaml } from "./yaml-text.ts";
+import { describedBy, looksLikeZooCfg } from "./zoo-cfg.ts";
 
 /** Undefined where the text is neither, or has no ZooKeeper in it. */
 export async function readContainers(text: string, file: string): Promise<Description | undefined> {
   if (looksLikeCompose(text)) {
     const servers = await readCompose(text);
+    if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
     // One that names no servers stands alone.
     const described = settings.find(isNamed) ?? settings[0] ?? [];
     return servers.length > 0 ? startedAs(ensembleOf(servers, file), describedBy(described, file)) : undefined;
   }
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
+}
+
+/** Reports the syntax errors of a compose file, which would otherwise be read as sentences. */
+async function refuseBrokenYaml(text: string, file: string): Promise<void> {
+  const { errors } = await readYaml(text);
+  if (errors.length === 0) return;
+  throw new InputError(errors.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault })));
 }
 
 function looksLikeManifest(text: string): boolean {

@@ -17,6 +17,7 @@ import { kraftFault } from "./kraft.ts";
 import { positionAt } from "./lines.ts";
 import { mentions, otherText } from "./other-texts.ts";
 import { isSentence, readQuestion } from "./question.ts";
+import { joinQuotedLines } from "./quoted-cells.ts";
 import { readServerLines } from "./server-lines.ts";
 import { objectAlone } from "./source-text.ts";
 import { nearest } from "./suggest.ts";
@@ -74,14 +75,20 @@ async function parseDescription(text: string, file: string): Promise<Description
   if (isJson(content, file)) return inOneForm(fromJson(content, file));
   if (looksLikeZooCfg(content, file)) return readZooCfg(content, file);
   const readList = (list: string) => readVotes(list, file) ?? tableIn(list, file) ?? readServerLines(list, file);
-  const exercise = readExercise(content, file, readList);
+  const exercise = readExercise(withWholeRows(content, file), file, readList);
   if (!exercise) return inOneForm(await fromYaml(objectAlone(content), file));
   // What stands around a block of Markdown may be said of its servers.
   const whole = text.replace(fences, (line) => " ".repeat(line.length));
-  return whole === text ? exercise : (readExercise(tidied(whole), file, readList) ?? exercise);
+  return whole === text ? exercise : (readExercise(withWholeRows(tidied(whole), file), file, readList) ?? exercise);
 }
 
 const fences = /^[^\S\n]*(?:```|~~~).*/gm;
+
+/** Returns a table with each row on one line, and any other text unchanged. */
+function withWholeRows(text: string, file: string): string {
+  const joined = joinQuotedLines(text);
+  return joined !== text && readTable(joined, file) ? joined : text;
+}
 
 /** A table passes over what stands around it. */
 function tableIn(text: string, file: string): Description | undefined {

@@ -1,6 +1,6 @@
 /** Finds a table of servers in a text: CSV, what is copied from a spreadsheet, Markdown, or columns between blanks. */
 import type { Fault } from "../problems/fault.ts";
-import { InputError } from "../problems/input-error.ts";
+import { InputError, type PlacedFault } from "../problems/input-error.ts";
 import { quote } from "../problems/show.ts";
 import type { Description } from "./description.ts";
 import { cellValue, columnOf } from "./table-columns.ts";
@@ -27,7 +27,9 @@ export function readTable(text: string, file: string): Description | undefined {
     const header = head.find(isHeader);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
     if (table && (isSid(table) || (separator.isSure && header.cells.filter(({ text }) => columnOf(text)).length > 1))) {
-      return describeTable(table, file);
+      const description = describeTable(table, file);
+      const unclear = findUnclearComments(table, lines, rowAt).map((fault) => ({ file, ...fault }));
+      return { ...description, faults: [...description.faults, ...unclear] };
     }
     const rows = head.map((row) => (separator.isSure ? row : cornered(row)));
     const sids = rows.find(areSids);
@@ -46,10 +48,35 @@ function blanked(text: string): string {
   return " ".repeat(text.length);
 }
 
+/** Matches a line that starts with the error value of a formula: `#DIV/0!`, `#N/A`, `#NAME?`, `#REF!`, or `####` in a narrow column. */
+const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
+
+/**
+ * Reports rows such as `#3,9`, which can be a comment or server number 3.
+ * If another row has the same sid, the row is an old value that was commented out.
+ */
+function findUnclearComments(
+  { header, rows }: Table,
+  lines: readonly string[],
+  rowAt: (line: string, at: number) => Row,
+): PlacedFault[] {
+  const column = sidAt(header);
+  const sidOf = ({ cells }: Row) => cellValue("sid", cells[column]?.text ?? "");
+  const sids = new Set(rows.map(sidOf));
+  return lines.flatMap((line, at): PlacedFault[] => {
+    if (at < header.line || !/^\s*#\d/.test(line)) return [];
+    const row = rowAt(line, at);
+    const sid = sidOf(row);
+    const isServer = row.isSeparated && row.cells.length <= header.cells.length && typeof sid === "number";
+    if (!isServer || sids.has(sid)) return [];
+    return [{ line: row.line, column: line.indexOf("#") + 1, fault: ["commentOrServer", quote(line.trim())] }];
+  });
+}
+
 /** The lines from one on, those empty that are taken out by a sign before them; where all have it, it belongs to a name. */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);
-  const isComment = (line: string) => /^\s*(?:#|\/\/)/.test(line);
+  const isComment = (line: string) => /^\s*(?:#|\/\/)/.test(line) && !spreadsheetError.test(line);
   if (below.every((line) => isComment(line) || line.trim() === "")) return below;
   return below.map((line) => (isComment(line) ? "" : line));
 }

@@ -26,7 +26,7 @@ export function inOneForm(as: Description): Description {
   const { pathOf, unread, lettered, steps: standing, ...said } = serversIn(data);
   const steps = usualSteps(data["steps"]);
   const made: Data = { ...data, ...("steps" in data ? { steps } : standing && { steps: standing }), ...said };
-  for (const field of ["leader", "steps", "network", "timing", "expect"]) {
+  for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
     if (field in made) made[field] = withNumbers(field, made[field]);
   }
   const before = "steps" in data ? stepsBefore(made["steps"], standing) : [];

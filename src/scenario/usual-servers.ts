@@ -80,7 +80,12 @@ function listOf(written: readonly unknown[]): Listed {
         )
       : undefined;
   if (named) return named;
-  return { servers: written, pathOf: (index, rest) => [index, ...rest] };
+  if (!written.some(isMapping)) return { servers: written, pathOf: (index, rest) => [index, ...rest] };
+  // `[1, { sid: 2, zxid: 9 }, 3]`
+  return {
+    servers: written.map((server, index) => (sids[index] === undefined ? server : { sid: sids[index] })),
+    pathOf: (index, rest) => (sids[index] === undefined ? [index, ...rest] : [index]),
+  };
 }
 
 /**

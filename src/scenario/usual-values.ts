@@ -5,6 +5,7 @@ const fields = {
   sid: "leader start fail restart pause resume wipe partition reach from to between",
   ms: "for wait latency tickTime finalizeWait minNotificationInterval maxNotificationInterval",
   share: "loss",
+  count: "seed initLimit syncLimit commitLogCount write n",
 } as const;
 
 type Kind = keyof typeof fields;
@@ -24,14 +25,20 @@ const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
   ms: (text) => {
     const [, number, name = ""] = /^(\d+(?:\.\d+)?)\s*(\D+)$/.exec(text.trim()) ?? [];
     const [, factor] = inMs.find(([unit]) => unit.test(name)) ?? [];
-    return number === undefined || factor === undefined ? text : Math.round(Number(number) * factor);
+    return number === undefined || factor === undefined ? plainNumber(text) : Math.round(Number(number) * factor);
   },
   share: (text) => {
     const [, number] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? [];
     // 0.7 % is 0.007, and not 0.006999….
-    return number === undefined ? text : Number((Number(number) / 100).toPrecision(12));
+    return number === undefined ? plainNumber(text) : Number((Number(number) / 100).toPrecision(12));
   },
+  count: plainNumber,
 };
+
+/** Returns the number in a string such as "2" or "0.1", and any other string unchanged. */
+function plainNumber(text: string): number | string {
+  return /^\d{1,15}(?:\.\d+)?$/.test(text.trim()) ? Number(text) : text;
+}
 
 function kindOf(field: string): Kind | undefined {
   return (Object.keys(fields) as Kind[]).find((kind) => fields[kind].split(" ").includes(field));

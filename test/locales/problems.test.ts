@@ -68,6 +68,7 @@ const problems: Samples<Fault> = {
   deepYaml: ["deepYaml", 64],
   secondDocument: ["secondDocument"],
   secondTable: ["secondTable"],
+  commentOrServer: ["commentOrServer", word],
   givenTwice: ["givenTwice", '"sid"'],
   maybeZxids: ["maybeZxids", word],
   unknown: ["unknown", "option", '"--x"'],

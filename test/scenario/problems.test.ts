@@ -50,7 +50,6 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "4:5: servers[1].sid: missing; expected a server id",
       '4:16: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, electionEpoch, role, weight, group',
       '4:24: servers[1]: unknown field "rolle"; did you mean role?',
-      "5:5: servers[2]: expected a server such as { sid: 1, zxid: 8 }, found 3",
     ],
   },
   "fields beside those that have them": {

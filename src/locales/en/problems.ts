@@ -70,6 +70,8 @@ export const en: Problems = {
   aliasesForTooMuch: "not valid YAML: aliases stand for aliases too often",
   aliasInItself: "not valid YAML: an alias stands inside its own anchor",
   deepYaml: (max) => `more than ${max} levels deep`,
+  commentOrServer: (row) =>
+    `the row ${row} can be a server or a comment; remove the "#" for a server, or add a space after it for a comment`,
   secondTable: "a second table; expected one in a file",
   secondDocument: "a second YAML document; expected one cluster description in a file",
   givenTwice: (field) => `field ${field} is given twice`,

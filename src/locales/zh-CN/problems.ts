@@ -80,6 +80,8 @@ export const zhCN: Problems = {
   aliasesForTooMuch: "不是有效的 YAML：别名嵌套太多",
   aliasInItself: "不是有效的 YAML：别名位于它自己的锚点之内",
   deepYaml: (max) => `嵌套超过 ${max} 层`,
+  commentOrServer: (row) =>
+    `无法判断 ${row} 这一行是服务器还是注释；如果是服务器，请去掉 "#"；如果是注释，请在它后面加一个空格`,
   secondTable: "出现第二个表格；一个文件只能有一个",
   secondDocument: "出现第二个 YAML 文档；一个文件只能有一个集群描述",
   givenTwice: (field) => `字段 ${field} 出现了两次`,
