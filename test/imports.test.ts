@@ -7,13 +7,14 @@ import { dirname, join, normalize } from "node:path";
 import { expect, test } from "vitest";
 
 /** What every other folder may import. */
-const ground = ["problems", "text", "zxid.ts", "encoding.ts", "copied.ts"];
+const ground = ["problems", "text", "zxid.ts", "encoding.ts", "copied.ts", "json-depth.ts"];
 
 /** `*` is a protocol: within `protocols/` the same one, elsewhere any. */
 const table: Record<string, string> = {
   "zxid.ts": "",
   "encoding.ts": "",
   "copied.ts": "",
+  "json-depth.ts": "",
   text: "",
   problems: "zxid.ts text",
   trace: "valibot @valibot/to-json-schema",

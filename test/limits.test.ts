@@ -8,6 +8,7 @@ import { mostMegabytes } from "../src/archives/room.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
 import { patience as maxBytesBeforeText } from "../src/cli/endless.ts";
 import { mostQuestions } from "../src/cli/quiz-options.ts";
+import { maxDepth } from "../src/json-depth.ts";
 import { maxReversed } from "../src/logs/arrangement.ts";
 import { maxLength as maxExportBytes } from "../src/logs/document.ts";
 import { maxLine } from "../src/logs/line-finder.ts";
@@ -18,7 +19,6 @@ import { maxTimeout } from "../src/protocols/raft/formats/part.ts";
 import { inputsPerPair, inputsPerStep } from "../src/protocols/zookeeper/simulation/processes.ts";
 import { maxRuns as maxTrials } from "../src/protocols/zookeeper/what-if/trials.ts";
 import { maxTasks } from "../src/scenario/compose.ts";
-import { maxDepth as maxJsonDepth } from "../src/scenario/json-text.ts";
 import * as scenario from "../src/scenario/limits.ts";
 import { mostFaults } from "../src/scenario/normalize.ts";
 import { maxLength } from "../src/scenario/read.ts";
@@ -26,7 +26,7 @@ import { longestExercise } from "../src/scenario/sentences/sentence.ts";
 import { maxLength as maxServerList } from "../src/scenario/server-lines.ts";
 import { mostFacts } from "../src/scenario/told-flags.ts";
 import { maxLength as maxVoteList } from "../src/scenario/vote-text.ts";
-import { maxAliases, maxDepth as maxYamlDepth } from "../src/scenario/yaml-text.ts";
+import { maxAliases } from "../src/scenario/yaml-text.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actors.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
@@ -47,8 +47,10 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "Kafka partitions": [maxPartitions],
   "length of a Kafka partition's name": [maxName],
   length: [maxLength],
-  "nesting of JSON": [maxJsonDepth],
-  "nesting of YAML": [maxYamlDepth],
+  "nesting of JSON": [maxDepth],
+  "nesting of one line": [maxDepth],
+  "nesting of YAML": [maxDepth],
+  "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
   "length of a text in sentences": [longestExercise],
   "facts stated in sentences": [mostFacts],

@@ -97,7 +97,8 @@ function refusal(error: unknown): { readonly faults: readonly PlacedFault[] } {
 
 /** Why a file has nothing to do with a diagnosis. */
 export async function otherFault(file: string, { text, isWhole }: Tail): Promise<Fault> {
-  if (text === "") return ["emptyFile"];
+  // The tail of a file that ends with a very long line is empty, too.
+  if (text === "" && isWhole) return ["emptyFile"];
   const printed = printedDataIn(text);
   if (printed) return ["isData", printed];
   const ofKeeper = keeperFault(text);

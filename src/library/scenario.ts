@@ -1,5 +1,6 @@
 /** What a program can name a cluster by. */
 import { normalize, noScenario, withSettings } from "../app/descriptions.ts";
+import { isValueTooDeep, maxDepth } from "../json-depth.ts";
 import { InputError } from "../problems/input-error.ts";
 import { builtinDescription } from "../scenario/builtins.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/cluster.ts";
@@ -99,6 +100,7 @@ function described(name: string): Description {
 
 function plain(scenario: ClusterDescription | Cluster): Description {
   if (isCluster(scenario)) return { data: describeCluster(scenario), faults: [], place: placeOfPath };
+  if (isValueTooDeep(scenario)) throw new InputError([{ fault: ["deepJson", maxDepth] }]);
   return inOneForm({ data: defined(scenario, mostNested), faults: [], place: placeOfPath });
 }
 

@@ -1,4 +1,5 @@
 /** Logs that a console or an API gave as JSON documents: each record becomes a line of its own. */
+import { parseShallowJson } from "../json-depth.ts";
 import { hasText, jsonTime } from "./json-line.ts";
 
 /** Larger ones are read line by line, as they are. */
@@ -59,17 +60,9 @@ export function recordLine(record: Fields): string {
 
 /** One, or several that follow each other, as `jq` writes them. */
 function documentsIn(text: string): unknown[] {
-  const whole = parsed(text);
+  const whole = parseShallowJson(text);
   if (whole !== undefined) return [whole];
-  return text.split(/(?<=^[}\]]),?\s*\n(?=[{[])/m).flatMap((one) => parsed(one) ?? []);
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return text.split(/(?<=^[}\]]),?\s*\n(?=[{[])/m).flatMap((one) => parseShallowJson(one) ?? []);
 }
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,4 +1,5 @@
 /** Logs that a console exported as a table (CSV, or cells with tabs between them): each row becomes an object in a line of its own. */
+import { parseShallowJson } from "../json-depth.ts";
 
 /** Names of the columns that have the line and its time, in the exports of Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
 const textNames =
@@ -44,11 +45,7 @@ export function rowsAsLines(text: string, separator: string): { lines: string[];
 
 /** Labels are an object within a cell. */
 function labelsOr(cell: string): unknown {
-  try {
-    return cell.startsWith("{") ? JSON.parse(cell) : cell;
-  } catch {
-    return cell;
-  }
+  return (cell.startsWith("{") ? parseShallowJson(cell) : undefined) ?? cell;
 }
 
 function rowsIn(text: string, separator: string): Row[] {

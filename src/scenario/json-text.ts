@@ -3,6 +3,7 @@
  * given twice, nor keep an integer that a double cannot hold.
  */
 
+import { maxDepth } from "../json-depth.ts";
 import type { Fault } from "../problems/fault.ts";
 import type { Phrase } from "../problems/phrase.ts";
 import { quote } from "../problems/show.ts";
@@ -36,7 +37,6 @@ export class JsonSyntaxError extends Error {
   }
 }
 
-export const maxDepth = 64;
 /** With comments, as editors allow them. */
 const blank = /(?:[ \t\r\n]|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
 const stringToken = /"(?:(?:[^"\\\p{Cc}]|[\x7f-\x9f])+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4})*"/uy;

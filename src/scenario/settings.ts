@@ -1,4 +1,5 @@
 /** `--protocol` and `--set`: a description under another protocol, or with other options of one. */
+import { parseShallowJson } from "../json-depth.ts";
 import { InputError, type Place } from "../problems/input-error.ts";
 import { quote } from "../problems/show.ts";
 import { type Description, formatPath, type Path, readPath } from "./description.ts";
@@ -83,11 +84,8 @@ function readSetting(text: string, parts: DescriptionParts): Setting {
 
 /** As JSON where it is JSON, else as text. */
 function readValue(written: string): unknown {
-  try {
-    return JSON.parse(written);
-  } catch {
-    return written;
-  }
+  const value = parseShallowJson(written);
+  return value === undefined ? written : value;
 }
 
 /** A copy of the data with another value at the path; what is not there on the way is made. */

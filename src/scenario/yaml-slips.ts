@@ -1,5 +1,6 @@
 /** What people get wrong in YAML, in their terms: the parser speaks of its grammar, often several times of one slip. */
 import type { YAMLError } from "yaml";
+import { maxDepth } from "../json-depth.ts";
 import type { Fault } from "../problems/fault.ts";
 import { printable, quote } from "../problems/show.ts";
 
@@ -66,6 +67,9 @@ export function slipOf(error: YAMLError, text: string): Slip {
   switch (error.code) {
     case "MULTIPLE_DOCS":
       return { offset, fault: ["secondDocument"] };
+    // The parser ran out of stack.
+    case "RESOURCE_EXHAUSTION":
+      return { offset, fault: ["deepYaml", maxDepth] };
     case "TAB_AS_INDENT":
       return { offset, fault: ["yamlTab"] };
     case "BAD_ALIAS":

@@ -1,5 +1,6 @@
 /** Reads YAML and finds where everything stands. The parser costs more to load than all the rest: only when needed. */
 import type { Document } from "yaml";
+import { isValueTooDeep, maxDepth } from "../json-depth.ts";
 import { quote } from "../problems/show.ts";
 import type { Path } from "./description.ts";
 import { aliasSlip, type Slip, slipOf } from "./yaml-slips.ts";
@@ -16,8 +17,6 @@ export interface YamlText {
 
 type Yaml = typeof import("./yaml-parser.ts");
 
-/** More than any description needs, and few enough for a parser that recurses. */
-export const maxDepth = 64;
 /** An alias that stands for aliases for aliases can make gigabytes out of a line. */
 export const maxAliases = 1000;
 
@@ -39,6 +38,8 @@ export async function readYaml(text: string): Promise<YamlText> {
   if (slips.length > 0) return { ...failed(...slips), isBroken: true };
   try {
     const data = plain(document.toJS({ maxAliasCount: maxAliases }));
+    // Aliases, and brackets in quotes, can hide levels from the check of the text.
+    if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {
     const [, name] = /^Unresolved alias .*: (.*)$/s.exec((error as Error).message) ?? [];

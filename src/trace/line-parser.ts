@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { isJsonTooDeep, maxDepth } from "../json-depth.ts";
 import type { Fault } from "../problems/fault.ts";
 import type { Phrase } from "../problems/phrase.ts";
 import { show } from "../problems/show.ts";
@@ -43,6 +44,7 @@ export class LineParser {
 }
 
 function parseJson({ text, line }: Piece, mayBeCut: boolean): unknown {
+  if (isJsonTooDeep(text)) throw new TraceError(line, "", ["deepJson", maxDepth]);
   try {
     return JSON.parse(text);
   } catch {

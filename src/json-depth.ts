@@ -1,0 +1,52 @@
+/** Limits the nesting of input, because JSON.stringify and every recursive reader overflow the stack on deep values. */
+
+/** Maximum number of lists and objects inside each other, in JSON and in YAML. */
+export const maxDepth = 64;
+
+/** Returns whether the brackets of a JSON text nest deeper than `maxDepth`. Brackets in strings do not count. */
+export function isJsonTooDeep(text: string): boolean {
+  // This runs for every line of a trace. Most have few brackets, and counting them is much faster than the scan.
+  if (countBrackets(text, "{") + countBrackets(text, "[") <= maxDepth) return false;
+  let depth = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const char = text[at];
+    if (char === '"') isInString = !isInString;
+    else if (isInString) at += char === "\\" ? 1 : 0;
+    else if (char === "]" || char === "}") depth--;
+    else if ((char === "[" || char === "{") && ++depth > maxDepth) return true;
+  }
+  return false;
+}
+
+/** Counts a bracket in a text, and stops once there are more than `maxDepth`. */
+function countBrackets(text: string, bracket: string): number {
+  let count = 0;
+  for (let at = text.indexOf(bracket); at >= 0 && count <= maxDepth; at = text.indexOf(bracket, at + 1)) count++;
+  return count;
+}
+
+/** Parses JSON. Returns undefined if the text is not JSON or nests deeper than `maxDepth`. */
+export function parseShallowJson(text: string): unknown {
+  try {
+    return isJsonTooDeep(text) ? undefined : JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns whether a value nests deeper than `maxDepth`, or contains itself. A part that is shared is measured once. */
+export function isValueTooDeep(value: unknown): boolean {
+  const heights = new Map<object, number>();
+  const measure = (part: unknown, depth: number): number => {
+    if (typeof part !== "object" || part === null) return 0;
+    if (depth >= maxDepth) return Number.POSITIVE_INFINITY;
+    let height = heights.get(part);
+    if (height === undefined) {
+      height = 1 + Object.values(part).reduce<number>((max, item) => Math.max(max, measure(item, depth + 1)), 0);
+      heights.set(part, height);
+    }
+    return height;
+  };
+  return measure(value, 0) > maxDepth;
+}
