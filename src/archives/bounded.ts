@@ -45,7 +45,8 @@ export async function* bounded(
       made += piece.length;
       if (isTooMuch(made, taken)) throw new InputError([{ file, fault }]);
       held.push(piece);
-      if (made <= passedAtOnce || made <= taken * mostTimes) yield* held.splice(0);
+      // The last step may not be unpacked yet, so it does not count.
+      if (made <= passedAtOnce || made <= (taken - stepBytes) * mostTimes) yield* held.splice(0);
     }
   } catch (error) {
     if (error instanceof BrokenArchive) yield* held;
