@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { maxRuns } from "../src/app/compare.ts";
-import { maxConfig } from "../src/app/diagnose-inputs.ts";
+import { maxConfig, maxHeadLines } from "../src/app/diagnose-inputs.ts";
 import { deepest as maxPathParts } from "../src/archives/contents.ts";
 import { mostMegabytes } from "../src/archives/room.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
@@ -12,6 +12,7 @@ import { maxDepth } from "../src/json-depth.ts";
 import { maxReversed } from "../src/logs/arrangement.ts";
 import { maxLength as maxExportBytes } from "../src/logs/document.ts";
 import { maxLine } from "../src/logs/line-finder.ts";
+import { maxRun } from "../src/logs/long-runs.ts";
 import { maxWriters } from "../src/logs/servers.ts";
 import { windowOfAll, windowOfOne } from "../src/logs/timeline.ts";
 import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/part.ts";
@@ -65,6 +66,8 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "`--questions`": [mostQuestions],
   "simulations tried for one server": [maxTrials],
   "length of a line": [maxLine],
+  "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
+  "text searched for commands, answers and configurations beside a log": [maxHeadLines, maxConfig],
   "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
   "size of a log with the newest line first": [maxReversed],
   "servers told apart in one file": [maxWriters],

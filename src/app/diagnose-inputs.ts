@@ -158,7 +158,7 @@ export async function headOf(chunks: AsyncIterable<Uint8Array>): Promise<Head> {
 }
 
 /** Maximum number of lines in the head of a file. Dozens of readers look at each line, even if it is empty. */
-const maxHeadLines = 30_000;
+export const maxHeadLines = 30_000;
 
 function firstLines(text: string): string {
   const lineEnd = /\r\n?|\n/g;
