@@ -29,12 +29,12 @@ export class EventIndex {
   /** Servers that something was heard from, and those with an event of their own. */
   readonly heardFrom = new Set<number>();
   readonly seen = new Set<number>();
-  readonly #lines = new WeakMap<object, number>();
+  readonly #lines: Map<object, number> | WeakMap<object, number>;
   readonly #broken = new WeakMap<VoteEvent, Broken>();
   /** By leader: the vote with which it was elected last. */
   readonly #elected = new Map<number, Vote>();
   readonly #electedAt = new WeakMap<object, Vote>();
-  readonly #castOn = new WeakMap<ReceiveEvent, VoteEvent>();
+  readonly #castOn: Map<ReceiveEvent, VoteEvent> | WeakMap<ReceiveEvent, VoteEvent>;
   readonly #lastReceived = new Map<number, ReceiveEvent>();
   /** By server: its vote for itself in its present search. */
   readonly #initial = new Map<number, VoteEvent>();
@@ -60,6 +60,9 @@ export class EventIndex {
    */
   constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
     this.#condensed = condensed;
+    // `discard` keeps these maps small for a large ensemble, and a Map is faster than a WeakMap.
+    this.#lines = condensed ? new Map() : new WeakMap();
+    this.#castOn = condensed ? new Map() : new WeakMap();
     this.#states = new Map(states);
     for (const [sid, state] of states) if (leader !== null && state !== "DOWN") this.#leaders.set(sid, leader);
   }
