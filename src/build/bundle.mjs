@@ -134,6 +134,11 @@ const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padSta
 for (const file of ["dist/cli/entry.cjs", "dist/cli/quick.cjs"]) {
   writeFileSync(file, readFileSync(file, "utf8").replace(/[^\0-\x7f]/g, escaped));
 }
+// For test/build/bundles.test.ts: the source files that have code in each bundle.
+const contents = built
+  .flatMap(({ metafile }) => Object.entries(metafile.outputs))
+  .map(([bundle, { inputs }]) => [bundle, Object.keys(inputs).filter((file) => inputs[file].bytesInOutput > 0)]);
+writeFileSync("dist/.contents.json", JSON.stringify(Object.fromEntries(contents)));
 const texts = licences(built.flatMap(({ metafile }) => bundled(metafile)));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
 // The commands that most users type first, for each file of the program; what they have in common is in its cache once.

@@ -1,0 +1,34 @@
+// The build splits the program by matching paths. If a file moves, a pattern can stop matching without an error, and
+// the only symptom is a slower start. These tests fail instead.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+
+const contents: Record<string, string[]> = JSON.parse(
+  readFileSync(join(import.meta.dirname, "../../dist/.contents.json"), "utf8"),
+);
+
+/** Returns the bundles of the command-line program that contain a file or a part of a folder. */
+function bundlesWith(path: string): string[] {
+  return Object.entries(contents)
+    .filter(([bundle, files]) => bundle.startsWith("dist/cli/") && files.some((file) => file.startsWith(path)))
+    .map(([bundle]) => bundle.slice("dist/cli/".length, -".cjs".length))
+    .sort();
+}
+
+test.each([
+  ["src/cli/simulate.ts", ["entry", "quick"]],
+  ["src/cli/explain.ts", ["entry", "quick"]],
+  ["src/protocols/zookeeper/election/step.ts", ["entry", "quick"]],
+  ["src/cli/diagnose.ts", ["entry"]],
+  ["src/cli/learn.ts", ["entry"]],
+  ["src/diagnose/rules.ts", ["entry"]],
+  ["node_modules/yaml/", ["yaml-parser"]],
+  ["virtual:page", ["page-files"]],
+  ["src/protocols/raft/rules/step.ts", ["protocols/raft"]],
+  ["src/locales/zh-CN/help.ts", ["locales/zh-CN", "locales/zh-TW"]],
+  ["src/protocols/zookeeper/presenter/zh-CN/short.ts", ["protocols/zookeeper/zh-CN", "protocols/zookeeper/zh-TW"]],
+  ["src/protocols/raft/presenter/zh-CN/", ["protocols/raft/zh-CN", "protocols/raft/zh-TW"]],
+])("%s is only in the bundles %j", (path, bundles) => {
+  expect(bundlesWith(path)).toEqual(bundles);
+});
