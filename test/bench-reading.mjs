@@ -62,7 +62,7 @@ export async function benchReading(program, print, median) {
     const preload = join(folder, "peak.cjs");
     writeFileSync(preload, tellPeak);
     const reader = join(folder, "read.mjs");
-    const entryPoints = ["src/trace/read.ts"];
+    const entryPoints = ["src/trace/read/read-trace.ts"];
     await build({ entryPoints, bundle: true, platform: "node", target: "node20", format: "esm", outfile: reader });
     for (const [label, description] of Object.entries({ restless, large })) {
       const file = join(folder, "trace.ndjson");

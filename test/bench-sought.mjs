@@ -2,12 +2,12 @@
 import { build } from "esbuild";
 
 const source = `
-  import { electionPatterns } from "./election-patterns.ts";
-  import { failurePatterns } from "./failures.ts";
-  import { headingWords, idWords } from "./servers.ts";
-  import { abortedPattern, placePatterns } from "./start-failures.ts";
-  import { strangerPatterns } from "./vote-failures.ts";
-  import { WordPatterns } from "./word-patterns.ts";
+  import { electionPatterns } from "./messages/election.ts";
+  import { failurePatterns } from "./messages/index.ts";
+  import { headingWords, idWords } from "./identity/writers.ts";
+  import { abortedPattern, placePatterns } from "./messages/startup-errors.ts";
+  import { strangerPatterns } from "./messages/connection-errors.ts";
+  import { WordPatterns } from "./scan/keyword-index.ts";
   const wordsOf = (...patterns) => new WordPatterns(patterns.flat(), [...idWords, ...headingWords]).words;
   export const trace = wordsOf(electionPatterns, placePatterns, strangerPatterns, abortedPattern);
   export const diagnose = wordsOf(electionPatterns, failurePatterns);

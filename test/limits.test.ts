@@ -1,34 +1,34 @@
 /** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { maxRuns } from "../src/app/compare.ts";
-import { maxConfig, maxHeadLines } from "../src/app/diagnose-inputs.ts";
-import { deepest as maxPathParts } from "../src/archives/contents.ts";
-import { mostMegabytes } from "../src/archives/room.ts";
+import { patience as maxBytesBeforeText } from "../src/app/files/binary-stream-guard.ts";
+import { maxRuns } from "../src/app/run/compare.ts";
+import { deepest as maxPathParts } from "../src/archives/archive.ts";
+import { mostMegabytes } from "../src/archives/memory-budget.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
-import { patience as maxBytesBeforeText } from "../src/cli/endless.ts";
-import { mostQuestions } from "../src/cli/quiz-options.ts";
-import { maxDepth } from "../src/json-depth.ts";
-import { maxReversed } from "../src/logs/arrangement.ts";
-import { maxLength as maxExportBytes } from "../src/logs/document.ts";
-import { maxLine } from "../src/logs/line-finder.ts";
-import { maxRun } from "../src/logs/long-runs.ts";
-import { maxWriters } from "../src/logs/servers.ts";
-import { windowOfAll, windowOfOne } from "../src/logs/timeline.ts";
-import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/part.ts";
-import { maxTimeout } from "../src/protocols/raft/formats/part.ts";
-import { inputsPerPair, inputsPerStep } from "../src/protocols/zookeeper/simulation/processes.ts";
-import { maxRuns as maxTrials } from "../src/protocols/zookeeper/what-if/trials.ts";
-import { maxTasks } from "../src/scenario/compose.ts";
-import * as scenario from "../src/scenario/limits.ts";
-import { mostFaults } from "../src/scenario/normalize.ts";
-import { maxLength } from "../src/scenario/read.ts";
-import { longestExercise } from "../src/scenario/sentences/sentence.ts";
-import { maxLength as maxServerList } from "../src/scenario/server-lines.ts";
-import { mostFacts } from "../src/scenario/told-flags.ts";
-import { maxLength as maxVoteList } from "../src/scenario/vote-text.ts";
-import { maxAliases } from "../src/scenario/yaml-text.ts";
-import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actors.ts";
+import { mostQuestions } from "../src/cli/commands/quiz-options.ts";
+import { maxTasks } from "../src/deployment/compose.ts";
+import { maxConfig, maxHeadLines } from "../src/diagnose/input/read-input.ts";
+import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
+import { maxWriters } from "../src/logs/identity/writers.ts";
+import { maxRun } from "../src/logs/model/long-runs.ts";
+import { maxReversed } from "../src/logs/repair/detect.ts";
+import { maxLine } from "../src/logs/scan/line-scanner.ts";
+import { windowOfAll, windowOfOne } from "../src/logs/timeline/timeline.ts";
+import { maxAliases } from "../src/parsers/yaml.ts";
+import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-extension.ts";
+import { maxTimeout } from "../src/protocols/raft/formats/scenario-extension.ts";
+import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
+import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
+import { mostFacts } from "../src/scenario/importers/prose/facts-to-flags.ts";
+import { longestExercise } from "../src/scenario/importers/prose/split-sentences.ts";
+import { maxLength } from "../src/scenario/importers/read-description.ts";
+import * as scenario from "../src/scenario/model/limits.ts";
+import { mostFaults } from "../src/scenario/normalize/normalize.ts";
+import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
+import { maxDepth } from "../src/text/json-depth.ts";
+import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/processes.ts";
+import { maxRuns as maxTrials } from "../src/zookeeper/what-if/trials.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
@@ -77,7 +77,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "unpacked size": [harmless, mostTimes],
   "packed data held in memory, of a `.tar.gz` or a pipe": [mostMegabytes * 1e6],
   "parts of a path": [maxPathParts],
-  // This limit has no constant: test/cli/archives.test.ts checks the behaviour.
+  // This limit has no constant: test/app/files/mount-archives.test.ts checks the behaviour.
   "archives inside each other": [2],
 };
 

@@ -3,6 +3,6 @@
  * which says how much longer to search, the cases are new ones; a failure prints its seed.
  */
 import fc from "fast-check";
-import "./english.ts";
+import "./english-errors.ts";
 
 if (process.env["FC_RUNS"] === undefined) fc.configureGlobal({ seed: 1 });

@@ -18,7 +18,7 @@ export default defineConfig({
   test: {
     root,
     globalSetup: ["test/global-setup.ts"],
-    reporters: ["default", `${import.meta.dirname}/closing-line.ts`],
+    reporters: ["default", `${import.meta.dirname}/summary-reporter.ts`],
     maxWorkers: "100%",
     projects: [
       // The files that a worker runs share its modules, which are then loaded once.

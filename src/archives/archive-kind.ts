@@ -1,8 +1,9 @@
 /** Detects the kind of an archive. Separate from packed.ts, which the library imports and which must not need node:zlib. */
-import { type ArchiveKind, documentOf, hex, isPacked, packingOf } from "./packed.ts";
-import { BrokenArchive } from "./raw.ts";
-import { beginsTar } from "./tar.ts";
-import { unpacked } from "./unpacked.ts";
+
+import { BrokenArchive } from "./byte-source.ts";
+import { unpacked } from "./decompress.ts";
+import { type ArchiveKind, documentOf, hex, isPacked, packingOf } from "./sniff.ts";
+import { beginsTar } from "./tar-headers.ts";
 
 /** Which kind of archive begins so, of those that are read; undefined for anything else. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {

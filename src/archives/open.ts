@@ -1,11 +1,11 @@
 /** Opens archives: finds what is in them, and how to read it. */
-import { InputError } from "../problems/input-error.ts";
-import { Contents } from "./contents.ts";
-import { type ArchiveKind, unpackingWith } from "./packed.ts";
-import type { Raw } from "./raw.ts";
-import { held, type Room } from "./room.ts";
-import { filesInTar } from "./tar-files.ts";
-import { filesInZip } from "./zip-files.ts";
+import { InputError } from "../errors/input-error.ts";
+import { Contents } from "./archive.ts";
+import type { Raw } from "./byte-source.ts";
+import { held, type Room } from "./memory-budget.ts";
+import { type ArchiveKind, unpackingWith } from "./sniff.ts";
+import { filesInTar } from "./tar-entries.ts";
+import { filesInZip } from "./zip-entries.ts";
 
 const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 

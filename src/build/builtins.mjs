@@ -7,7 +7,7 @@ import { traditional } from "./traditional.mjs";
 
 const folder = fileURLToPath(new URL("../../fixtures/scenarios/", import.meta.url));
 
-/** The module name under which `src/scenario/builtins.ts` imports them. */
+/** The module name under which `src/scenario/importers/builtins.ts` imports them. */
 const moduleName = "virtual:builtin-scenarios";
 
 /** Source of a module whose default export is [{ name, text, description }], in name order. */

@@ -1,7 +1,7 @@
 // Makes dist/: the program as one file, with what few commands need beside it; the library as an ES module.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import load from "../../bin/load.cjs";
@@ -35,13 +35,13 @@ const programFiles = {
 
 /** The protocols that the registry loads only when they are asked for. */
 const protocols = [
-  ...readFileSync("src/app/registry.ts", "utf8").matchAll(/import\("\.\.\/protocols\/([\w-]+)\//g),
+  ...readFileSync("src/app/protocols/registry.ts", "utf8").matchAll(/import\("\.\.\/\.\.\/protocols\/([\w-]+)\//g),
 ].map(([, name]) => name);
 
 /** What is imported only when it is needed: a bundle of its own, out of the way of every other command. */
 const lazy = {
-  "page-files": "src/app/page-files.ts",
-  "yaml-parser": "src/scenario/yaml-parser.ts",
+  "page-files": "src/app/run/page-files.ts",
+  "yaml-parser": "src/parsers/yaml-parser.ts",
   "to-json-schema": "@valibot/to-json-schema",
   ...Object.fromEntries(protocols.map((name) => [`protocols/${name}`, `src/protocols/${name}/index.ts`])),
 };
@@ -98,9 +98,9 @@ const program = (name, plugins) =>
 const fewCommands = {
   name: "few-commands",
   setup({ onResolve }) {
-    onResolve({ filter: /^\.\/[\w-]+\.ts$/ }, ({ path, importer, kind }) => {
+    onResolve({ filter: /^\.\/commands\/[\w-]+\.ts$/ }, ({ path, importer, kind }) => {
       const isOther =
-        kind === "dynamic-import" && /cli\/main\.ts$/.test(importer) && !quick.includes(path.slice(2, -3));
+        kind === "dynamic-import" && /cli\/main\.ts$/.test(importer) && !quick.includes(basename(path, ".ts"));
       return isOther ? { path: "./entry.cjs", external: true } : undefined;
     });
   },

@@ -4,7 +4,7 @@ import { build } from "esbuild";
 import { esbuildPlugin as builtinsPlugin } from "./builtins.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./traditional.mjs";
 
-/** The module name under which `src/app/page-files.ts` imports them. */
+/** The module name under which `src/app/run/page-files.ts` imports them. */
 const moduleName = "virtual:page";
 const folder = fileURLToPath(new URL("../page/", import.meta.url));
 

@@ -2,7 +2,7 @@
 // descriptions. What is a bigint in memory is a zxid in JSON.
 import ts from "typescript";
 
-const documents = "src/cli/documents.ts";
+const documents = "src/app/json-documents.ts";
 
 const zxid = { type: "string", pattern: "^0x[0-9a-f]{1,16}$", description: "zxid, 64 bits, unsigned" };
 

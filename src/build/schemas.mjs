@@ -1,6 +1,6 @@
 // JSON Schemas of what the program prints, as a module.
 
-/** The module name under which `src/cli/schema.ts` imports them, and where the built program has them. */
+/** The module name under which `src/cli/commands/schema.ts` imports them, and where the built program has them. */
 const moduleName = "virtual:document-schemas";
 export const schemasFile = "dist/schemas.json";
 

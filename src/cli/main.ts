@@ -1,30 +1,30 @@
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
-import { commandFirst, understood } from "./arguments.ts";
-import { completionCommand } from "./completion.ts";
-import { report } from "./errors.ts";
-import { formatByName } from "./format-by-name.ts";
-import { helpCommand, helpIn } from "./help.ts";
-import type { Io, Sink, World } from "./io.ts";
-import { askedLanguage } from "./language.ts";
-import { explained } from "./questions.ts";
-import { sparingInputs } from "./spare-inputs.ts";
+import type { Io, Sink, World } from "../app/files/io.ts";
+import { completionCommand } from "./commands/completion.ts";
+import { helpCommand, helpIn } from "./commands/help.ts";
+import { formatByName } from "./options/format.ts";
+import { askedLanguage } from "./options/language.ts";
+import { sparingInputs } from "./terminal/protect-inputs.ts";
+import { commandFirst, understood } from "./usage/normalize-argv.ts";
+import { report } from "./usage/report-error.ts";
+import { explained } from "./usage/suggest-command.ts";
 
 type MakeCommand = (io: Io, done: (code: number) => void) => Command;
 
 /** The commands in the order of the help; of each, no more is loaded than its name, until it is needed. */
 const commands: Record<string, () => Promise<MakeCommand>> = {
-  simulate: async () => (await import("./simulate.ts")).simulateCommand,
-  explain: async () => (await import("./explain.ts")).explainCommand,
-  table: async () => (await import("./table.ts")).tableCommand,
-  trace: async () => (await import("./trace.ts")).traceCommand,
-  diagnose: async () => (await import("./diagnose.ts")).diagnoseCommand,
-  compare: async () => (await import("./compare.ts")).compareCommand,
-  quiz: async () => (await import("./quiz.ts")).quizCommand,
-  learn: async () => (await import("./learn.ts")).learnCommand,
-  rules: async () => (await import("./rules.ts")).rulesCommand,
-  scenarios: async () => (await import("./scenarios.ts")).scenariosCommand,
-  schema: async () => (await import("./schema.ts")).schemaCommand,
+  simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
+  explain: async () => (await import("./commands/explain.ts")).explainCommand,
+  table: async () => (await import("./commands/table.ts")).tableCommand,
+  trace: async () => (await import("./commands/trace.ts")).traceCommand,
+  diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
+  compare: async () => (await import("./commands/compare.ts")).compareCommand,
+  quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
+  learn: async () => (await import("./commands/learn.ts")).learnCommand,
+  rules: async () => (await import("./commands/rules.ts")).rulesCommand,
+  scenarios: async () => (await import("./commands/scenarios.ts")).scenariosCommand,
+  schema: async () => (await import("./commands/schema.ts")).schemaCommand,
 };
 
 /** The command that the arguments begin with; all of them when they begin with something else, such as `help`. */

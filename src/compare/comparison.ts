@@ -1,4 +1,4 @@
-import type { Header } from "../trace/events.ts";
+import type { Header } from "../trace/format/events.ts";
 import type { Difference } from "./difference.ts";
 import type { Row } from "./row.ts";
 

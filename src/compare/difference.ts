@@ -1,4 +1,4 @@
-import type { Support } from "../trace/quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import type { TwoUntil } from "./leadership-times.ts";
 import type { Row, Runs } from "./row.ts";
 

@@ -1,7 +1,7 @@
-import type { StepEvent } from "../trace/events.ts";
-import { LeadershipTracker } from "../trace/leadership-tracker.ts";
-import type { AnyEvent } from "../trace/protocol-events.ts";
-import { StoryClock } from "../trace/story-clock.ts";
+import type { StepEvent } from "../trace/format/events.ts";
+import type { AnyEvent } from "../trace/format/protocol-events.ts";
+import { StoryClock } from "../trace/trackers/active-time.ts";
+import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
 /** Virtual time, in ms, since a leader was expected; of the quiet time at a step's end nothing is counted. */
 export interface MeasuredTimes {

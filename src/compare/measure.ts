@@ -1,5 +1,5 @@
-import type { ServerState, StepEvent } from "../trace/events.ts";
-import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/protocol-events.ts";
+import type { ServerState, StepEvent } from "../trace/format/events.ts";
+import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/protocol-events.ts";
 import { LeadershipTimes } from "./leadership-times.ts";
 import type { Run } from "./row.ts";
 import type { Summary } from "./summary.ts";

@@ -1,7 +1,7 @@
-import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/protocol-events.ts";
-import { Reachability } from "../trace/reachability.ts";
-import { statesBefore } from "../trace/states-before.ts";
-import { StoryClock } from "../trace/story-clock.ts";
+import { statesBefore } from "../trace/cluster/initial-states.ts";
+import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/protocol-events.ts";
+import { StoryClock } from "../trace/trackers/active-time.ts";
+import { Reachability } from "../trace/trackers/reachability.ts";
 import type { Summary } from "./summary.ts";
 
 /** What the leader of a protocol needs to do its work. */

@@ -1,11 +1,11 @@
-import { groupBy } from "../trace/group-by.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
-import type { Answer, Mode } from "./answer.ts";
-import { type Case, configured } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import { answersInForce, answersOfOthers, leadershipOf } from "./leadership.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import type { Answer, Mode } from "./evidence/status/status-response.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import { answersInForce, answersOfOthers, leadershipOf } from "./facts/leadership.ts";
 import { runsAt } from "./machine-findings.ts";
 import type { Members } from "./members.ts";
+import type { Finding } from "./model/finding.ts";
 
 /** zkServer.sh says the same of a server that does not run, and of one that has no leader. */
 function isUp({ evidence, host }: Answer, about: Case): boolean {

@@ -1,10 +1,11 @@
 /** What is told of what a text shows beside the logs of servers, where that needs few words. */
-import { groupBy } from "../trace/group-by.ts";
-import { ascending } from "../trace/sids.ts";
-import { type Case, configured } from "./case.ts";
-import { messageOf } from "./cause.ts";
-import type { Finding } from "./finding.ts";
-import { leadershipOf } from "./leadership.ts";
+
+import { ascending } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import { leadershipOf } from "./facts/leadership.ts";
+import type { Finding } from "./model/finding.ts";
+import { messageOf } from "./parse/java-errors.ts";
 
 export function besidesFindings(about: Case): Finding[] {
   return [handKills, vainStarts, neighbours, hastyUpdates].flatMap((findingsOf) => findingsOf(about));

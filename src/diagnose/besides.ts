@@ -1,25 +1,25 @@
 /** What a text shows beside the logs of servers: what ended them, what runs, and what was typed there. */
-import { callListsIn } from "./call-lists.ts";
-import { handKillsIn } from "./hand-kills.ts";
-import { hastyUpdatesIn } from "./hasty-updates.ts";
+import { callListsIn } from "./evidence/clients/connect-strings.ts";
+import { strayFoldersIn } from "./evidence/config/crlf.ts";
+import { readConfigsIn } from "./evidence/config/loaded-config-paths.ts";
+import { myidTimesIn } from "./evidence/data-dir/myid-times.ts";
+import { replicasIn } from "./evidence/kubernetes/replicas.ts";
+import { hastyUpdatesIn } from "./evidence/kubernetes/rolling-updates.ts";
+import { sidecarsIn } from "./evidence/kubernetes/sidecars.ts";
+import { lostSettingsIn } from "./evidence/processes/env-script-errors.ts";
+import { vainStartsIn } from "./evidence/processes/failed-start-commands.ts";
+import { unfitImagesIn } from "./evidence/processes/image-mismatch.ts";
+import { handKillsIn } from "./evidence/processes/manual-kills.ts";
+import { neighbourFailuresIn } from "./evidence/processes/other-containers.ts";
+import { thrownIn } from "./evidence/processes/stack-traces.ts";
+import { supervisedIn } from "./evidence/processes/supervisor-logs.ts";
+import { killsIn } from "./evidence/processes/system-kills.ts";
+import { refusedCommandsIn } from "./evidence/status/whitelist-errors.ts";
+import { processesIn } from "./evidence/status/workload-status.ts";
 import { hostEntriesIn } from "./host-entries.ts";
-import { killsIn } from "./kills.ts";
-import { strayFoldersIn } from "./line-ends.ts";
-import { lostSettingsIn } from "./lost-settings.ts";
-import { myidTimesIn } from "./myid-times.ts";
-import { neighbourFailuresIn } from "./neighbours.ts";
 import { ownNamesIn } from "./own-names.ts";
-import { processesIn } from "./processes.ts";
 import { programsIn } from "./programs.ts";
-import { readConfigsIn } from "./read-configs.ts";
-import { refusedCommandsIn } from "./refused-commands.ts";
-import { replicasIn } from "./replicas.ts";
-import { sidecarsIn } from "./sidecars.ts";
-import { supervisedIn } from "./supervised.ts";
-import { thrownIn } from "./thrown.ts";
-import { unfitImagesIn } from "./unfit-images.ts";
 import { unlogged } from "./unlogged.ts";
-import { vainStartsIn } from "./vain-starts.ts";
 
 /** Each takes a text without what servers logged, and the whole one. */
 const readers = {

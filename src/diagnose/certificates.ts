@@ -1,14 +1,14 @@
 /** Certificates that servers do not accept from each other: one finding for all who suffer from the same. */
 
-import { groupBy } from "../trace/group-by.ts";
-import { ascending } from "../trace/sids.ts";
-import { type Case, found, once } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import type { Certificate, TlsProblem } from "./findings/connections.ts";
-import type { Occurrence } from "./occurrence.ts";
-import type { ServerLog } from "./server-log.ts";
-import { isOfStore, tlsProblem, validity } from "./tls.ts";
-import { isNamed } from "./unnamed.ts";
+import { ascending } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, found, once } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import type { Certificate, TlsProblem } from "./model/findings/connections.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { isNamed } from "./model/server-id.ts";
+import { isOfStore, tlsProblem, validity } from "./parse/tls-errors.ts";
 
 const ofCertificates: ReadonlySet<TlsProblem> = new Set<TlsProblem>(["time", "name", "untrusted", "refused"]);
 

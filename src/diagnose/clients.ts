@@ -1,15 +1,15 @@
 /** What servers say of their clients. */
 
-import { groupBy } from "../trace/group-by.ts";
-import { sidsOf } from "../trace/sids.ts";
+import { sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { counterOf, epochOf } from "../zxid.ts";
-import { type Case, configured, found, graceMs } from "./case.ts";
-import type { ClientLog } from "./client-log.ts";
-import { clientTlsFindings } from "./client-tls.ts";
-import type { Finding } from "./finding.ts";
-import { isClientFault } from "./findings/clients.ts";
-import { isPiece } from "./pieces.ts";
-import { expiredOf } from "./sessions.ts";
+import type { ClientLog } from "./evidence/clients/client-log.ts";
+import { expiredOf } from "./evidence/clients/expired-sessions.ts";
+import { isPiece } from "./evidence/server-log/fragments.ts";
+import { type Case, configured, found, graceMs } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import { isClientFault } from "./model/findings/clients.ts";
+import { clientTlsFindings } from "./rules/clients/client-refused.ts";
 
 /** Whether an address, as a client tells it, is that of its own machine, pod or container. */
 export function isOwnHost(address: string): boolean {

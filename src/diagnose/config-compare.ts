@@ -1,10 +1,10 @@
 /** What configurations of several servers do not agree on. */
 
-import { groupBy } from "../trace/group-by.ts";
-import { ascending } from "../trace/sids.ts";
-import { type Case, configured } from "./case.ts";
-import { type ConfigFile, type ConfigServer, isWildcard, ownerOf, versionOf } from "./config-file.ts";
-import type { Evidence, Finding } from "./finding.ts";
+import { ascending } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { type ConfigFile, type ConfigServer, isWildcard, ownerOf, versionOf } from "./evidence/config/zoo-cfg.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
 
 type How = Extract<Finding, { kind: "members-differ" }>["how"];
 

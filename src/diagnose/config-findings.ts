@@ -1,12 +1,12 @@
 /** What is wrong with one configuration by itself. */
 
-import { isBareIpv6 } from "../scenario/server-address.ts";
-import { groupBy } from "../trace/group-by.ts";
+import { isBareIpv6 } from "../deployment/server-address.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { asJava, unseen } from "./as-java.ts";
-import { type Case, configured } from "./case.ts";
-import { type ConfigFile, type ConfigLine, isWildcard, membersOf, ownerOf } from "./config-file.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import type { PortUse } from "./findings/configs.ts";
+import { type ConfigFile, type ConfigLine, isWildcard, membersOf, ownerOf } from "./evidence/config/zoo-cfg.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import type { PortUse } from "./model/findings/configs.ts";
 
 export function configFindings(about: Case): Finding[] {
   // A server that complains of a limit shows that the lines are all there are.

@@ -1,10 +1,10 @@
 /** Lines of a zoo.cfg that the server reads otherwise than a person does (QuorumPeerConfig.parseProperties). */
-import { parseServerAddress } from "../scenario/server-address.ts";
-import { groupBy } from "../trace/group-by.ts";
+import { parseServerAddress } from "../deployment/server-address.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { asJava, unseen } from "./as-java.ts";
-import { type Case, configured } from "./case.ts";
-import { type ConfigFile, type ConfigLine, ownerOf } from "./config-file.ts";
-import type { Evidence, Finding } from "./finding.ts";
+import { type ConfigFile, type ConfigLine, ownerOf } from "./evidence/config/zoo-cfg.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
 import { hasComment } from "./trailing-comment.ts";
 
 const numbers = [

@@ -1,24 +1,24 @@
 /** Servers that cannot reach, or cannot hear, each other. */
 
-import { defaultTiming } from "../scenario/defaults.ts";
-import { groupBy } from "../trace/group-by.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
-import { type Case, found, graceMs, once } from "./case.ts";
+import { defaultTiming } from "../scenario/model/defaults.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { refusalsIn } from "./certificates.ts";
-import { isWildcard, ownerOf } from "./config-file.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import type { ConnectCause } from "./findings/connections.ts";
-import { speechIn } from "./first-bytes.ts";
-import { listedAt } from "./hosts.ts";
-import { answersInForce, isGone, lastLogs, leadershipOf } from "./leadership.ts";
-import { type Looking, longer, longestGap, lookedFor, silenceIn } from "./looking.ts";
+import { isWildcard, ownerOf } from "./evidence/config/zoo-cfg.ts";
+import type { Tally } from "./evidence/server-log/failure-counts.ts";
+import { isPiece } from "./evidence/server-log/fragments.ts";
+import { type Looking, longer, longestGap, lookedFor, silenceIn } from "./evidence/server-log/looking-period.ts";
+import type { ServerLog, Unreachable } from "./evidence/server-log/server-log.ts";
+import type { Stretch } from "./evidence/server-log/uptime-tracker.ts";
+import { type Case, found, graceMs, once } from "./facts/facts.ts";
+import { listedAt } from "./facts/hosts.ts";
+import { answersInForce, isGone, lastLogs, leadershipOf } from "./facts/leadership.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import type { ConnectCause } from "./model/findings/connections.ts";
+import type { Occurrence } from "./model/occurrence.ts";
 import { listensAt, movedTo, otherPort } from "./moved.ts";
-import type { Occurrence } from "./occurrence.ts";
-import { isPiece } from "./pieces.ts";
-import type { Stretch } from "./presence.ts";
-import type { ServerLog, Unreachable } from "./server-log.ts";
-import type { Tally } from "./tallies.ts";
-import { isOfStore, tlsProblem } from "./tls.ts";
+import { speechIn } from "./parse/foreign-protocol.ts";
+import { isOfStore, tlsProblem } from "./parse/tls-errors.ts";
 import { storeProblem, withTls } from "./tls-findings.ts";
 
 /** For how long a peer may stay away while the others serve before it is worth a word, in ms. */

@@ -1,10 +1,11 @@
 /** Names in a docker-compose file: of hosts that nobody there has, and of variables that an image does not read. */
-import { groupBy } from "../trace/group-by.ts";
-import { ascending } from "../trace/sids.ts";
-import { type Case, configured } from "./case.ts";
-import { type ConfigFile, isWildcard, ownerOf } from "./config-file.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import { hostBoundIn, isElsewhere, own } from "./host-bound.ts";
+
+import { ascending } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { type ConfigFile, isWildcard, ownerOf } from "./evidence/config/zoo-cfg.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import { hostBoundIn, isElsewhere, own } from "./rules/startup/cannot-bind.ts";
 
 interface Wrong {
   readonly id: number;

@@ -1,9 +1,9 @@
 /** Logs that were given twice, as when one is packed or copied beside the other. */
-import { ascending } from "../trace/sids.ts";
-import { type Case, found, once } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import { isFine } from "./fine-times.ts";
-import type { ServerLog } from "./server-log.ts";
+import { ascending } from "../trace/cluster/sids.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, found, once } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import { isFine } from "./parse/timestamp-precision.ts";
 
 /** So many lines in common, at the same ms, and two processes cannot have written them. */
 const manyLines = 5;

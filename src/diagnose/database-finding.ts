@@ -1,8 +1,8 @@
 /** Data on disk with which a server does not start. */
-import { type Case, found } from "./case.ts";
-import { databaseProblem, messageOf } from "./cause.ts";
-import type { Finding } from "./finding.ts";
-import type { Occurrence } from "./occurrence.ts";
+import { type Case, found } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { databaseProblem, messageOf } from "./parse/java-errors.ts";
 
 /** @param said all that its exceptions say: the outer one may tell more than what caused it */
 export function databaseFinding(

@@ -1,14 +1,14 @@
 /** Disks that do not take what a server writes. */
 
-import { groupBy } from "../trace/group-by.ts";
-import { sidsOf } from "../trace/sids.ts";
-import { type Case, found, nearMs } from "./case.ts";
-import { messageOf } from "./cause.ts";
-import type { Finding } from "./finding.ts";
-import type { DiskProblem } from "./findings/service.ts";
-import type { Occurrence } from "./occurrence.ts";
-import type { ServerLog } from "./server-log.ts";
-import { isNamed } from "./unnamed.ts";
+import { sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, found, nearMs } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import type { DiskProblem } from "./model/findings/replication.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { isNamed } from "./model/server-id.ts";
+import { messageOf } from "./parse/java-errors.ts";
 
 /** @param runs whether the server goes on, and tries again */
 export function diskFinding(

@@ -1,24 +1,24 @@
 /** Elections that elect nobody, and elections that come again and again. */
 
-import type { ElectionSummary } from "../logs/election-summary.ts";
-import type { StateReason } from "../trace/events.ts";
-import { groupBy } from "../trace/group-by.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
-import type { Answer } from "./answer.ts";
-import { type Case, found, graceMs, once } from "./case.ts";
-import { versionOf } from "./config-file.ts";
+import type { ElectionSummary } from "../logs/model/election-summary.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import type { StateReason } from "../trace/format/events.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { heldUp } from "./analysis/stalled-election.ts";
 import { whyUnreachable } from "./connections.ts";
-import type { Finding } from "./finding.ts";
-import type { MissingCause } from "./findings/service.ts";
-import { heldUp } from "./held-up.ts";
-import { answersOfOthers, elsewhere, isGone, lastLogs, leadershipOf } from "./leadership.ts";
-import { idleLeader, leadsAlone, leftOut } from "./left-out.ts";
-import { lookedFor } from "./looking.ts";
-import { evidenceOf, type Occurrence } from "./occurrence.ts";
-import { fewLines } from "./pieces.ts";
+import { versionOf } from "./evidence/config/zoo-cfg.ts";
+import { fewLines } from "./evidence/server-log/fragments.ts";
+import { lookedFor } from "./evidence/server-log/looking-period.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import type { Answer } from "./evidence/status/status-response.ts";
+import { type Case, found, graceMs, once } from "./facts/facts.ts";
+import { answersOfOthers, elsewhere, isGone, lastLogs, leadershipOf } from "./facts/leadership.ts";
+import type { Finding } from "./model/finding.ts";
+import type { MissingCause } from "./model/findings/replication.ts";
+import { evidenceOf, type Occurrence } from "./model/occurrence.ts";
+import { isNamed } from "./model/server-id.ts";
 import { loopback } from "./places.ts";
-import type { ServerLog } from "./server-log.ts";
-import { isNamed } from "./unnamed.ts";
+import { idleLeader, leadsAlone, leftOut } from "./rules/election/left-out.ts";
 
 /** More elections than this within that time, in ms, are too many. */
 const manyElections = 3;

@@ -1,16 +1,16 @@
 /** Processes that end, by themselves or not: each end is told, whether or not its cause is one that is known here. */
 
-import { sidsOf } from "../trace/sids.ts";
-import { type Case, found, once } from "./case.ts";
-import { diskProblem, isOfData, isOfPort, isUnreadable, messageOf } from "./cause.ts";
+import { sidsOf } from "../trace/cluster/sids.ts";
 import { databaseFinding } from "./database-finding.ts";
 import { diskFinding } from "./disk.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import type { Flaw } from "./findings/processes.ts";
-import type { End, Lives, Start } from "./lives.ts";
-import type { Occurrence } from "./occurrence.ts";
-import { abortProblem, settingProblem } from "./start-problem.ts";
-import { unnamed } from "./unnamed.ts";
+import type { End, Lives, Start } from "./evidence/server-log/process-tracker.ts";
+import { type Case, found, once } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import type { Flaw } from "./model/findings/processes.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { unnamed } from "./model/server-id.ts";
+import { diskProblem, isOfData, isOfPort, isUnreadable, messageOf } from "./parse/java-errors.ts";
+import { abortProblem, settingProblem } from "./parse/startup-errors.ts";
 
 /** Whoever stops a process that seems ill leaves it at least so long between two starts, in ms; and does so again. */
 const shortestMs = 20_000;

@@ -1,10 +1,10 @@
-import { groupBy } from "../trace/group-by.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { epochOf, hexZxid } from "../zxid.ts";
-import { type Case, configured } from "./case.ts";
-import type { DataFile } from "./data-files.ts";
-import type { EpochFile } from "./epoch-files.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import type { DatabaseProblem } from "./findings/starts.ts";
+import type { DataFile } from "./evidence/data-dir/data-files.ts";
+import type { EpochFile } from "./evidence/data-dir/epoch-files.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import type { DatabaseProblem } from "./model/findings/startup.ts";
 
 /** What keeps a server from loading its data, as the files show it. */
 interface Misfit {

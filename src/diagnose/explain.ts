@@ -1,19 +1,19 @@
 /** One cause, one finding: what only follows from another finding is not told again, with a cure that would not help. */
 
+import { isOfHeldUp, isOfSasl, isToldWith } from "./analysis/relations.ts";
 import { isOfCertificate } from "./certificates.ts";
-import { isOfExchanged } from "./exchanged.ts";
-import type { Finding } from "./finding.ts";
+import { reportOrder } from "./engine/order.ts";
+import { findRootCauses } from "./engine/root-causes.ts";
 import type { Follows, Kind, Others } from "./follows.ts";
 import { ofConnections } from "./follows-connections.ts";
 import { ofService } from "./follows-service.ts";
 import { ofStarts } from "./follows-start.ts";
-import { isOfNoDatabase } from "./no-database.ts";
-import { isOfOldList } from "./old-lists.ts";
-import { reportOrder } from "./order.ts";
-import { isOfHeldUp, isOfSasl, isToldWith } from "./relations.ts";
-import { findRootCauses } from "./root-causes.ts";
-import { isOfScaled } from "./scaled-down.ts";
-import { hasOtherCause, isOfSidecar } from "./sidecar-findings.ts";
+import type { Finding } from "./model/finding.ts";
+import { isOfScaled } from "./rules/containers/scaled-down.ts";
+import { hasOtherCause, isOfSidecar } from "./rules/containers/sidecar.ts";
+import { isOfExchanged } from "./rules/identity/addresses-exchanged.ts";
+import { isOfOldList } from "./rules/membership/old-list.ts";
+import { isOfNoDatabase } from "./rules/storage/no-database.ts";
 import { cutOffIn } from "./whom.ts";
 
 /** What comes of it when servers part after moments without a word. */

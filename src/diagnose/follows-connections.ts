@@ -1,9 +1,5 @@
 /** What follows from another finding, of servers that do not reach or hear each other, and so find no leader. */
 
-import type { Finding } from "./finding.ts";
-import type { MissingCause } from "./findings/service.ts";
-import { apart, type Follows, type Kind, misread, touches, unled } from "./follows.ts";
-import { isUncalled } from "./moved.ts";
 import {
   areMislaid,
   hasLostThread,
@@ -24,7 +20,11 @@ import {
   isToldWith,
   neverRan,
   waitsForPod,
-} from "./relations.ts";
+} from "./analysis/relations.ts";
+import { apart, type Follows, type Kind, misread, touches, unled } from "./follows.ts";
+import type { Finding } from "./model/finding.ts";
+import type { MissingCause } from "./model/findings/replication.ts";
+import { isUncalled } from "./moved.ts";
 import { awayIn, ended } from "./whom.ts";
 
 /** Whether nothing else is known of a missing server. */

@@ -1,10 +1,18 @@
 /** What follows from another finding, of leaders, of those that follow them, and of servers that do not serve. */
 
-import { graceMs } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import type { FollowCause } from "./findings/service.ts";
+import {
+  hasOtherAddress,
+  isCalledIn,
+  isLedBehind,
+  isOfAll,
+  isOnce,
+  isParted,
+  isSoonAfter,
+} from "./analysis/relations.ts";
+import { graceMs } from "./facts/facts.ts";
 import { apart, type Follows, type Kind, type Of, type Others, touches, unled } from "./follows.ts";
-import { hasOtherAddress, isCalledIn, isLedBehind, isOfAll, isOnce, isParted, isSoonAfter } from "./relations.ts";
+import type { Finding } from "./model/finding.ts";
+import type { FollowCause } from "./model/findings/replication.ts";
 import { ended } from "./whom.ts";
 
 /** What is seen of servers from outside, whatever the reason. */

@@ -1,8 +1,5 @@
 /** What follows from another finding, of processes that do not start or stay up, and of their configurations. */
 
-import type { Finding } from "./finding.ts";
-import type { DiskProblem } from "./findings/service.ts";
-import { blamesNobody, type Follows, type Kind, misread, type Of, type Others, touches } from "./follows.ts";
 import {
   hasNoVote,
   isIdIn,
@@ -16,9 +13,12 @@ import {
   isShutOut,
   isToldByServers,
   namelessIn,
-} from "./relations.ts";
-import { hasOtherCause } from "./sidecar-findings.ts";
-import { isNamed } from "./unnamed.ts";
+} from "./analysis/relations.ts";
+import { blamesNobody, type Follows, type Kind, misread, type Of, type Others, touches } from "./follows.ts";
+import type { Finding } from "./model/finding.ts";
+import type { DiskProblem } from "./model/findings/replication.ts";
+import { isNamed } from "./model/server-id.ts";
+import { hasOtherCause } from "./rules/containers/sidecar.ts";
 import { ended } from "./whom.ts";
 
 const ofDisk: ReadonlySet<DiskProblem> = new Set(["read-only", "broken", "full"] as const);

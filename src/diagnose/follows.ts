@@ -1,5 +1,5 @@
 /** With what it is decided whether a finding only follows from another one. */
-import type { Finding } from "./finding.ts";
+import type { Finding } from "./model/finding.ts";
 import { namedIn } from "./whom.ts";
 
 export type Kind = Finding["kind"];

@@ -1,7 +1,7 @@
 /** What /etc/hosts has on several machines, as a terminal shows it. */
-import { askedIn } from "./asked.ts";
-import type { Evidence } from "./finding.ts";
-import { evidenceAt } from "./occurrence.ts";
+import { askedIn } from "./evidence/document/command-target.ts";
+import type { Evidence } from "./model/finding.ts";
+import { evidenceAt } from "./model/occurrence.ts";
 
 export interface HostEntry {
   /** The machine on which it is shown, "" where nothing says. */

@@ -1,19 +1,19 @@
 /** What is wrong with leaders, whoever follows them. */
 
-import { groupBy } from "../trace/group-by.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { hexZxid } from "../zxid.ts";
-import { type Case, found, once } from "./case.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import { refusals } from "./findings/leaders.ts";
-import { isFine } from "./fine-times.ts";
-import { lastLogs } from "./leadership.ts";
-import type { Occurrence } from "./occurrence.ts";
-import { isPiece } from "./pieces.ts";
-import type { ServerLog } from "./server-log.ts";
-import type { Term } from "./service.ts";
-import type { Tally } from "./tallies.ts";
-import { isNamed } from "./unnamed.ts";
+import type { Tally } from "./evidence/server-log/failure-counts.ts";
+import { isPiece } from "./evidence/server-log/fragments.ts";
+import type { Term } from "./evidence/server-log/role-tracker.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, found, once } from "./facts/facts.ts";
+import { lastLogs } from "./facts/leadership.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import { refusals } from "./model/findings/leaders.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { isNamed } from "./model/server-id.ts";
+import { isFine } from "./parse/timestamp-precision.ts";
 
 /** A JVM that stands still for longer than this loses sessions, in ms. */
 const longPauseMs = 4000;

@@ -1,12 +1,12 @@
 /** Servers that came back without the data they had. */
-import { sidsOf } from "../trace/sids.ts";
+import { sidsOf } from "../trace/cluster/sids.ts";
 import { epochOf, hexZxid } from "../zxid.ts";
-import { type Case, found, once } from "./case.ts";
-import type { DataWatch, Held, Loss, Overwritten } from "./data-watch.ts";
-import { differInEnsemble } from "./ensemble-names.ts";
-import type { Finding } from "./finding.ts";
-import { setOf } from "./mixed.ts";
-import type { ServerLog } from "./server-log.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import type { DataWatch, Held, Loss, Overwritten } from "./evidence/server-log/zxid-tracker.ts";
+import { setOf } from "./facts/ensemble-groups.ts";
+import { type Case, found, once } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import { differInEnsemble } from "./parse/ensemble-names.ts";
 import { doubles } from "./starting.ts";
 
 /** All that lost data as one finding: together they may be a quorum, which elects a leader without it. */

@@ -1,11 +1,12 @@
 /** What machines show of the servers on them: no process, a wrong address, a unit that cannot keep one up. */
-import { groupBy } from "../trace/group-by.ts";
-import { ascending } from "../trace/sids.ts";
-import { type Case, configured } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import { firewallFindings } from "./firewall-findings.ts";
-import { electionPorts, hostsOf, isOneHost, serversAt, serves } from "./hosts.ts";
+
+import { ascending } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import { electionPorts, hostsOf, isOneHost, serversAt, serves } from "./facts/hosts.ts";
+import type { Finding } from "./model/finding.ts";
 import { listeningFindings, unpublishedFindings } from "./port-findings.ts";
+import { firewallFindings } from "./rules/network/firewalled.ts";
 
 export function machineFindings(about: Case): Finding[] {
   return [

@@ -1,10 +1,10 @@
 /** What stands beside logs of the machines that servers run on: their firewalls, ports and processes. */
-import { type Firewall, firewallsIn } from "./firewalls.ts";
-import { addressesIn, type HostAddress } from "./host-addresses.ts";
-import { type Listing, listingsIn } from "./listening.ts";
-import { type Load, loadIn } from "./machine-load.ts";
+import { type Firewall, firewallsIn } from "./evidence/hosts/firewalls.ts";
+import { type Load, loadIn } from "./evidence/hosts/host-load.ts";
+import { addressesIn, type HostAddress } from "./evidence/hosts/ip-addr.ts";
+import { type Listing, listingsIn } from "./evidence/hosts/listening-ports.ts";
+import { type Unit, unitsIn } from "./evidence/processes/service-units.ts";
 import { machineProcesses, type Processes } from "./running-processes.ts";
-import { type Unit, unitsIn } from "./units.ts";
 
 export interface Machines extends Load {
   readonly firewalls: readonly Firewall[];

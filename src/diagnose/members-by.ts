@@ -1,10 +1,10 @@
 /** The members of the ensemble, by whatever tells them. */
 
-import type { MemberWatch } from "../logs/member-watch.ts";
-import { type ConfigFile, inForce, membersOf, versionOf } from "./config-file.ts";
+import type { MemberWatch } from "../logs/membership/member-tracker.ts";
+import { type ConfigFile, inForce, membersOf, versionOf } from "./evidence/config/zoo-cfg.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
 import { type Member, Members } from "./members.ts";
-import type { ServerLog } from "./server-log.ts";
-import { isNamed } from "./unnamed.ts";
+import { isNamed } from "./model/server-id.ts";
 
 /** What there is where no configuration lists the members. */
 interface Said {

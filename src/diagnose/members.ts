@@ -1,8 +1,8 @@
 /** Who belongs to the ensemble, and what is left of it when some are missing. */
 
-import type { TraceServer } from "../trace/events.ts";
-import { type Support, supportOf } from "../trace/quorum.ts";
-import type { QuorumState } from "./findings/quorum.ts";
+import { type Support, supportOf } from "../trace/cluster/quorum.ts";
+import type { TraceServer } from "../trace/format/events.ts";
+import type { QuorumState } from "./model/findings/quorum-state.ts";
 
 /** A member as a configuration or a log has it. */
 export interface Member {

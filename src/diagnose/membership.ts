@@ -1,9 +1,9 @@
 /** Servers that do not agree on who belongs to the ensemble, as their logs show it. */
-import { groupBy } from "../trace/group-by.ts";
-import { type Case, found, once } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import { evidenceOf } from "./occurrence.ts";
-import type { Tally } from "./tallies.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import type { Tally } from "./evidence/server-log/failure-counts.ts";
+import { type Case, found, once } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import { evidenceOf } from "./model/occurrence.ts";
 
 type How = Extract<Finding, { kind: "members-disagree" }>["how"];
 

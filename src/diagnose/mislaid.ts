@@ -1,7 +1,8 @@
 /** Servers that are left out since they have another address in their own configuration than all others call. */
-import type { Case } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import { areMislaid } from "./relations.ts";
+
+import { areMislaid } from "./analysis/relations.ts";
+import type { Case } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
 
 /** @param explained what follows from other findings: whom nobody reaches, or who finds no leader */
 export function withMislaid(findings: readonly Finding[], explained: readonly Finding[], { members }: Case): Finding[] {

@@ -1,9 +1,9 @@
 /** Servers whose host names have other addresses where they listen than for those that call them. */
-import { ascending } from "../trace/sids.ts";
-import type { Case } from "./case.ts";
-import { isWildcard } from "./config-file.ts";
-import type { Finding } from "./finding.ts";
-import type { Tally } from "./tallies.ts";
+import { ascending } from "../trace/cluster/sids.ts";
+import { isWildcard } from "./evidence/config/zoo-cfg.ts";
+import type { Tally } from "./evidence/server-log/failure-counts.ts";
+import type { Case } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
 
 /** "zk1/10.0.0.1:3888": a host name, the address that it had, and a port. */
 const resolved = /^([^/]+)\/([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;

@@ -1,5 +1,5 @@
-import type { Answer } from "./answer.ts";
-import { type ConfigFile, membersOf } from "./config-file.ts";
+import { type ConfigFile, membersOf } from "./evidence/config/zoo-cfg.ts";
+import type { Answer } from "./evidence/status/status-response.ts";
 
 /**
  * With leaderServes=no a leader answers as if it had none itself: the one server that does, while all others say that they

@@ -1,7 +1,7 @@
 /** Host names that have other addresses on other machines, or in other logs. */
-import type { Case } from "./case.ts";
-import type { Evidence } from "./finding.ts";
-import { serversAt } from "./hosts.ts";
+import type { Case } from "./facts/facts.ts";
+import { serversAt } from "./facts/hosts.ts";
+import type { Evidence } from "./model/finding.ts";
 
 /** "zk3/10.0.0.3:2888" */
 const resolved = /^([^/]+)\/([\d.]+):\d+$/;

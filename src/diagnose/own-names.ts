@@ -1,7 +1,7 @@
 /** Hosts that find their own name at the loopback interface, by their /etc/hosts or by what ping says, as a terminal showed it. */
-import { askedIn } from "./asked.ts";
-import type { Evidence } from "./finding.ts";
-import { evidenceAt } from "./occurrence.ts";
+import { askedIn } from "./evidence/document/command-target.ts";
+import type { Evidence } from "./model/finding.ts";
+import { evidenceAt } from "./model/occurrence.ts";
 
 export interface OwnName {
   readonly name: string;

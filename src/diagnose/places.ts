@@ -1,19 +1,19 @@
 /** Where servers listen, and whom they let in. */
 
-import { groupBy } from "../trace/group-by.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
-import { type Case, configured, found, graceMs, isBare } from "./case.ts";
-import { messageOf } from "./cause.ts";
-import { type ConfigServer, ownerOf } from "./config-file.ts";
-import type { Finding } from "./finding.ts";
-import { speechIn } from "./first-bytes.ts";
-import { serversAt, serves } from "./hosts.ts";
-import { leadershipOf } from "./leadership.ts";
-import { longer, lookedFor } from "./looking.ts";
-import type { Occurrence } from "./occurrence.ts";
-import { isPiece } from "./pieces.ts";
-import type { ServerLog, Unreachable } from "./server-log.ts";
-import { isNamed, unnamed } from "./unnamed.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { type ConfigServer, ownerOf } from "./evidence/config/zoo-cfg.ts";
+import { isPiece } from "./evidence/server-log/fragments.ts";
+import { longer, lookedFor } from "./evidence/server-log/looking-period.ts";
+import type { ServerLog, Unreachable } from "./evidence/server-log/server-log.ts";
+import { type Case, configured, found, graceMs, isBare } from "./facts/facts.ts";
+import { serversAt, serves } from "./facts/hosts.ts";
+import { leadershipOf } from "./facts/leadership.ts";
+import type { Finding } from "./model/finding.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { isNamed, unnamed } from "./model/server-id.ts";
+import { speechIn } from "./parse/foreign-protocol.ts";
+import { messageOf } from "./parse/java-errors.ts";
 
 /** So many connections that end before a vote comes are no accident. */
 const manyLost = 3;

@@ -1,11 +1,11 @@
 /** Names of pods: Kubernetes makes them only where a StatefulSet, its Service and the server lines fit each other. */
-import type { PodSet, Service } from "../scenario/pod-sets.ts";
-import { ascending } from "../trace/sids.ts";
-import { type Case, configured } from "./case.ts";
-import type { ConfigFile, ConfigServer } from "./config-file.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import type { GivenObjects } from "./given-objects.ts";
-import { evidenceAt } from "./occurrence.ts";
+import type { PodSet, Service } from "../deployment/kubernetes-workloads.ts";
+import { ascending } from "../trace/cluster/sids.ts";
+import type { ConfigFile, ConfigServer } from "./evidence/config/zoo-cfg.ts";
+import type { GivenObjects } from "./evidence/kubernetes/manifests.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import { evidenceAt } from "./model/occurrence.ts";
 
 type Unnamed = Extract<Finding, { kind: "pods-unnamed" }>;
 

@@ -1,10 +1,10 @@
 /** Ports of machines: at which nobody listens, or only the machine itself can connect, and who has them. */
-import { ascending } from "../trace/sids.ts";
-import { type Case, configured } from "./case.ts";
-import type { Evidence, Finding } from "./finding.ts";
-import { isElsewhere } from "./host-bound.ts";
-import { clientPorts, electionPorts, hostsOf, isOneHost, peerPorts, serversAt, serves } from "./hosts.ts";
-import type { Listing } from "./listening.ts";
+import { ascending } from "../trace/cluster/sids.ts";
+import type { Listing } from "./evidence/hosts/listening-ports.ts";
+import { type Case, configured } from "./facts/facts.ts";
+import { clientPorts, electionPorts, hostsOf, isOneHost, peerPorts, serversAt, serves } from "./facts/hosts.ts";
+import type { Evidence, Finding } from "./model/finding.ts";
+import { isElsewhere } from "./rules/startup/cannot-bind.ts";
 
 /** Whether an address is that of the host itself alone. */
 const loopback = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;

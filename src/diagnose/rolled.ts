@@ -1,8 +1,9 @@
 /** Logs that were rolled while their server ran: `zookeeper.log.1` and `zookeeper.log` are one log. */
-import type { LogRecord } from "../logs/record.ts";
-import { isBeforeStart } from "../logs/start-failures.ts";
-import { outOfOrderMs } from "../logs/steady.ts";
-import type { ServerLog } from "./server-log.ts";
+
+import { isBeforeStart } from "../logs/messages/startup-errors.ts";
+import type { LogRecord } from "../logs/model/record.ts";
+import { outOfOrderMs } from "../logs/time/monotonic-clock.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
 
 /** The name of a log without the number or date of one of its pieces, and without what packing adds. */
 export function stemOf(file: string): string {

@@ -1,7 +1,7 @@
 /** Whether a server's process runs on a machine, as `jps` and `ps` show it. */
-import { askedIn } from "./asked.ts";
-import type { Evidence } from "./finding.ts";
-import { evidenceAt } from "./occurrence.ts";
+import { askedIn } from "./evidence/document/command-target.ts";
+import type { Evidence } from "./model/finding.ts";
+import { evidenceAt } from "./model/occurrence.ts";
 
 export interface Processes {
   /** "" where nothing says. */

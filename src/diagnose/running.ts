@@ -1,10 +1,11 @@
 /** Servers that run, and yet cannot be what they are meant to be. */
-import { groupBy } from "../trace/group-by.ts";
-import { sidsOf } from "../trace/sids.ts";
-import { type Case, configured, found, once } from "./case.ts";
-import { type ConfigFile, isDynamic, ownerOf } from "./config-file.ts";
-import type { Finding } from "./finding.ts";
-import type { ServerLog } from "./server-log.ts";
+
+import { sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import { type ConfigFile, isDynamic, ownerOf } from "./evidence/config/zoo-cfg.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, configured, found, once } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
 
 export function runningFindings(about: Case): Finding[] {
   return [...muteFindings(about), ...emptyFindings(about), ...portlessFindings(about), ...fileFindings(about)];

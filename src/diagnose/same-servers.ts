@@ -1,9 +1,9 @@
 /** One server that was asked by two names: at its own prompt, and by its address. */
-import { groupBy } from "../trace/group-by.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { epochOf } from "../zxid.ts";
-import type { Answer, Mode } from "./answer.ts";
-import type { ConfigFile } from "./config-file.ts";
-import type { HostAddress } from "./host-addresses.ts";
+import type { ConfigFile } from "./evidence/config/zoo-cfg.ts";
+import type { HostAddress } from "./evidence/hosts/ip-addr.ts";
+import type { Answer, Mode } from "./evidence/status/status-response.ts";
 
 /** No ensemble is asked so often; a broken text may have any number. */
 const mostAnswers = 1000;

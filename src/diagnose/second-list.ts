@@ -1,7 +1,8 @@
 /** Two leaders at once, with the configuration that makes two ensembles of one. */
-import type { Case } from "./case.ts";
-import type { Finding } from "./finding.ts";
-import { isSecondList } from "./relations.ts";
+
+import { isSecondList } from "./analysis/relations.ts";
+import type { Case } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
 
 /** @param explained what follows from other findings, configurations that differ among them */
 export function withSecondList(

@@ -1,6 +1,6 @@
 /** What a text that was pasted together shows, line by line: of which file, and on which machine. */
-import { isBesideName, titleIn } from "../logs/titled.ts";
-import { askedIn } from "./asked.ts";
+import { isBesideName, titleIn } from "../logs/repair/server-headings.ts";
+import { askedIn } from "./evidence/document/command-target.ts";
 
 export interface Shown {
   /** The machine, "" where nothing says. */

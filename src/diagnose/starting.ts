@@ -1,24 +1,24 @@
 /** Servers that do not start, or start as somebody else. */
 
-import { countFromZero, sidOfName } from "../logs/server-name.ts";
-import type { Setup } from "../scenario/images.ts";
-import { groupBy } from "../trace/group-by.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
+import type { Setup } from "../deployment/images.ts";
+import { countFromZero, sidOfName } from "../logs/identity/id-from-name.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { asJava } from "./as-java.ts";
-import { type Case, configured, found, graceMs, once } from "./case.ts";
-import { diskProblem, isUnreadable } from "./cause.ts";
-import { isDynamic } from "./config-file.ts";
-import { setupAmong } from "./container.ts";
 import { databaseFinding } from "./database-finding.ts";
 import { diskFinding } from "./disk.ts";
 import { bindCause, looseReason } from "./ending.ts";
-import type { Finding } from "./finding.ts";
-import { remedyIn, withHostBound } from "./host-bound.ts";
-import type { Lives } from "./lives.ts";
-import { lacksMyid, type MyidFile } from "./myid-file.ts";
-import { evidenceAt } from "./occurrence.ts";
-import type { ServerLog } from "./server-log.ts";
-import type { Tally } from "./tallies.ts";
+import { setupAmong } from "./evidence/config/container-setup.ts";
+import { lacksMyid, type MyidFile } from "./evidence/config/myid.ts";
+import { isDynamic } from "./evidence/config/zoo-cfg.ts";
+import type { Tally } from "./evidence/server-log/failure-counts.ts";
+import type { Lives } from "./evidence/server-log/process-tracker.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, configured, found, graceMs, once } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import { evidenceAt } from "./model/occurrence.ts";
+import { diskProblem, isUnreadable } from "./parse/java-errors.ts";
+import { remedyIn, withHostBound } from "./rules/startup/cannot-bind.ts";
 
 /** Two logs of one server may overlap by this much where one is the continuation of the other, in ms. */
 const overlapMs = 1000;

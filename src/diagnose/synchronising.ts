@@ -1,19 +1,19 @@
 /** What goes wrong after an election: leaders and followers that do not come together, or part again. */
 
-import { groupBy } from "../trace/group-by.ts";
-import type { Support } from "../trace/quorum.ts";
-import { ascending, sidsOf } from "../trace/sids.ts";
-import { followFindings, leaderOf } from "./cannot-follow.ts";
-import { type Case, found, nearMs } from "./case.ts";
-import { messageOf, syncedSids } from "./cause.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
+import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { slowDisks, unwrittenEpochs } from "./disk.ts";
-import type { Finding } from "./finding.ts";
-import { leadershipOf } from "./leadership.ts";
-import type { Occurrence } from "./occurrence.ts";
-import { isPiece } from "./pieces.ts";
-import { blockedFindings } from "./refused-command-findings.ts";
-import type { ServerLog } from "./server-log.ts";
-import { isNamed } from "./unnamed.ts";
+import { isPiece } from "./evidence/server-log/fragments.ts";
+import type { ServerLog } from "./evidence/server-log/server-log.ts";
+import { type Case, found, nearMs } from "./facts/facts.ts";
+import { leadershipOf } from "./facts/leadership.ts";
+import type { Finding } from "./model/finding.ts";
+import type { Occurrence } from "./model/occurrence.ts";
+import { isNamed } from "./model/server-id.ts";
+import { messageOf, syncedSids } from "./parse/java-errors.ts";
+import { followFindings, leaderOf } from "./rules/replication/cannot-follow.ts";
+import { blockedFindings } from "./rules/status/command-blocked.ts";
 
 /** @param silent who does not hear whom: a leader that does not hear its followers learns too late that it is one */
 export function serviceFindings(about: Case, silent: readonly Finding[]): Finding[] {

@@ -1,7 +1,8 @@
 /** What exceptions say that were copied alone. */
-import type { Case } from "./case.ts";
+
 import { endOf } from "./ending.ts";
-import type { Finding } from "./finding.ts";
+import type { Case } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
 
 /** Connections fail for others, too; and clients have exceptions of their own, and of the libraries that they use. */
 const ofOthers =

@@ -1,11 +1,12 @@
 /** TLS between servers: each side says only a part of why it fails. */
-import { groupBy } from "../trace/group-by.ts";
-import { sidsOf } from "../trace/sids.ts";
-import { type Case, found } from "./case.ts";
-import { messageOf } from "./cause.ts";
+
+import { sidsOf } from "../trace/cluster/sids.ts";
+import { groupBy } from "../trace/view/group-by.ts";
 import { certificateFindings, isOfCertificates } from "./certificates.ts";
-import type { Finding } from "./finding.ts";
-import { isOfStore, tlsProblem } from "./tls.ts";
+import { type Case, found } from "./facts/facts.ts";
+import type { Finding } from "./model/finding.ts";
+import { messageOf } from "./parse/java-errors.ts";
+import { isOfStore, tlsProblem } from "./parse/tls-errors.ts";
 
 /** @param findings of connections, those among them that TLS broke */
 export function withTls(findings: Finding[], about: Case): Finding[] {

@@ -1,6 +1,6 @@
 /** Whom findings are about, and who is not there by them. */
 import { shutOut } from "./certificates.ts";
-import type { Finding } from "./finding.ts";
+import type { Finding } from "./model/finding.ts";
 
 type Kind = Finding["kind"];
 

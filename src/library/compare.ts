@@ -5,11 +5,11 @@ import {
   compare as compareSystems,
   comparisonText,
   maxRuns,
-} from "../app/compare.ts";
-import { InputError } from "../problems/input-error.ts";
-import { describeCluster } from "../scenario/describe.ts";
-import { placeOfPath } from "../scenario/description.ts";
-import { unknownWord } from "../scenario/suggest.ts";
+} from "../app/run/compare.ts";
+import { InputError } from "../errors/input-error.ts";
+import { placeOfPath } from "../scenario/model/description.ts";
+import { describeCluster } from "../scenario/normalize/serialize.ts";
+import { unknownWord } from "../text/did-you-mean.ts";
 import { formatOf, type TextOptions } from "./options.ts";
 import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { styleOf } from "./style.ts";

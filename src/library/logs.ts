@@ -1,10 +1,10 @@
-import { diagnose as diagnoseFiles } from "../app/diagnose.ts";
-import { diagnosisText } from "../app/diagnosis-text.ts";
-import { traceElections } from "../app/elections.ts";
-import { openLogs } from "../app/open-logs.ts";
-import type { Zone } from "../logs/zone.ts";
-import { InputError } from "../problems/input-error.ts";
-import type { TraceEvent, TraceLine } from "../trace/events.ts";
+import { diagnose as diagnoseFiles } from "../app/diagnose/diagnose.ts";
+import { traceElections } from "../app/logs/elections.ts";
+import { openLogs } from "../app/logs/open-logs.ts";
+import { diagnosisText } from "../diagnose/report/format.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { Zone } from "../logs/time/zone.ts";
+import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
 import { formatOf, type TextOptions } from "./options.ts";
 import type { Run } from "./simulate.ts";
 import { type Files, isStream, openFile } from "./sources.ts";

@@ -1,8 +1,9 @@
 /** Options of programs, which types cannot hold to what they say: checked as the command line checks its own. */
+
+import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../locales/languages.ts";
-import { InputError } from "../problems/input-error.ts";
-import { isMapping } from "../scenario/fields.ts";
-import { unknownWord } from "../scenario/suggest.ts";
+import { isMapping } from "../scenario/schema/builders.ts";
+import { unknownWord } from "../text/did-you-mean.ts";
 
 /** How text is to look. */
 export interface TextOptions {

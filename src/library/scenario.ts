@@ -1,14 +1,14 @@
 /** What a program can name a cluster by. */
-import { normalize, noScenario, withSettings } from "../app/descriptions.ts";
-import { isValueTooDeep, maxDepth } from "../json-depth.ts";
-import { InputError } from "../problems/input-error.ts";
-import { builtinDescription } from "../scenario/builtins.ts";
-import type { Cluster, LocalizedText, Server, Timing } from "../scenario/cluster.ts";
-import { describeCluster } from "../scenario/describe.ts";
-import { type Description, placeOfPath } from "../scenario/description.ts";
-import { isMapping } from "../scenario/fields.ts";
-import { withProtocol } from "../scenario/settings.ts";
-import { inOneForm } from "../scenario/usual-forms.ts";
+import { normalize, noScenario, withSettings } from "../app/protocols/scenarios.ts";
+import { InputError } from "../errors/input-error.ts";
+import { withProtocol } from "../scenario/flags/set-option.ts";
+import { inOneForm } from "../scenario/importers/aliases/canonicalize.ts";
+import { builtinDescription } from "../scenario/importers/builtins.ts";
+import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
+import { type Description, placeOfPath } from "../scenario/model/description.ts";
+import { describeCluster } from "../scenario/normalize/serialize.ts";
+import { isMapping } from "../scenario/schema/builders.ts";
+import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { type Settings, settingsOf } from "./options.ts";
 
 /** A zxid: 64 bits as one number, or `"0x100000008"`, or `"1:8"` for epoch and counter. */

@@ -1,11 +1,11 @@
-import type { RunEvent } from "../app/run-event.ts";
-import { systemOf } from "../app/systems.ts";
-import { simulate as simulateZooKeeper } from "../protocols/zookeeper/simulation/simulate.ts";
-import type { Cluster } from "../scenario/cluster.ts";
-import { underProtocol } from "../scenario/protocol.ts";
+import { systemOf } from "../app/protocols/load-protocol.ts";
+import type { RunEvent } from "../app/protocols/run-event.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { underProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/header.ts";
-import type { Header, ResultEvent, TraceEvent } from "../trace/events.ts";
-import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/protocol-events.ts";
+import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
+import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";
 import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /**

@@ -1,10 +1,10 @@
 /** Opens the files that a caller of the library passes in memory, as the command opens files on disk. */
-import { beginsGzip, readableBytes, unpackingWith } from "../archives/packed.ts";
+import { beginsGzip, readableBytes, unpackingWith } from "../archives/sniff.ts";
 import { isTooMuch } from "../archives/unpack-limit.ts";
-import { withHead } from "../encoding.ts";
-import type { LogSource } from "../logs/read-log.ts";
-import type { LogWarning } from "../logs/record.ts";
-import { InputError } from "../problems/input-error.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { LogWarning } from "../logs/model/record.ts";
+import type { LogSource } from "../logs/read/read-log.ts";
+import { withHead } from "../text/encoding.ts";
 
 type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 

@@ -1,7 +1,7 @@
-import { plainStyle } from "../app/style.ts";
+import { plainStyle } from "../app/run/plain-style.ts";
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote.ts";
 import { languageCalled, languages } from "../locales/languages.ts";
-import { InputError } from "../problems/input-error.ts";
-import { quote } from "../problems/show.ts";
 import type { Style } from "../render/style.ts";
 import type { TextOptions } from "./options.ts";
 

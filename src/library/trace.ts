@@ -1,7 +1,7 @@
-import { eventSchemas } from "../app/event-schemas.ts";
-import { encodeLine } from "../trace/encode.ts";
-import type { Header, ResultEvent, TraceEvent } from "../trace/events.ts";
-import type { AnyLine } from "../trace/protocol-events.ts";
+import { eventSchemas } from "../app/protocols/event-schemas.ts";
+import { encodeLine } from "../trace/format/encode.ts";
+import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import type { AnyLine } from "../trace/format/protocol-events.ts";
 import type { Run } from "./simulate.ts";
 
 /**
@@ -16,7 +16,7 @@ import type { Run } from "./simulate.ts";
 export async function* readTrace<Line extends AnyLine = Header | TraceEvent | ResultEvent>(
   chunks: AsyncIterable<string> | Iterable<string>,
 ): AsyncGenerator<Line> {
-  const { readTraceInBatches } = await import("../trace/read.ts");
+  const { readTraceInBatches } = await import("../trace/read/read-trace.ts");
   const pieces = typeof chunks === "string" ? [chunks] : chunks;
   for await (const batch of readTraceInBatches(pieces, undefined, eventSchemas)) {
     for (const { line } of batch) yield line as Line;

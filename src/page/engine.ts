@@ -1,23 +1,24 @@
 /** ZooKeeper's election for the page: the program's own simulation and film, without what a page does not need. */
+
+import { setWording } from "../errors/default-messages.ts";
 import { en as board } from "../locales/en/board.ts";
-import { worded } from "../locales/worded.ts";
+import { worded } from "../locales/format-error.ts";
 import { zhCN as traditionalBoard } from "../locales/zh-CN/board.ts" with { script: "traditional" };
 import { zhCN as simplifiedBoard } from "../locales/zh-CN/board.ts";
-import { setWording } from "../problems/wording.ts";
-import { en as film } from "../protocols/zookeeper/presenter/en/film.ts";
-import { filmOfElection } from "../protocols/zookeeper/presenter/film/film.ts";
-import { zhCN as traditionalFilm } from "../protocols/zookeeper/presenter/zh-CN/film.ts" with { script: "traditional" };
-import { zhCN as simplifiedFilm } from "../protocols/zookeeper/presenter/zh-CN/film.ts";
-import { simulate } from "../protocols/zookeeper/simulation/simulate.ts";
 import type { Engine } from "../render/film/page-data.ts";
 import { titleOf } from "../render/headings.ts";
 import { signsOf } from "../render/style.ts";
-import { placeOfPath } from "../scenario/description.ts";
-import { normalize } from "../scenario/normalize.ts";
+import { placeOfPath } from "../scenario/model/description.ts";
+import { normalize } from "../scenario/normalize/normalize.ts";
 import { traceHeader } from "../simulation/header.ts";
-import { encodeLine } from "../trace/encode.ts";
-import type { AnyEvent } from "../trace/protocol-events.ts";
-import { TraceView } from "../trace/view.ts";
+import { encodeLine } from "../trace/format/encode.ts";
+import type { AnyEvent } from "../trace/format/protocol-events.ts";
+import { TraceView } from "../trace/view/trace-view.ts";
+import { en as film } from "../zookeeper/locales/en/animation.ts";
+import { zhCN as traditionalFilm } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
+import { zhCN as simplifiedFilm } from "../zookeeper/locales/zh-CN/animation.ts";
+import { simulate } from "../zookeeper/simulation/simulate.ts";
+import { filmOfElection } from "../zookeeper/views/animation/election-animation.ts";
 
 setWording(worded);
 

@@ -4,15 +4,15 @@ import type { PageData } from "../render/film/page-data.ts";
 import { sceneToSvg } from "../render/film/stage.ts";
 import type { Change } from "./changes.ts";
 import { Contents } from "./contents.tsx";
-import { Projector } from "./films.ts";
+import { Projector } from "./film-provider.ts";
 import { Header } from "./header.tsx";
-import { Lens } from "./lens.tsx";
 import { LessonText, Questions } from "./lesson.tsx";
 import { questionBefore } from "./question.ts";
 import { fileName, saveText } from "./save.ts";
 import { savePng } from "./save-png.ts";
+import { Lens } from "./server-details.tsx";
 import { useSize } from "./size.ts";
-import { Trial } from "./trial.tsx";
+import { Trial } from "./what-if-panel.tsx";
 
 /** How long a scene stays when it plays by itself: as long as its caption takes to read, in ms. */
 function readingMs({ caption }: Film["scenes"][number]): number {

@@ -1,4 +1,4 @@
-import { maxOf } from "../trace/extremes.ts";
+import { maxOf } from "../trace/cluster/extremes.ts";
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
 import { inFull, type JoinHeads, shareColumns, shortened, slice } from "./board/columns.ts";
 import type { Style } from "./style.ts";

@@ -1,9 +1,9 @@
 /** The title of a scenario and the headings of its steps, the same for every protocol. */
 import type { Messages } from "../locales/index.ts";
-import type { Header, StepAction, TraceCluster } from "../trace/events.ts";
-import { supportOf } from "../trace/quorum.ts";
-import { clean } from "./clean.ts";
-import type { Block } from "./document.ts";
+import { clean } from "../text/sanitize.ts";
+import { supportOf } from "../trace/cluster/quorum.ts";
+import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts";
+import type { Block } from "./blocks.ts";
 import type { Signs } from "./style.ts";
 
 /** What the scenario is called, and what it is about: the ensemble, and who leads. */

@@ -1,5 +1,5 @@
+import type { Block, Cell, Table } from "./blocks.ts";
 import { boardToMarkdown } from "./board-markdown.ts";
-import type { Block, Cell, Table } from "./document.ts";
 
 /** Blocks as GitHub-flavoured Markdown, to paste into a page as it is. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {

@@ -1,6 +1,6 @@
 import CliTable from "cli-table3";
+import type { Block, Cell, CellLine, Table } from "./blocks.ts";
 import { boardToText } from "./board-text.ts";
-import type { Block, Cell, CellLine, Table } from "./document.ts";
 import { boxOf, type Style } from "./style.ts";
 import { leastWidth, widthOf, wrap, wrapCell } from "./width.ts";
 

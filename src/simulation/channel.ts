@@ -1,4 +1,4 @@
-import type { Network } from "../scenario/cluster.ts";
+import type { Network } from "../scenario/model/cluster.ts";
 
 /** TCP sends again what got lost, not before that many ms (the least retransmission timeout of Linux). */
 const retransmissionMs = 200;

@@ -1,6 +1,6 @@
-import type { Cluster } from "../scenario/cluster.ts";
-import { describeCluster, tellingServer } from "../scenario/describe.ts";
-import type { Header } from "../trace/events.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { describeCluster, tellingServer } from "../scenario/normalize/serialize.ts";
+import type { Header } from "../trace/format/events.ts";
 
 /** The first line of a simulation's trace; its cluster is a description that gives the same simulation again. */
 export function traceHeader(cluster: Cluster): Header {

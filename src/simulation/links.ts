@@ -1,4 +1,4 @@
-import type { Cluster, LinkEnds, Network, SlowLink } from "../scenario/cluster.ts";
+import type { Cluster, LinkEnds, Network, SlowLink } from "../scenario/model/cluster.ts";
 import type { Conditions } from "./channel.ts";
 
 /** Who is at an end of a link: a server by its sid, or what else takes part. */

@@ -17,17 +17,17 @@ function bundlesWith(path: string): string[] {
 }
 
 test.each([
-  ["src/cli/simulate.ts", ["entry", "quick"]],
-  ["src/cli/explain.ts", ["entry", "quick"]],
-  ["src/protocols/zookeeper/election/step.ts", ["entry", "quick"]],
-  ["src/cli/diagnose.ts", ["entry"]],
-  ["src/cli/learn.ts", ["entry"]],
-  ["src/diagnose/rules.ts", ["entry"]],
+  ["src/cli/commands/simulate.ts", ["entry", "quick"]],
+  ["src/cli/commands/explain.ts", ["entry", "quick"]],
+  ["src/zookeeper/election/fast-leader-election.ts", ["entry", "quick"]],
+  ["src/cli/commands/diagnose.ts", ["entry"]],
+  ["src/cli/commands/learn.ts", ["entry"]],
+  ["src/diagnose/pipeline.ts", ["entry"]],
   ["node_modules/yaml/", ["yaml-parser"]],
   ["virtual:page", ["page-files"]],
   ["src/protocols/raft/rules/step.ts", ["protocols/raft"]],
   ["src/locales/zh-CN/help.ts", ["locales/zh-CN", "locales/zh-TW"]],
-  ["src/protocols/zookeeper/presenter/zh-CN/short.ts", ["protocols/zookeeper/zh-CN", "protocols/zookeeper/zh-TW"]],
+  ["src/zookeeper/locales/zh-CN/explain-short.ts", ["protocols/zookeeper/zh-CN", "protocols/zookeeper/zh-TW"]],
   ["src/protocols/raft/presenter/zh-CN/", ["protocols/raft/zh-CN", "protocols/raft/zh-TW"]],
 ])("%s is only in the bundles %j", (path, bundles) => {
   expect(bundlesWith(path)).toEqual(bundles);

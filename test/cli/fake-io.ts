@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
-import type { Raw } from "../../src/archives/raw.ts";
-import type { OutputFile, World as Surroundings } from "../../src/cli/io.ts";
+import type { OutputFile, World as Surroundings } from "../../src/app/files/io.ts";
+import type { Raw } from "../../src/archives/byte-source.ts";
 import { main } from "../../src/cli/main.ts";
-import { nodeIo } from "../../src/cli/node-io.ts";
+import { nodeIo } from "../../src/cli/node/io.ts";
 
 /** What stands around the program in a test; what is left out is empty, and no terminal. */
 interface World {

@@ -62,7 +62,8 @@ async function outputsOf(file: string, command: string, text: string): Promise<s
   const outputs: string[] = [];
   for (const flags of formats[command] ?? []) outputs.push(await print(command, file, ...flags.split(" ")));
   for (const other of ["diagnose", "simulate", "explain", "table"]) outputs.push(await print(other, file));
-  for (const flags of ["-f markdown", "-f html", "--json"]) outputs.push(await print("explain", file, ...flags.split(" ")));
+  for (const flags of ["-f markdown", "-f html", "--json"])
+    outputs.push(await print("explain", file, ...flags.split(" ")));
   const errorText = (error: Error) => `${error.message} ${JSON.stringify(error)}`;
   outputs.push(await zk.diagnose(files, { format: "json" }).catch(errorText));
   outputs.push(await zk.readScenario(text, file).then(() => "", errorText));

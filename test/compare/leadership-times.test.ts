@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LeadershipTimes, type MeasuredTimes } from "../../src/compare/leadership-times.ts";
-import type { ServerState, SettledEvent, StepEvent } from "../../src/trace/events.ts";
-import type { OwnEvent, RoleEvent } from "../../src/trace/protocol-events.ts";
-import { runs } from "../runs.ts";
+import type { ServerState, SettledEvent, StepEvent } from "../../src/trace/format/events.ts";
+import type { OwnEvent, RoleEvent } from "../../src/trace/format/protocol-events.ts";
+import { runs } from "../property-runs.ts";
 
 type AnyEvent = OwnEvent | StepEvent | SettledEvent | RoleEvent;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Ended, Measuring } from "../../src/compare/measure.ts";
-import type { AnyEvent } from "../../src/trace/protocol-events.ts";
+import type { AnyEvent } from "../../src/trace/format/protocol-events.ts";
 
 const ended: Ended = { leader: 2, t: 9000, servers: [] };
 const account = { eligible: [2], watches: null, attempts: null, write: "none" } as const;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/descriptions.ts";
+import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
 import { Measuring } from "../../src/compare/measure.ts";
-import { ZooKeeperSummary } from "../../src/protocols/zookeeper/presenter/summary.ts";
-import { simulate } from "../../src/protocols/zookeeper/simulation/simulate.ts";
-import type { Cluster } from "../../src/scenario/cluster.ts";
-import { underProtocol } from "../../src/scenario/protocol.ts";
-import { readDescription } from "../../src/scenario/read.ts";
+import { readDescription } from "../../src/scenario/importers/read-description.ts";
+import type { Cluster } from "../../src/scenario/model/cluster.ts";
+import { underProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
+import { ZooKeeperSummary } from "../../src/zookeeper/service/summary.ts";
+import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
 function measured(cluster: Cluster) {
   const account = new ZooKeeperSummary(traceHeader(cluster));

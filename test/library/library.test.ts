@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { InputError } from "../../src/errors/input-error.ts";
 import * as zk from "../../src/index.ts";
-import { InputError } from "../../src/problems/input-error.ts";
-import { builtinScenarios } from "../../src/scenario/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import { run as command, runIn } from "../cli/fake-io.ts";
 
 const scenarios = builtinScenarios().map(({ name }) => name);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { pageWordsOf } from "../../src/locales/index.ts";
 import { questionBefore } from "../../src/page/question.ts";
 import type { PageData } from "../../src/render/film/page-data.ts";
-import { builtinScenarios } from "../../src/scenario/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import { run } from "../cli/fake-io.ts";
 
 test("what is asked before a scene is answered by it, and can be guessed wrong", async () => {

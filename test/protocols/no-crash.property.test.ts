@@ -1,10 +1,10 @@
 /** No valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { comparedNames } from "../../src/app/compare.ts";
-import { actionJson } from "../../src/scenario/describe.ts";
+import { comparedNames } from "../../src/app/run/compare.ts";
+import { actionJson } from "../../src/scenario/normalize/serialize.ts";
 import { run } from "../cli/fake-io.ts";
-import { property, runs } from "../runs.ts";
+import { property, runs } from "../property-runs.ts";
 import { type Condition, possibleSteps } from "../scenario/arbitrary.ts";
 
 const commands = [

@@ -1,6 +1,6 @@
 /** What the protocols must not have in common. */
 import { expect, test } from "vitest";
-import { protocols } from "../../src/app/registry.ts";
+import { protocols } from "../../src/app/protocols/registry.ts";
 
 test("no command is known to two protocols: a description may hold those of several", () => {
   const commands = Object.values(protocols).flatMap(({ part }) => Object.keys(part.commands ?? {}));

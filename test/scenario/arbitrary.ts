@@ -1,8 +1,8 @@
 /** Any cluster that a description can mean. */
 
 import fc from "fast-check";
-import type { Cluster, LinkEnds, Server, Step } from "../../src/scenario/cluster.ts";
-import { defaultNetwork, defaultTiming } from "../../src/scenario/defaults.ts";
+import type { Cluster, LinkEnds, Server, Step } from "../../src/scenario/model/cluster.ts";
+import { defaultNetwork, defaultTiming } from "../../src/scenario/model/defaults.ts";
 
 const text = fc.stringMatching(/^[A-Za-z三0-9:#"'\\{}[\]-]{1,12}$/);
 const title = fc.oneof(text, fc.record({ en: text, "zh-CN": text, "zh-TW": text }, { requiredKeys: ["en"] }));

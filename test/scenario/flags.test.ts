@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/descriptions.ts";
-import { builtinDescription } from "../../src/scenario/builtins.ts";
-import type { Cluster } from "../../src/scenario/cluster.ts";
-import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags.ts";
-import { flagsFor } from "../../src/scenario/flags-for.ts";
-import { readDescription } from "../../src/scenario/read.ts";
+import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
+import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
+import { flagsFor } from "../../src/scenario/flags/from-cluster.ts";
+import { builtinDescription } from "../../src/scenario/importers/builtins.ts";
+import { readDescription } from "../../src/scenario/importers/read-description.ts";
+import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { failure } from "./helpers.ts";
 
 const start = (text: string): StepFlag => ({ flag: "start", text });

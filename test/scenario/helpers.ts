@@ -1,6 +1,6 @@
-import { readScenario } from "../../src/app/descriptions.ts";
-import { InputError } from "../../src/problems/input-error.ts";
-import type { Cluster } from "../../src/scenario/cluster.ts";
+import { readScenario } from "../../src/app/protocols/scenarios.ts";
+import { InputError } from "../../src/errors/input-error.ts";
+import type { Cluster } from "../../src/scenario/model/cluster.ts";
 
 /** What reading says is wrong, a problem a line. */
 export async function problemsOf(text: string, file: string): Promise<string[]> {

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { descriptionParts } from "../../src/app/registry.ts";
-import { builtinScenarios } from "../../src/scenario/builtins.ts";
-import { describeCluster } from "../../src/scenario/describe.ts";
-import { clusterJsonSchema } from "../../src/scenario/json-schema.ts";
+import { descriptionParts } from "../../src/app/protocols/registry.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { describeCluster } from "../../src/scenario/normalize/serialize.ts";
+import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { cluster } from "./arbitrary.ts";
 import { problemsOf } from "./helpers.ts";
 import { accepts } from "./json-schema-check.ts";

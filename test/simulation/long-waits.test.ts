@@ -1,8 +1,8 @@
 /** A wait that would exceed a limit is refused after a small sample of it, not when the limit is reached. */
 import { describe, expect, test } from "vitest";
-import { normalize } from "../../src/app/descriptions.ts";
-import { systemOf } from "../../src/app/systems.ts";
-import { readDescription } from "../../src/scenario/read.ts";
+import { systemOf } from "../../src/app/protocols/load-protocol.ts";
+import { normalize } from "../../src/app/protocols/scenarios.ts";
+import { readDescription } from "../../src/scenario/importers/read-description.ts";
 import { WaitForecast } from "../../src/simulation/wait-forecast.ts";
 import { problems, run } from "../cli/fake-io.ts";
 

@@ -1,7 +1,7 @@
 /** What is wrong with a trace is named by its line and the path of the field. */
 import { describe, expect, test } from "vitest";
-import { toJson } from "../../src/trace/encode.ts";
-import { complaint, linesOf, ndjson, restart } from "./traces.ts";
+import { toJson } from "../../src/trace/format/encode.ts";
+import { complaint, linesOf, ndjson, restart } from "./helpers.ts";
 
 const lines = await linesOf(restart);
 const text = ndjson(lines);

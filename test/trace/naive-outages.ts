@@ -1,6 +1,6 @@
-import type { Cluster } from "../../src/scenario/cluster.ts";
-import type { TraceEvent } from "../../src/trace/events.ts";
-import { verifierOf } from "../protocols/zookeeper/simulation/arbitrary.ts";
+import type { Cluster } from "../../src/scenario/model/cluster.ts";
+import type { TraceEvent } from "../../src/trace/format/events.ts";
+import { verifierOf } from "../zookeeper/simulation/arbitrary.ts";
 
 interface Span {
   readonly began: number;

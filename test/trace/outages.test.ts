@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { simulate } from "../../src/protocols/zookeeper/simulation/simulate.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
-import type { TraceCluster, TraceEvent } from "../../src/trace/events.ts";
-import { type Outage, OutageTracker } from "../../src/trace/outages.ts";
-import { statesBefore } from "../../src/trace/states-before.ts";
-import { runOf } from "../protocols/zookeeper/simulation/arbitrary.ts";
-import { property, runs } from "../runs.ts";
+import { statesBefore } from "../../src/trace/cluster/initial-states.ts";
+import type { TraceCluster, TraceEvent } from "../../src/trace/format/events.ts";
+import { type Outage, OutageTracker } from "../../src/trace/trackers/outages.ts";
+import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
+import { property, runs } from "../property-runs.ts";
+import { runOf } from "../zookeeper/simulation/arbitrary.ts";
+import { linesOf } from "./helpers.ts";
 import { naiveOutages } from "./naive-outages.ts";
-import { linesOf } from "./traces.ts";
 
 function followed(cluster: TraceCluster, events: readonly TraceEvent[]): OutageTracker {
   const tracker = new OutageTracker(cluster, statesBefore(cluster));

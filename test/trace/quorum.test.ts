@@ -1,9 +1,9 @@
 /** How near supporters come to a quorum, as tables tell it. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { supportOf } from "../../src/trace/quorum.ts";
-import { servers, verifierOf } from "../protocols/zookeeper/simulation/arbitrary.ts";
-import { property, runs } from "../runs.ts";
+import { supportOf } from "../../src/trace/cluster/quorum.ts";
+import { property, runs } from "../property-runs.ts";
+import { servers, verifierOf } from "../zookeeper/simulation/arbitrary.ts";
 
 const server = (sid: number, more: object = {}) => ({
   ...{ sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" as const },

@@ -1,13 +1,13 @@
 /** What is written is read again, however it is cut into chunks and lines. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { simulate } from "../../src/protocols/zookeeper/simulation/simulate.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
-import { toJson } from "../../src/trace/encode.ts";
-import type { TraceLine } from "../../src/trace/events.ts";
-import { runOf } from "../protocols/zookeeper/simulation/arbitrary.ts";
-import { property, runs } from "../runs.ts";
-import { linesOf, ndjson, read, restart } from "./traces.ts";
+import { toJson } from "../../src/trace/format/encode.ts";
+import type { TraceLine } from "../../src/trace/format/events.ts";
+import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
+import { property, runs } from "../property-runs.ts";
+import { runOf } from "../zookeeper/simulation/arbitrary.ts";
+import { linesOf, ndjson, read, restart } from "./helpers.ts";
 
 const lines = await linesOf(restart);
 const text = ndjson(lines);

@@ -1,13 +1,13 @@
-import type { StateReason, StepAction } from "../../trace/events.ts";
-import type { Outage } from "../../trace/outages.ts";
-import type { Support } from "../../trace/quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
+import type { StateReason, StepAction } from "../../trace/format/events.ts";
+import type { Outage } from "../../trace/trackers/outages.ts";
 import { linkNames } from "../shared/links.ts";
 import { serverLabel } from "../shared/lists.ts";
 import { isEnough, type Span, spanText } from "../shared/numbers.ts";
 import { momentOf, numbers, written } from "../shared/steps.ts";
 import { amount, capital, duration, form, list, plural, shortServers, unknownNeed } from "./grammar.ts";
 import { linksText, networkText } from "./links.ts";
-import { en as service } from "./service.ts";
+import { en as service } from "./outages.ts";
 
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => form(count, "it", "them");

@@ -1,8 +1,8 @@
 import type { Group, ToldDifference } from "../../compare/difference.ts";
 import type { Row, Runs } from "../../compare/row.ts";
-import type { Support } from "../../trace/quorum.ts";
-import { apart } from "../shared/fates.ts";
-import { herdAndLine } from "../shared/herd.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
+import { herdAndLine } from "../shared/watch-patterns.ts";
+import { apart } from "../shared/write-outcomes.ts";
 import { list, plural } from "./grammar.ts";
 
 /** Words for each kind of difference that is told; the type holds all languages to it. */

@@ -1,5 +1,5 @@
 /** English grammar: how a sentence lists, counts and names things. */
-import type { Support } from "../../trace/quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
 import { joined, serverRuns } from "../shared/lists.ts";
 import { type Span, spanText } from "../shared/numbers.ts";
 

@@ -1,15 +1,16 @@
 /** All texts that protocols share, in English. */
+
+import { en as diagnose } from "../../diagnose/report/en/index.ts";
 import { en as board } from "./board.ts";
 import { en as compare } from "./compare.ts";
-import { en as diagnose } from "./diagnose.ts";
+import { en as problems } from "./errors.ts";
 import { en as explanation } from "./explanation.ts";
 import { type HelpTexts, en as help } from "./help.ts";
-import { en as hints } from "./hints.ts";
 import { en as logs } from "./logs.ts";
+import { en as hints } from "./notices.ts";
+import { en as protocol } from "./other-protocols.ts";
+import { en as protocolBoard } from "./other-protocols-board.ts";
 import { en as page } from "./page.ts";
-import { en as problems } from "./problems.ts";
-import { en as protocol } from "./protocol.ts";
-import { en as protocolBoard } from "./protocol-board.ts";
 import { en as tables } from "./tables.ts";
 import { en as topics } from "./topics.ts";
 

@@ -1,4 +1,4 @@
-import type { LogWarning } from "../../logs/record.ts";
+import type { LogWarning } from "../../logs/model/record.ts";
 import { zonesApart } from "../shared/numbers.ts";
 import { anyServer, form, plural, servers } from "./grammar.ts";
 

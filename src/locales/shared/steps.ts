@@ -1,5 +1,5 @@
 /** What steps hold that came with a trace: anything, so only what can be said is taken. */
-import type { Moment } from "../../scenario/cluster.ts";
+import type { Moment } from "../../scenario/model/cluster.ts";
 
 /** What a server had just done when it crashed, in words. */
 export type Moments = Readonly<Record<Moment, string>>;

@@ -1,4 +1,4 @@
-import type { StepAction } from "../../trace/events.ts";
+import type { StepAction } from "../../trace/format/events.ts";
 import type { BoardWords } from "../en/board.ts";
 import { linkNames } from "../shared/links.ts";
 import { serverLabel } from "../shared/lists.ts";
@@ -6,7 +6,7 @@ import { isEnough, spanText } from "../shared/numbers.ts";
 import { momentOf, numbers, written } from "../shared/steps.ts";
 import { duration, list, servers, unknownNeed } from "./grammar.ts";
 import { linksText, networkText } from "./links.ts";
-import { zhCN as service } from "./service.ts";
+import { zhCN as service } from "./outages.ts";
 
 const moments = {
   "epoch-accepted": "刚接受新 epoch 就",

@@ -1,5 +1,5 @@
 /** Chinese grammar: how a sentence lists and names things, and what stands between Chinese and Latin letters. */
-import type { Support } from "../../trace/quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
 import { serverRuns } from "../shared/lists.ts";
 
 /** 「1、2、4」 */

@@ -1,16 +1,17 @@
 /** All texts that protocols share, in simplified Chinese. */
+
+import { zhCN as diagnose } from "../../diagnose/report/zh-CN/index.ts";
 import type { Texts } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { zhCN as compare } from "./compare.ts";
-import { zhCN as diagnose } from "./diagnose.ts";
+import { zhCN as problems } from "./errors.ts";
 import { zhCN as explanation } from "./explanation.ts";
 import { zhCN as help } from "./help.ts";
-import { zhCN as hints } from "./hints.ts";
 import { zhCN as logs } from "./logs.ts";
+import { zhCN as hints } from "./notices.ts";
+import { zhCN as protocol } from "./other-protocols.ts";
+import { zhCN as protocolBoard } from "./other-protocols-board.ts";
 import { zhCN as page } from "./page.ts";
-import { zhCN as problems } from "./problems.ts";
-import { zhCN as protocol } from "./protocol.ts";
-import { zhCN as protocolBoard } from "./protocol-board.ts";
 import { zhCN as tables } from "./tables.ts";
 import { zhCN as topics } from "./topics.ts";
 

@@ -1,5 +1,5 @@
-import type { ServerState, StateReason, StepAction } from "../../trace/events.ts";
-import type { Support } from "../../trace/quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
+import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
 import type { Tables } from "../en/tables.ts";
 import { linkNames } from "../shared/links.ts";
 import { spanText } from "../shared/numbers.ts";

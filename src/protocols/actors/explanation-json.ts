@@ -1,9 +1,9 @@
-import { safeJson } from "../../problems/show.ts";
-import type { StepAction } from "../../trace/events.ts";
-import { expectedLeader } from "../../trace/expected.ts";
-import type { ProtocolResult, ProtocolTrace } from "../../trace/protocol-events.ts";
+import { safeJson } from "../../errors/quote.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import { hexZxid } from "../../zxid.ts";
-import type { Fact, ProtocolExplanation, Statement } from "../presenter.ts";
+import type { Fact, ProtocolExplanation, Statement } from "../api/presenter.ts";
 
 /** A fact, and the events that prove it: their lines in the trace; the header is line 1. */
 type Proven<F extends Fact> = F & { readonly events: readonly number[] };

@@ -1,29 +1,29 @@
+import { inFile, TraceError } from "../../errors/trace-error.ts";
 import { explanationWordsOf, protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { inFile, TraceError } from "../../problems/trace-error.ts";
-import { clean } from "../../render/clean.ts";
-import type { Block } from "../../render/document.ts";
+import type { Block } from "../../render/blocks.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
-import { protocolExplanationBlocks, type ToldExplanation } from "../../render/protocol/explanation.ts";
-import { protocolStoryBlocks, type ToldStory } from "../../render/protocol/story.ts";
+import { protocolExplanationBlocks, type ToldExplanation } from "../../render/protocol/full-explanation.ts";
+import { protocolStoryBlocks, type ToldStory } from "../../render/protocol/short-explanation.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
-import type { Cluster } from "../../scenario/cluster.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/header.ts";
-import { expectedLeader } from "../../trace/expected.ts";
+import { clean } from "../../text/sanitize.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
 import {
   isHeader,
   isResult,
   type ProtocolEvent,
   type ProtocolResult,
   type ProtocolTrace,
-} from "../../trace/protocol-events.ts";
-import { sidsOf } from "../../trace/sids.ts";
-import { viewOf } from "../../trace/view.ts";
-import { checkStep } from "../check-step.ts";
-import type { Loaded } from "../loaded.ts";
-import type { Fact, ProtocolExplanation, ShortWords, Statement, Words } from "../presenter.ts";
-import type { Explained, ExplainOptions, Source, System } from "../system.ts";
+} from "../../trace/format/protocol-events.ts";
+import { viewOf } from "../../trace/view/trace-view.ts";
+import { checkStep } from "../api/check-step.ts";
+import type { Fact, ProtocolExplanation, ShortWords, Statement, Words } from "../api/presenter.ts";
+import type { Loaded } from "../api/protocol-module.ts";
+import type { Explained, ExplainOptions, Source, System } from "../api/protocol-service.ts";
 import { explanationJson } from "./explanation-json.ts";
 
 /** A trace, and on which line of its text each event stands; the last line where it is cut short. */

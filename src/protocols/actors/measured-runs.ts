@@ -1,13 +1,13 @@
 import { Measuring } from "../../compare/measure.ts";
-import type { Cluster } from "../../scenario/cluster.ts";
-import { withSeed } from "../../scenario/network.ts";
-import type { Observer } from "../../simulation/actors/observer.ts";
-import { openingOf } from "../../simulation/actors/opening.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { withSeed } from "../../scenario/normalize/network.ts";
+import { openingOf } from "../../simulation/actors/initial-state.ts";
+import type { Observer } from "../../simulation/actors/run-listener.ts";
 import { runProtocol } from "../../simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../simulation/header.ts";
-import type { ProtocolEvent } from "../../trace/protocol-events.ts";
-import type { Loaded } from "../loaded.ts";
-import type { MeasuredRuns } from "../system.ts";
+import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import type { Loaded } from "../api/protocol-module.ts";
+import type { MeasuredRuns } from "../api/protocol-service.ts";
 
 /** Runs one cluster again and again, for comparisons. */
 export function measuredRuns({ protocol, presenter }: Loaded, cluster: Cluster, options: unknown): MeasuredRuns {

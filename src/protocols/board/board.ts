@@ -13,19 +13,19 @@
  */
 
 import { boardWordsOf, protocolBoardWordsOf } from "../../locales/index.ts";
+import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
-import { clean } from "../../render/clean.ts";
-import type { Block } from "../../render/document.ts";
+import { unmetBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
-import { unmetBlocks } from "../../render/unmet.ts";
-import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/protocol-events.ts";
-import { sidsOf } from "../../trace/sids.ts";
-import { viewOf } from "../../trace/view.ts";
-import type { BoardOptions } from "../presenter.ts";
+import { clean } from "../../text/sanitize.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import { viewOf } from "../../trace/view/trace-view.ts";
+import type { BoardOptions } from "../api/presenter.ts";
+import type { BoardPart } from "./board-extension.ts";
 import { type Chapter, type Context, cellsAt, chapterOf } from "./chapters.ts";
-import { folded, screenRows, slideRows } from "./fold.ts";
+import { folded, screenRows, slideRows } from "./collapse.ts";
 import { outcomeText, overlapTexts, subjectOf, vacancyText } from "./outcome.ts";
-import type { BoardPart } from "./part.ts";
 
 /** @param options `step` must be one of the trace's */
 export function protocolBoard<E extends OwnEvent>(

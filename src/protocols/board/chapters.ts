@@ -1,13 +1,13 @@
 import type { BoardWords } from "../../locales/en/board.ts";
-import type { ProtocolBoardWords } from "../../locales/en/protocol-board.ts";
+import type { ProtocolBoardWords } from "../../locales/en/other-protocols-board.ts";
 import type { BoardCell, BoardRow, CellShape } from "../../render/board/board.ts";
-import { sidsIn } from "../../trace/leadership-tracker.ts";
-import type { OwnEvent, ProtocolEvent } from "../../trace/protocol-events.ts";
-import type { ServerStatus } from "../../trace/server-status.ts";
-import { sidsOf } from "../../trace/sids.ts";
-import type { Segment, TraceView } from "../../trace/view.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import { sidsIn } from "../../trace/trackers/leadership-tracker.ts";
+import type { ServerStatus } from "../../trace/trackers/server-status.ts";
+import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
+import type { BoardPart, OwnRow } from "./board-extension.ts";
 import { leaderChangesIn } from "./leader-changes.ts";
-import type { BoardPart, OwnRow } from "./part.ts";
 
 /** A step and the rows that it takes; the first is that of the step itself. */
 export interface Chapter<E extends OwnEvent> {

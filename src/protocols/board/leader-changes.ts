@@ -1,5 +1,5 @@
-import type { AnyEvent } from "../../trace/protocol-events.ts";
-import type { Segment, TraceView } from "../../trace/view.ts";
+import type { AnyEvent } from "../../trace/format/protocol-events.ts";
+import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
 
 /** After one moment, others lead than before it. */
 export interface LeaderChange {

@@ -1,7 +1,8 @@
 /** How the story ends, in words: above the board and below it. */
-import { sidsIn } from "../../trace/leadership-tracker.ts";
-import type { Span } from "../../trace/leaderships.ts";
-import type { OwnEvent } from "../../trace/protocol-events.ts";
+
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import { sidsIn } from "../../trace/trackers/leadership-tracker.ts";
+import type { Span } from "../../trace/view/leaderships.ts";
 import type { Chapter, Context } from "./chapters.ts";
 
 /** A clause without a capital or a full stop. */

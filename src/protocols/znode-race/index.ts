@@ -1,12 +1,12 @@
-import { loaded } from "../loaded.ts";
-import { titleOfLeader } from "../presenter.ts";
+import { titleOfLeader } from "../api/presenter.ts";
+import { loaded } from "../api/protocol-module.ts";
 import { explain, summary } from "./explain/explain.ts";
 import { raceSchemas } from "./formats/schemas.ts";
 import { board } from "./presenter/board.ts";
 import { columns } from "./presenter/columns.ts";
-import { short } from "./presenter/short.ts";
+import { textsOf } from "./presenter/messages.ts";
+import { short } from "./presenter/short-explanation.ts";
 import { section } from "./presenter/tables.ts";
-import { textsOf } from "./presenter/texts.ts";
 import { znodeRace as protocol } from "./rules/znode-race.ts";
 
 export const znodeRace = loaded(protocol, {

@@ -4,13 +4,13 @@ import type { Row } from "../../compare/row.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { Messages } from "../../locales/index.ts";
 import { serverCell } from "../../locales/shared/lists.ts";
-import type { Header, StepAction } from "../../trace/events.ts";
-import { ascending } from "../../trace/sids.ts";
-import { clean } from "../clean.ts";
-import type { Block } from "../document.ts";
+import { clean } from "../../text/sanitize.ts";
+import { ascending } from "../../trace/cluster/sids.ts";
+import type { Header, StepAction } from "../../trace/format/events.ts";
+import type { Block } from "../blocks.ts";
 import { titleBlock } from "../headings.ts";
 import { cell, serviceText, twoText, type Words } from "./cells.ts";
-import { runsBlocks } from "./runs.ts";
+import { runsBlocks } from "./statistics.ts";
 
 /** A comparison: what happens, what it comes to under each protocol, and the differences that matter. */
 export function comparisonBlocks(comparison: Comparison, words: Words): Block[] {

@@ -1,7 +1,7 @@
 import type { Row } from "../../compare/row.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { Messages } from "../../locales/index.ts";
-import type { Cell } from "../document.ts";
+import type { Cell } from "../blocks.ts";
 import type { Signs } from "../style.ts";
 
 /** What the words of a comparison are taken from. */

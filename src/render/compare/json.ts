@@ -1,6 +1,6 @@
 import type { Comparison } from "../../compare/comparison.ts";
 import type { Row } from "../../compare/row.ts";
-import { safeJson } from "../../problems/show.ts";
+import { safeJson } from "../../errors/quote.ts";
 import { hexZxid } from "../../zxid.ts";
 
 /** A comparison as `--json` has it. */

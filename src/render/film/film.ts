@@ -1,8 +1,8 @@
 /** An election as a film: one thought a scene, above the rows of the board that are known by then. */
 
-import { groupBy } from "../../trace/group-by.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { Block } from "../blocks.ts";
 import type { BoardCell, BoardRow } from "../board/board.ts";
-import type { Block } from "../document.ts";
 import { slideOf } from "../picture/slide.ts";
 import { captionsOf } from "./captions.ts";
 

@@ -1,9 +1,9 @@
 /** A scene as a picture: the servers in a row, what travels between them above, and below each its column of the board. */
 import type { BoardCell, BoardRow } from "../board/board.ts";
+import { electionArrows, voteArrows } from "../picture/arrows.ts";
 import { cellParts, labelParts, lifelines } from "../picture/cells.ts";
 import { painted } from "../picture/colours.ts";
 import { heightBeside, type Layout, type Place } from "../picture/layout.ts";
-import { electionArrows, voteArrows } from "../picture/rails.ts";
 import { element, emWidth, escaped } from "../picture/svg.ts";
 import { centred, fitted, text } from "../picture/text.ts";
 import type { Film, Scene } from "./film.ts";

@@ -1,5 +1,5 @@
 /** The board as a picture. */
-import type { Block } from "../document.ts";
+import type { Block } from "../blocks.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import type { Style } from "../style.ts";
 import { blocksToText } from "../text.ts";

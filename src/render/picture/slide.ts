@@ -1,11 +1,12 @@
 /** The board as a slide: a lane a server, time running down, arrows for what changed or decided something. */
+
+import type { Block } from "../blocks.ts";
 import type { Board, BoardRow } from "../board/board.ts";
 import { inFull, shareColumns } from "../board/columns.ts";
-import type { Block } from "../document.ts";
+import { electionArrows, voteArrows } from "./arrows.ts";
 import { cellParts, labelParts, lifelines } from "./cells.ts";
 import { darkStyle, painted } from "./colours.ts";
 import { heightBeside, type Layout, labelWidth, layoutOf, margin, width } from "./layout.ts";
-import { electionArrows, voteArrows } from "./rails.ts";
 import { element, emWidth, escaped, lines } from "./svg.ts";
 import { centred, fitted, text } from "./text.ts";
 

@@ -1,4 +1,4 @@
-import { clean } from "../clean.ts";
+import { clean } from "../../text/sanitize.ts";
 import { csvLine } from "../csv.ts";
 
 /** Columns of what the traces of all protocols tell. */

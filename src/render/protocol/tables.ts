@@ -1,12 +1,12 @@
 /** The frame of the tables of all protocols but ZooKeeper's own: a title, a heading a step, what it came to. */
-import type { ProtocolMessages } from "../../locales/en/protocol.ts";
+import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
 import type { Messages } from "../../locales/index.ts";
-import { expectedLeader } from "../../trace/expected.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../trace/protocol-events.ts";
-import { type Segment, viewOf } from "../../trace/view.ts";
-import { byState } from "../by-state.ts";
-import { clean, withoutControls } from "../clean.ts";
-import type { Block } from "../document.ts";
+import { clean, withoutControls } from "../../text/sanitize.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import { type Segment, viewOf } from "../../trace/view/trace-view.ts";
+import type { Block } from "../blocks.ts";
+import { byState } from "../group-by-state.ts";
 import { headingBlock, titledBlock } from "../headings.ts";
 import type { Signs } from "../style.ts";
 

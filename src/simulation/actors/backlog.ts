@@ -1,5 +1,5 @@
-import type { Address } from "../../protocols/protocol.ts";
 import type { Envelope } from "./network.ts";
+import type { Address } from "./protocol.ts";
 
 /** What has come for those who are paused, or from those who are out of reach. */
 export class Backlog<M> {

@@ -1,10 +1,10 @@
-import type { Address } from "../../protocols/protocol.ts";
-import type { Network as Conditions } from "../../scenario/cluster.ts";
+import type { Network as Conditions } from "../../scenario/model/cluster.ts";
 import { Channels } from "../channel.ts";
 import type { Links } from "../links.ts";
 import { randomNumbers } from "../random.ts";
 import { Timeline } from "../timeline.ts";
 import { interleave } from "./interleave.ts";
+import type { Address } from "./protocol.ts";
 
 /** Something on its way. */
 export interface Envelope<M> {

@@ -1,7 +1,7 @@
-import type { Address } from "../../protocols/protocol.ts";
-import type { LinkEnds } from "../../scenario/cluster.ts";
-import { sideOfZooKeeper } from "../../trace/network-split.ts";
+import type { LinkEnds } from "../../scenario/model/cluster.ts";
+import { sideOfZooKeeper } from "../../trace/trackers/network-split.ts";
 import type { Links } from "../links.ts";
+import type { Address } from "./protocol.ts";
 
 /** Who is up, who is paused, and who can reach whom. The ZooKeeper service is always up. */
 export class Presence {

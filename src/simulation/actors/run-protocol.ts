@@ -1,10 +1,10 @@
-import type { Message, Protocol, UntimedEvent } from "../../protocols/protocol.ts";
-import type { Cluster } from "../../scenario/cluster.ts";
-import type { ProtocolResult } from "../../trace/protocol-events.ts";
-import { Actors } from "./actors.ts";
-import type { Observer } from "./observer.ts";
-import { type Opening, openingOf } from "./opening.ts";
-import type { Emit } from "./report.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
+import { Actors } from "./actor-simulation.ts";
+import { type Opening, openingOf } from "./initial-state.ts";
+import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
+import type { Emit } from "./reporter.ts";
+import type { Observer } from "./run-listener.ts";
 
 /**
  * Runs a cluster's steps under a protocol other than ZooKeeper's own, and tells what happened. As with `simulate`, the

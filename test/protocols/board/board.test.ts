@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { messagesOf } from "../../../src/locales/index.ts";
 import type { Language } from "../../../src/locales/languages.ts";
 import { protocolBoard } from "../../../src/protocols/board/board.ts";
-import type { BoardPart } from "../../../src/protocols/board/part.ts";
+import type { BoardPart } from "../../../src/protocols/board/board-extension.ts";
 import { blocksToText } from "../../../src/render/text.ts";
-import type { ServerState } from "../../../src/trace/events.ts";
-import type { OwnEvent, ProtocolTrace } from "../../../src/trace/protocol-events.ts";
+import type { ServerState } from "../../../src/trace/format/events.ts";
+import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
 type Event = OwnEvent & Record<string, unknown>;
 

@@ -1,6 +1,6 @@
+import type { Block } from "../../../src/render/blocks.ts";
 import type { Board } from "../../../src/render/board/board.ts";
-import type { Block } from "../../../src/render/document.ts";
-import type { ProtocolTrace } from "../../../src/trace/protocol-events.ts";
+import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
 /** What the last row of a board must show of a server, by the result of the trace and its steps alone. */
 type End = "leads" | "down" | "paused" | "other";

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { curator } from "../../../src/protocols/curator/rules/curator.ts";
 import type { CuratorOptions } from "../../../src/protocols/curator/rules/types.ts";
-import type { Cluster } from "../../../src/scenario/cluster.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { property, runs } from "../../runs.ts";
+import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { believers, faultsIn, faulty, type Traced } from "../znodes/faults.ts";
 

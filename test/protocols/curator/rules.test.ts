@@ -10,10 +10,10 @@ import type {
   CuratorOptions,
   CuratorState,
 } from "../../../src/protocols/curator/rules/types.ts";
-import type { Address, View } from "../../../src/protocols/protocol.ts";
 import type { Reply, Request } from "../../../src/protocols/znodes/rules/messages.ts";
+import type { Address, View } from "../../../src/simulation/actors/protocol.ts";
 
-import { One as AnyOne, ofThree } from "../znodes/one.ts";
+import { One as AnyOne, ofThree } from "../znodes/actor-harness.ts";
 
 const latch: CuratorOptions = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
 const selector: CuratorOptions = { ...latch, recipe: "LeaderSelector" };

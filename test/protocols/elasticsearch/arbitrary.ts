@@ -1,7 +1,7 @@
 /** Clusters of a few nodes with crashes, restarts, pauses and partitions, of which the network may be slow. */
 import fc from "fast-check";
-import type { Cluster, Server, Step } from "../../../src/scenario/cluster.ts";
-import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/defaults.ts";
+import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
+import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 
 type Condition = "up" | "down" | "paused";
 

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { optionsOf } from "../../../src/app/descriptions.ts";
+import { optionsOf } from "../../../src/app/protocols/scenarios.ts";
 import type { ZenOptions } from "../../../src/protocols/elasticsearch/rules/options.ts";
-import type { Cluster } from "../../../src/scenario/cluster.ts";
-import { property, runs } from "../../runs.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
+import { property, runs } from "../../property-runs.ts";
 import { clusters } from "./arbitrary.ts";
-import { longestOverlap, violations } from "./check.ts";
+import { longestOverlap, violations } from "./invariants.ts";
 import { run, told } from "./run.ts";
 
 function rulesOf(cluster: Cluster): { minimum: number; order: string } {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { choose, inOrder } from "../../../src/protocols/elasticsearch/rules/choose.ts";
+import { choose, inOrder } from "../../../src/protocols/elasticsearch/rules/choose-master.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 import { of, told, vacancies } from "./run.ts";
 

@@ -1,13 +1,13 @@
 /** Runs of Elasticsearch's discovery, told as events. */
 
-import { optionsOf } from "../../../src/app/descriptions.ts";
-import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/story.ts";
-import type { elasticsearchPart } from "../../../src/protocols/elasticsearch/formats/part.ts";
+import { optionsOf } from "../../../src/app/protocols/scenarios.ts";
+import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/collect-facts.ts";
+import type { elasticsearchPart } from "../../../src/protocols/elasticsearch/formats/scenario-extension.ts";
 import { zen } from "../../../src/protocols/elasticsearch/rules/protocol.ts";
-import type { Cluster } from "../../../src/scenario/cluster.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
-import type { OwnEvent } from "../../../src/trace/protocol-events.ts";
+import type { OwnEvent } from "../../../src/trace/format/protocol-events.ts";
 import { read } from "../../scenario/helpers.ts";
 
 /** A description, run under this protocol. */

@@ -1,5 +1,5 @@
 /** A protocol for tests alone: its servers do what commands tell them to, and say what comes to them. */
-import type { Address, Effect, Protocol, Step } from "../../../src/protocols/protocol.ts";
+import type { Address, Effect, Protocol, Step } from "../../../src/simulation/actors/protocol.ts";
 
 export interface Say {
   readonly kind: "say";

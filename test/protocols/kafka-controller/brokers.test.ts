@@ -1,6 +1,6 @@
 /** Brokers that come and go, one rule of Kafka's source after the other. */
 import { expect, test } from "vitest";
-import { at, clusterOf, presenter, traceOf } from "./kafka.ts";
+import { at, clusterOf, presenter, traceOf } from "./run.ts";
 
 const three = [8, 8, 8];
 const partitions = [{ name: "orders-0", replicas: [3, 1, 2] }];

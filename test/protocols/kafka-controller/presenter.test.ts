@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LeadershipTimes } from "../../../src/compare/leadership-times.ts";
-import { at, clusterOf, presenter, traceOf, vacancies } from "./kafka.ts";
+import { at, clusterOf, presenter, traceOf, vacancies } from "./run.ts";
 
 const cold = (...sids: number[]) => clusterOf([9, 9, 9], [at({ kind: "start", sids })], null);
 const fails = clusterOf([9, 9, 9, 9, 9], [at({ kind: "fail", sids: [1, 5] })]);

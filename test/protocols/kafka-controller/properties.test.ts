@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace.ts";
-import type { Action, Step } from "../../../src/scenario/cluster.ts";
-import { property, runs } from "../../runs.ts";
-import { broken } from "./checks.ts";
-import { at, clusterOf, presenter, traceOf } from "./kafka.ts";
+import type { Action, Step } from "../../../src/scenario/model/cluster.ts";
+import { property, runs } from "../../property-runs.ts";
+import { broken } from "./invariants.ts";
+import { at, clusterOf, presenter, traceOf } from "./run.ts";
 
 const sids = [1, 2, 3, 4];
 

@@ -8,7 +8,7 @@ import {
   partingFrom,
   recordsFrom,
   truncateLog,
-} from "../../../src/protocols/kafka-controller/rules/replica-log.ts";
+} from "../../../src/protocols/kafka-controller/rules/model/replica-log.ts";
 
 /** Offsets 0-7 of epoch 0, 8-9 of epoch 2, 10-12 of epoch 5. */
 const log = appendRecords(appendRecords(logOf(8), 2, 2), 5, 3);

@@ -1,8 +1,8 @@
 /** Clusters small enough for logs that are written out entry by entry, with faults of every kind. */
 import fc from "fast-check";
 import type { RaftOptions } from "../../../src/protocols/raft/rules/server.ts";
-import type { Action, Cluster, Server, Step } from "../../../src/scenario/cluster.ts";
-import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/defaults.ts";
+import type { Action, Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
+import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 
 const maxServers = 7;
 

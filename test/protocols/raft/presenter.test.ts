@@ -3,20 +3,20 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
-import { readScenario } from "../../../src/app/descriptions.ts";
-import type { Fact, Words } from "../../../src/protocols/presenter.ts";
-import type { RaftTrace } from "../../../src/protocols/raft/explain/story.ts";
-import { raftPart } from "../../../src/protocols/raft/formats/part.ts";
+import { readScenario } from "../../../src/app/protocols/scenarios.ts";
+import type { Fact, Words } from "../../../src/protocols/api/presenter.ts";
+import type { RaftTrace } from "../../../src/protocols/raft/explain/analyze-run.ts";
+import { raftPart } from "../../../src/protocols/raft/formats/scenario-extension.ts";
 import { presenter } from "../../../src/protocols/raft/index.ts";
 import { protocol } from "../../../src/protocols/raft/rules/protocol.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
 import { signsOf } from "../../../src/render/style.ts";
-import type { Cluster } from "../../../src/scenario/cluster.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
-import { viewOf } from "../../../src/trace/view.ts";
+import { viewOf } from "../../../src/trace/view/trace-view.ts";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../runs.ts";
+import { property, runs } from "../../property-runs.ts";
 import { runOf } from "./arbitrary.ts";
 
 const languages = ["en", "zh-CN", "zh-TW"] as const;

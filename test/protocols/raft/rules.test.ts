@@ -1,11 +1,11 @@
 /** Raft's rules one by one, as the paper has them (figure 2 and §5.1 to §5.4; pre-vote: thesis, §9.6). */
 import { describe, expect, test } from "vitest";
-import type { Effect, Ensemble, Input } from "../../../src/protocols/protocol.ts";
-import { begin } from "../../../src/protocols/raft/rules/begin.ts";
 import type { RaftEvent } from "../../../src/protocols/raft/rules/events.ts";
+import { begin } from "../../../src/protocols/raft/rules/initial-state.ts";
 import type { RaftMessage } from "../../../src/protocols/raft/rules/messages.ts";
 import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/rules/server.ts";
 import { step } from "../../../src/protocols/raft/rules/step.ts";
+import type { Effect, Ensemble, Input } from "../../../src/simulation/actors/protocol.ts";
 
 const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 const zxid = (epoch: number, counter: number) => (BigInt(epoch) << 32n) + BigInt(counter);

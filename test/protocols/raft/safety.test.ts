@@ -3,11 +3,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { protocol } from "../../../src/protocols/raft/rules/protocol.ts";
-import { defaultNetwork, defaultTiming } from "../../../src/scenario/defaults.ts";
+import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { property, runs } from "../../runs.ts";
+import { property, runs } from "../../property-runs.ts";
 import { type Run, runOf } from "./arbitrary.ts";
-import { type Line, NaiveRaft } from "./naive.ts";
+import { type Line, NaiveRaft } from "./reference-model.ts";
 
 function traced({ cluster, options }: Run) {
   const lines: Line[] = [];

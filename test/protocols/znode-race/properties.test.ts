@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { znodeRace } from "../../../src/protocols/znode-race/rules/znode-race.ts";
-import type { Cluster } from "../../../src/scenario/cluster.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { property, runs } from "../../runs.ts";
+import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { faultsIn, faulty, type Traced } from "../znodes/faults.ts";
 

@@ -4,12 +4,12 @@
  * what a client may ask, and what it is answered, is in ZooKeeper.java and DataTree.
  */
 import { describe, expect, test } from "vitest";
-import type { Address, View } from "../../../src/protocols/protocol.ts";
 import type { RaceEvent, RaceMessage, RaceOptions, RaceState } from "../../../src/protocols/znode-race/rules/types.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/rules/znode-race.ts";
 import type { Reply, Request } from "../../../src/protocols/znodes/rules/messages.ts";
+import type { Address, View } from "../../../src/simulation/actors/protocol.ts";
 
-import { One as AnyOne, ofThree } from "../znodes/one.ts";
+import { One as AnyOne, ofThree } from "../znodes/actor-harness.ts";
 
 class One extends AnyOne<RaceState, RaceMessage, RaceEvent, RaceOptions> {
   constructor(address: Address = 2, partitions = 2) {

@@ -1,16 +1,16 @@
 /** The boards of protocols that ask ZooKeeper: the last row is how it ended, whatever fails on the way. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { optionsOf } from "../../../src/app/descriptions.ts";
-import { protocols } from "../../../src/app/registry.ts";
-import type { Loaded } from "../../../src/protocols/loaded.ts";
+import { protocols } from "../../../src/app/protocols/registry.ts";
+import { optionsOf } from "../../../src/app/protocols/scenarios.ts";
+import type { Loaded } from "../../../src/protocols/api/protocol-module.ts";
 import type { Board } from "../../../src/render/board/board.ts";
 import { signsOf } from "../../../src/render/style.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/protocol-events.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../runs.ts";
+import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { faulty, type Traced } from "./faults.ts";
 

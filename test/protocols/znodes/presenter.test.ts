@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import type { Loaded } from "../../../src/protocols/api/protocol-module.ts";
 import { curator } from "../../../src/protocols/curator/index.ts";
-import type { Loaded } from "../../../src/protocols/loaded.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/index.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
-import { viewOf } from "../../../src/trace/view.ts";
+import { viewOf } from "../../../src/trace/view/trace-view.ts";
 import { read } from "../../scenario/helpers.ts";
 
 async function tracedBy(protocol: Loaded, options: object, description: object) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { create, Service } from "./service.ts";
+import { create, Service } from "./service-harness.ts";
 
 /** Sessions 1, 2, 3 of servers 1, 2, 3. */
 function withThree(paths: readonly string[] = []): Service {

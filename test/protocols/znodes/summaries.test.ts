@@ -1,11 +1,11 @@
 /** What ZooKeeper's clients say of a run, against what was counted by hand in its trace. */
 
 import { expect, test } from "vitest";
-import { optionsOf, readScenario } from "../../../src/app/descriptions.ts";
-import { protocols } from "../../../src/app/registry.ts";
+import { protocols } from "../../../src/app/protocols/registry.ts";
+import { optionsOf, readScenario } from "../../../src/app/protocols/scenarios.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
-import type { ProtocolEvent } from "../../../src/trace/protocol-events.ts";
+import type { ProtocolEvent } from "../../../src/trace/format/protocol-events.ts";
 
 type Line = ProtocolEvent & Readonly<Record<string, unknown>>;
 

@@ -1,9 +1,9 @@
 import type { Summary } from "../../../compare/summary.ts";
-import { sidsIn } from "../../../trace/leadership-tracker.ts";
-import { type Step, viewOf } from "../../../trace/view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
+import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { type Step, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
 import { expirations, gapsIn, inOrder, learnings, overlapsAndGuard } from "../../znodes/explain/facts.ts";
-import { withoutZooKeeper } from "../../znodes/explain/service.ts";
+import { withoutZooKeeper } from "../../znodes/explain/outages.ts";
 import {
   type CuratorFact,
   type CuratorTrace,

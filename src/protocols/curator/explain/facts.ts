@@ -1,4 +1,4 @@
-import type { ProtocolTrace } from "../../../trace/protocol-events.ts";
+import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { SessionFact } from "../../znodes/explain/facts.ts";
 import { type CuratorEvent, type CuratorOptions, defaultSessionTimeoutMs } from "../rules/types.ts";
 

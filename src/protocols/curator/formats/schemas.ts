@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { count, sid, time as t } from "../../../trace/fields.ts";
+import { count, sid, time as t } from "../../../trace/format/schema-fields.ts";
 import { znodeSchemas } from "../../znodes/formats/schemas.ts";
 
 export const curatorSchemas = [

@@ -1,19 +1,19 @@
 /** The board: who stands in line at ZooKeeper, and who watches whom. */
 import type { BoardCell } from "../../../render/board/board.ts";
-import type { ServerState } from "../../../trace/events.ts";
-import { type Range, type TraceView, viewOf } from "../../../trace/view.ts";
+import type { ServerState } from "../../../trace/format/events.ts";
+import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
+import { type Presenter, titleOfLeader } from "../../api/presenter.ts";
 import { protocolBoard } from "../../board/board.ts";
-import type { OwnRow } from "../../board/part.ts";
-import { type Presenter, titleOfLeader } from "../../presenter.ts";
-import { sentencesBelow } from "../../znodes/presenter/board/below.ts";
+import type { OwnRow } from "../../board/board-extension.ts";
 import { runningCell } from "../../znodes/presenter/board/cells.ts";
+import { sentencesBelow } from "../../znodes/presenter/board/footer.ts";
 import { atService, endRow } from "../../znodes/presenter/board/leader-znode.ts";
 import type { ZnodeBoardWords } from "../../znodes/presenter/en/board.ts";
-import { znodeTextsOf } from "../../znodes/presenter/texts.ts";
+import { znodeTextsOf } from "../../znodes/presenter/messages.ts";
 import { explain } from "../explain/explain.ts";
 import { type CuratorFact, type CuratorTrace, optionsOf, type TracedCuratorEvent } from "../explain/facts.ts";
-import { short } from "./short.ts";
-import { textsOf } from "./texts.ts";
+import { textsOf } from "./messages.ts";
+import { short } from "./short-explanation.ts";
 
 type View = TraceView<CuratorTrace["events"][number]>;
 

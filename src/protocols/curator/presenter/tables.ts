@@ -1,7 +1,7 @@
 import type { Language } from "../../../locales/languages.ts";
-import type { Block, Cell } from "../../../render/document.ts";
+import type { Block, Cell } from "../../../render/blocks.ts";
 import type { Signs } from "../../../render/style.ts";
-import type { Section } from "../../presenter.ts";
+import type { Section } from "../../api/presenter.ts";
 import {
   type CuratorTrace,
   nameOf,
@@ -10,8 +10,8 @@ import {
   queuesIn,
   type TracedCuratorEvent,
 } from "../explain/facts.ts";
-import type { CuratorTraceEvent } from "./en/words.ts";
-import { textsOf } from "./texts.ts";
+import type { CuratorTraceEvent } from "./en/explain-full.ts";
+import { textsOf } from "./messages.ts";
 
 /** A LeaderLatch's line before and after; a LeaderSelector's turns. */
 export function section(

@@ -3,7 +3,7 @@
  * leads; every other watches the one before its own. Both give leadership up when the connection is SUSPENDED
  * (StandardConnectionStateErrorPolicy), a selector because its listener is a LeaderSelectorListenerAdapter and heeds interrupts. With a new session a znode is made at once, where Curator first looks for the old one.
  */
-import type { Input } from "../../protocol.ts";
+import type { Input } from "../../../simulation/actors/protocol.ts";
 import { clientStep, clientWithLeader, type News } from "../../znodes/rules/client.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
 import { initialSession } from "../../znodes/rules/store.ts";

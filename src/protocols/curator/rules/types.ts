@@ -1,4 +1,4 @@
-import type { Effect, Step } from "../../protocol.ts";
+import type { Effect, Step } from "../../../simulation/actors/protocol.ts";
 import type { Client } from "../../znodes/rules/client.ts";
 import type { Store } from "../../znodes/rules/draft.ts";
 import type { ZnodeEvent } from "../../znodes/rules/events.ts";

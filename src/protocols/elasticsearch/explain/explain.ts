@@ -1,10 +1,10 @@
-import { viewOf } from "../../../trace/view.ts";
-import type { Part, ProtocolExplanation } from "../../presenter.ts";
+import { viewOf } from "../../../trace/view/trace-view.ts";
+import type { Part, ProtocolExplanation } from "../../api/presenter.ts";
 import { majority } from "../rules/options.ts";
+import { factsOf, ownEvents, type ZenStatement, type ZenTrace } from "./collect-facts.ts";
 import type { NotMaster, ZenFact } from "./facts.ts";
 import { overlapsOf, sidesAt } from "./masters.ts";
 import { isByVersion, versionsDecide } from "./order.ts";
-import { factsOf, ownEvents, type ZenStatement, type ZenTrace } from "./story.ts";
 
 /** Who is master and why, what happened step by step, why not the others, and what is otherwise today. */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {

@@ -1,8 +1,8 @@
 /** Who took whom for the master, and when. */
-import { ascending } from "../../../trace/sids.ts";
-import { oncePerTrace, viewOf } from "../../../trace/view.ts";
+import { ascending } from "../../../trace/cluster/sids.ts";
+import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
+import type { ZenTrace } from "./collect-facts.ts";
 import type { Side } from "./facts.ts";
-import type { ZenTrace } from "./story.ts";
 
 /** Two or more were master at once. */
 export interface Overlap {

@@ -1,7 +1,7 @@
 /** By which rule a round of pings put the candidates in order. */
-import { viewOf } from "../../../trace/view.ts";
+import { viewOf } from "../../../trace/view/trace-view.ts";
 import { defaultOrder } from "../rules/options.ts";
-import type { ZenTrace } from "./story.ts";
+import type { ZenTrace } from "./collect-facts.ts";
 
 /** Whether the newest cluster state comes before the lowest id. */
 export function isByVersion(trace: ZenTrace): boolean {

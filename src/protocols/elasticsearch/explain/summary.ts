@@ -1,7 +1,7 @@
 import { withoutService } from "../../../compare/service-times.ts";
 import type { Summary } from "../../../compare/summary.ts";
+import { ownEvents, type ZenTrace } from "./collect-facts.ts";
 import { needIn } from "./explain.ts";
-import { ownEvents, type ZenTrace } from "./story.ts";
 
 /**
  * For comparisons. A round is one of pings: between two losses of a master, of whoever needed most of them. Who is told

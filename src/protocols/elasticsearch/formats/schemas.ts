@@ -1,7 +1,7 @@
 /** The shape of each event in a trace. */
 import * as v from "valibot";
-import { count, sid, sids, time as t } from "../../../trace/fields.ts";
-import { state } from "../../../trace/schema.ts";
+import { state } from "../../../trace/format/schema.ts";
+import { count, sid, sids, time as t } from "../../../trace/format/schema-fields.ts";
 
 export const schemas = [
   v.looseObject({

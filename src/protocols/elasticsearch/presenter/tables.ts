@@ -1,16 +1,16 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, CellLine } from "../../../render/document.ts";
+import type { Block, Cell, CellLine } from "../../../render/blocks.ts";
 import type { Signs } from "../../../render/style.ts";
-import { groupBy } from "../../../trace/group-by.ts";
-import type { Range } from "../../../trace/view.ts";
-import type { Section } from "../../presenter.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Range } from "../../../trace/view/trace-view.ts";
+import type { Section } from "../../api/presenter.ts";
+import { factsOf, ownEvents, type ZenStatement, type ZenTrace } from "../explain/collect-facts.ts";
 import type { RoundFact, ZenFact } from "../explain/facts.ts";
 import { sidesAt } from "../explain/masters.ts";
 import { versionsDecide } from "../explain/order.ts";
-import { factsOf, ownEvents, type ZenStatement, type ZenTrace } from "../explain/story.ts";
 import type { ZenEvent } from "../rules/events.ts";
-import { wordsOf, type ZenWords } from "./texts.ts";
+import { wordsOf, type ZenWords } from "./messages.ts";
 
 /** What came before, the rounds of pings, and who is master after them. */
 export function section(

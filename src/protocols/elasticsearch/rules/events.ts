@@ -1,5 +1,5 @@
 /** What happens to nodes, for the trace. */
-import type { ActorState } from "../../protocol.ts";
+import type { ActorState } from "../../../simulation/actors/protocol.ts";
 
 /** Why a node has no master, or no longer is one. */
 export type Reason =

@@ -1,5 +1,5 @@
-import type { Ensemble, Outcome, View } from "../../protocol.ts";
-import { inOrder } from "./choose.ts";
+import type { Ensemble, Outcome, View } from "../../../simulation/actors/protocol.ts";
+import { inOrder } from "./choose-master.ts";
 import type { ZenOptions } from "./options.ts";
 import { eligibleOf, isEligible, masterOf, type Node, stateOf } from "./state.ts";
 

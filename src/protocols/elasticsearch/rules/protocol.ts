@@ -1,4 +1,4 @@
-import type { Protocol } from "../../protocol.ts";
+import type { Protocol } from "../../../simulation/actors/protocol.ts";
 import type { ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";

@@ -1,5 +1,5 @@
+import type { ActorState, Address, Effect, Ensemble, Step } from "../../../simulation/actors/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
-import type { ActorState, Address, Effect, Ensemble, Step } from "../../protocol.ts";
 import type { Answers } from "./answers.ts";
 import type { Reason, ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./messages.ts";

@@ -1,7 +1,7 @@
-import type { Address, Input } from "../../protocol.ts";
+import type { Address, Input } from "../../../simulation/actors/protocol.ts";
 import { withoutAnswersOf } from "./answers.ts";
-import { findMaster } from "./choosing.ts";
 import * as faults from "./fault-detection.ts";
+import { findMaster } from "./find-master.ts";
 import { joinAgain, joined, joinRefused, joinsMissing, pingAgain, unjoined } from "./joining.ts";
 import type { ZenMessage } from "./messages.ts";
 import { answerPing, ask, hear, ping } from "./pinging.ts";

@@ -1,10 +1,10 @@
 /** A trace to what is told of it: the answer, then step by step. */
-import type { StepAction } from "../../../trace/events.ts";
-import { lineOf, viewOf } from "../../../trace/view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
-import { controllerPath } from "../rules/znodes.ts";
-import { sumOf } from "./alike.ts";
+import type { StepAction } from "../../../trace/format/events.ts";
+import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
+import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact, ReplicaState } from "./facts.ts";
+import { sumOf } from "./grouping.ts";
 import { chosenFacts, inSyncFacts } from "./partition-facts.ts";
 import { raceFacts } from "./race-facts.ts";
 import { leaderChanges } from "./records.ts";

@@ -1,7 +1,7 @@
 /** What is told of a trace of Kafka. */
-import type { StepAction } from "../../../trace/events.ts";
-import type { Why, WhyKept } from "../rules/events.ts";
-import type { Selector } from "../rules/selectors.ts";
+import type { StepAction } from "../../../trace/format/events.ts";
+import type { Why, WhyKept } from "../rules/model/events.ts";
+import type { Selector } from "../rules/model/selectors.ts";
 
 /** Partitions to which the same happened: how many, and the first of them. */
 export interface Alike {

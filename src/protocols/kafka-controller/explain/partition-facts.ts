@@ -1,10 +1,10 @@
 /** What one step makes of the partitions: those to which the same happens are told of together. */
 
-import { lineOf, viewOf } from "../../../trace/view.ts";
-import type { Statement } from "../../presenter.ts";
-import { stateOf, statePath } from "../rules/znodes.ts";
-import { alike, grouped, sumOf } from "./alike.ts";
+import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Statement } from "../../api/presenter.ts";
+import { stateOf, statePath } from "../rules/model/znodes.ts";
 import type { KafkaFact } from "./facts.ts";
+import { alike, grouped, sumOf } from "./grouping.ts";
 import type { AnyEvent, KafkaTrace, Placed } from "./trace.ts";
 
 type T = Statement<KafkaFact> & { readonly label?: string };

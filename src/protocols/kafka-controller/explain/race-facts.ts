@@ -1,10 +1,10 @@
 /** What happens at /controller in one step: who loses it, who is woken, who tries, who gets it. */
 
-import { type Range, viewOf } from "../../../trace/view.ts";
-import type { Statement } from "../../presenter.ts";
-import { controllerPath } from "../rules/znodes.ts";
-import { sumOf } from "./alike.ts";
+import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Statement } from "../../api/presenter.ts";
+import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact } from "./facts.ts";
+import { sumOf } from "./grouping.ts";
 import type { KafkaTrace, KafkaView, Placed } from "./trace.ts";
 
 type T = Statement<KafkaFact>;

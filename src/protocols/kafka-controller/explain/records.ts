@@ -1,5 +1,5 @@
 /** What becomes of records when a partition gets another leader: worked out from what leaders append and commit. */
-import { lineOf } from "../../../trace/view.ts";
+import { lineOf } from "../../../trace/view/trace-view.ts";
 import type { AnyEvent, Placed } from "./trace.ts";
 
 /** A partition has another leader, whose log is not the one that was there. */

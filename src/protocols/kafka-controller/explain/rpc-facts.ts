@@ -1,10 +1,10 @@
 /** What controllers tell brokers in one step, and what those refuse. */
 
-import { ascending } from "../../../trace/sids.ts";
-import { lineOf, viewOf } from "../../../trace/view.ts";
-import type { Statement } from "../../presenter.ts";
-import { grouped } from "./alike.ts";
+import { ascending } from "../../../trace/cluster/sids.ts";
+import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Statement } from "../../api/presenter.ts";
 import type { KafkaFact } from "./facts.ts";
+import { grouped } from "./grouping.ts";
 import type { AnyEvent, KafkaTrace, Placed } from "./trace.ts";
 
 type T = Statement<KafkaFact>;

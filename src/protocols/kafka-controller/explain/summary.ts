@@ -1,7 +1,7 @@
 import type { Summary } from "../../../compare/summary.ts";
-import { viewOf } from "../../../trace/view.ts";
-import { withoutZooKeeper } from "../../znodes/explain/service.ts";
-import { controllerPath } from "../rules/znodes.ts";
+import { viewOf } from "../../../trace/view/trace-view.ts";
+import { withoutZooKeeper } from "../../znodes/explain/outages.ts";
+import { controllerPath } from "../rules/model/znodes.ts";
 import { isUndecided, leaderChanges } from "./records.ts";
 import type { KafkaTrace } from "./trace.ts";
 

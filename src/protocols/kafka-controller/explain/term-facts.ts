@@ -1,7 +1,7 @@
 /** Who takes itself for the controller, and when nobody does, or two do. */
-import type { Leadership } from "../../../trace/leaderships.ts";
-import { type Range, viewOf } from "../../../trace/view.ts";
-import type { Statement } from "../../presenter.ts";
+import type { Leadership } from "../../../trace/view/leaderships.ts";
+import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Statement } from "../../api/presenter.ts";
 import { initialEpoch } from "../rules/initial-leader.ts";
 import type { KafkaFact } from "./facts.ts";
 import type { KafkaTrace } from "./trace.ts";

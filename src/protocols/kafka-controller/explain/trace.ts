@@ -1,8 +1,9 @@
 /** The events of a trace of Kafka, by type. */
-import type { Occurrence } from "../../../trace/occurrence.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../../trace/protocol-events.ts";
-import type { TraceView } from "../../../trace/view.ts";
-import type { KafkaEvent } from "../rules/events.ts";
+
+import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { KafkaEvent } from "../rules/model/events.ts";
 
 export type TracedEvent = KafkaEvent & { readonly t: number };
 export type AnyEvent = ProtocolEvent<TracedEvent>;

@@ -1,9 +1,9 @@
 /** What one step does to the records: written, committed, and what a new leader has of them. */
 
-import { lineOf, viewOf } from "../../../trace/view.ts";
-import type { Statement } from "../../presenter.ts";
-import { alike, grouped, sumOf } from "./alike.ts";
+import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Statement } from "../../api/presenter.ts";
 import type { KafkaFact } from "./facts.ts";
+import { alike, grouped, sumOf } from "./grouping.ts";
 import { type Change, committedLater, writtenIn } from "./records.ts";
 import type { KafkaTrace, Placed } from "./trace.ts";
 

@@ -1,9 +1,9 @@
 /** Whether the commands of a description's steps are about brokers and partitions that there are. */
-import type { PlacedFault } from "../../../problems/input-error.ts";
-import type { Cluster } from "../../../scenario/cluster.ts";
-import { formatPath, type Path } from "../../../scenario/description.ts";
-import { commandsAmong, unknownSids } from "../../../scenario/steps.ts";
-import { unknownWord } from "../../../scenario/suggest.ts";
+import type { PlacedFault } from "../../../errors/input-error.ts";
+import type { Cluster } from "../../../scenario/model/cluster.ts";
+import { formatPath, type Path } from "../../../scenario/model/description.ts";
+import { commandsAmong, unknownSids } from "../../../scenario/normalize/steps.ts";
+import { unknownWord } from "../../../text/did-you-mean.ts";
 
 /** Each name of a partition, and each sid, that is nobody's. */
 export function commandFaults({ steps, servers }: Cluster, partitions: readonly string[]): PlacedFault[] {

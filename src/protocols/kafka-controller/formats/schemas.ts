@@ -1,6 +1,6 @@
 /** Shapes of the events of a trace. */
 import * as v from "valibot";
-import { count, sid, sids, time as t } from "../../../trace/fields.ts";
+import { count, sid, sids, time as t } from "../../../trace/format/schema-fields.ts";
 import { znodeSchemas } from "../../znodes/formats/schemas.ts";
 
 const partition = v.string();

@@ -1,22 +1,22 @@
 /** The board: who has /controller, and below it whom the controller made the partitions' leaders. */
-import { type Range, type TraceView, viewOf } from "../../../trace/view.ts";
+import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Presenter } from "../../api/presenter.ts";
 import { protocolBoard } from "../../board/board.ts";
-import type { OwnRow } from "../../board/part.ts";
-import type { Presenter } from "../../presenter.ts";
-import { sentencesBelow } from "../../znodes/presenter/board/below.ts";
+import type { OwnRow } from "../../board/board-extension.ts";
 import { runningCell } from "../../znodes/presenter/board/cells.ts";
+import { sentencesBelow } from "../../znodes/presenter/board/footer.ts";
 import { ownerAt, znodeRows } from "../../znodes/presenter/board/leader-znode.ts";
 import type { ZnodeBoardWords } from "../../znodes/presenter/en/board.ts";
-import { znodeTextsOf } from "../../znodes/presenter/texts.ts";
-import { grouped } from "../explain/alike.ts";
+import { znodeTextsOf } from "../../znodes/presenter/messages.ts";
 import { explain } from "../explain/explain.ts";
 import type { KafkaFact } from "../explain/facts.ts";
+import { grouped } from "../explain/grouping.ts";
 import type { AnyEvent, TracedEvent } from "../explain/trace.ts";
 import { initialEpoch } from "../rules/initial-leader.ts";
-import { controllerPath } from "../rules/znodes.ts";
+import { controllerPath } from "../rules/model/znodes.ts";
+import { textsOf } from "./messages.ts";
 import { partitionBoard } from "./partition-board.ts";
-import { short } from "./short.ts";
-import { textsOf } from "./texts.ts";
+import { short } from "./short-explanation.ts";
 
 export const board: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (trace, options) => {
   const { language } = options;

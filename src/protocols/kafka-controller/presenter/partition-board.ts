@@ -2,14 +2,14 @@
 
 import { boardWordsOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
+import type { Block } from "../../../render/blocks.ts";
 import type { Board, BoardCell, BoardRow } from "../../../render/board/board.ts";
-import { clean } from "../../../render/clean.ts";
-import type { Block } from "../../../render/document.ts";
-import { sidsOf } from "../../../trace/sids.ts";
-import { type Segment, viewOf } from "../../../trace/view.ts";
+import { clean } from "../../../text/sanitize.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { type Segment, viewOf } from "../../../trace/view/trace-view.ts";
 import type { AnyEvent, KafkaTrace } from "../explain/trace.ts";
-import type { ShortKafkaWords } from "./en/short.ts";
-import { textsOf } from "./texts.ts";
+import type { ShortKafkaWords } from "./en/explain-short.ts";
+import { textsOf } from "./messages.ts";
 
 /** More partitions than these are counted. */
 const most = 4;

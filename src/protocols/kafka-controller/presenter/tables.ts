@@ -1,18 +1,18 @@
 /** One step of a trace as tables: the race, the partitions before and after, and what else is to be known. */
 
 import type { Language } from "../../../locales/languages.ts";
-import { clean } from "../../../render/clean.ts";
-import type { Block, Cell } from "../../../render/document.ts";
+import type { Block, Cell } from "../../../render/blocks.ts";
 import type { Signs } from "../../../render/style.ts";
-import { sidsOf } from "../../../trace/sids.ts";
-import { lineOf, type Range, viewOf } from "../../../trace/view.ts";
-import type { Section } from "../../presenter.ts";
-import { grouped, sumOf } from "../explain/alike.ts";
+import { clean } from "../../../text/sanitize.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { lineOf, type Range, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Section } from "../../api/presenter.ts";
+import { grouped, sumOf } from "../explain/grouping.ts";
 import { leaderChanges, writtenIn } from "../explain/records.ts";
 import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/trace.ts";
-import { controllerPath } from "../rules/znodes.ts";
-import type { TableWords } from "./en/table-words.ts";
-import { textsOf } from "./texts.ts";
+import { controllerPath } from "../rules/model/znodes.ts";
+import type { TableWords } from "./en/table-messages.ts";
+import { textsOf } from "./messages.ts";
 
 /** Up to so many partitions each has a row; of more, the first few have. */
 const maxRows = 12;

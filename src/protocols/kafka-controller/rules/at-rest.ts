@@ -1,9 +1,9 @@
-import type { Ensemble, View } from "../../protocol.ts";
+import type { Ensemble, View } from "../../../simulation/actors/protocol.ts";
 import { keepSessions } from "../../znodes/rules/at-rest.ts";
 import { fetchEveryMs } from "./follower.ts";
-import type { Options } from "./options.ts";
+import type { Options } from "./model/options.ts";
+import type { Broker, Replica } from "./model/state.ts";
 import type { Service } from "./service.ts";
-import type { Broker, Replica } from "./state.ts";
 
 /**
  * Whether every broker that runs is registered, the controller has nothing to do, every in-sync replica runs and fetches

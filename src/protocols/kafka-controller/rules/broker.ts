@@ -1,7 +1,8 @@
 /** One broker: what it is given goes to the race for /controller, to the controller that it may be, or to its replicas. */
-import type { Address, Input, Step } from "../../protocol.ts";
+import type { Address, Input, Step } from "../../../simulation/actors/protocol.ts";
 import { type Client, clientStep } from "../../znodes/rules/client.ts";
 import type { Reply } from "../../znodes/rules/messages.ts";
+import { askToLeave, leaveAgain, leaveAnswered, leaveTimer } from "./controlled-shutdown.ts";
 import { addTask, brokerRead, brokersListed, partitionRead, partitionWritten } from "./controller.ts";
 import {
   controllerRead,
@@ -13,16 +14,15 @@ import {
   registrationAnswered,
   sessionLost,
 } from "./election.ts";
-import type { KafkaEvent, StateEvent } from "./events.ts";
 import { fetchAgain, fetched, leaderGone } from "./follower.ts";
 import { brokerWithLeader } from "./initial-leader.ts";
 import { answer, append, fetchReceived, followerLags, isrWritten, lagTimer } from "./leader.ts";
-import { askToLeave, leaveAgain, leaveAnswered, leaveTimer } from "./leaving.ts";
-import type { BrokerMessage, KafkaMessage } from "./messages.ts";
-import { logOf } from "./replica-log.ts";
+import type { KafkaEvent, StateEvent } from "./model/events.ts";
+import type { BrokerMessage, KafkaMessage } from "./model/messages.ts";
+import { logOf } from "./model/replica-log.ts";
+import { type Broker, become, type Draft, downBroker, type KafkaEffect, takeWriter } from "./model/state.ts";
+import { brokerOf, brokersPath, controllerEpochPath, controllerPath, partitionOf } from "./model/znodes.ts";
 import { rpcReceived } from "./replicas.ts";
-import { type Broker, become, type Draft, downBroker, type KafkaEffect, takeWriter } from "./state.ts";
-import { brokerOf, brokersPath, controllerEpochPath, controllerPath, partitionOf } from "./znodes.ts";
 
 type BrokerStep = Step<Broker, KafkaMessage, KafkaEvent | StateEvent>;
 

@@ -6,11 +6,11 @@
  * Kafka, which goes on in a new session, needs a check of /controller_epoch with every write for that (2.1 and later).
  */
 import type { Reply, Znode } from "../../znodes/rules/messages.ts";
-import { SpreadMap } from "../../znodes/rules/spread-map.ts";
-import { decide } from "./decide.ts";
+import { SpreadMap } from "../../znodes/rules/sharded-map.ts";
+import { decide } from "./decide-partition-state.ts";
+import { ask, askState, type Controller, type Draft, type Task, tell, type Work } from "./model/state.ts";
+import { brokerPath, brokersPath, partitionOf, stateData, stateOf, statePath } from "./model/znodes.ts";
 import { tellBrokers } from "./rpc.ts";
-import { ask, askState, type Controller, type Draft, type Task, tell, type Work } from "./state.ts";
-import { brokerPath, brokersPath, partitionOf, stateData, stateOf, statePath } from "./znodes.ts";
 
 const nothingDone = { found: new Map(), asked: SpreadMap.empty, dropped: [], changed: [], kept: [] };
 

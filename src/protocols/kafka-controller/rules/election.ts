@@ -3,11 +3,11 @@
  * creates the znode and then raises /controller_epoch, if it is still as it read it; from 2.1 on both are one transaction.
  */
 import type { Reply, Znode } from "../../znodes/rules/messages.ts";
-import { SpreadMap } from "../../znodes/rules/spread-map.ts";
+import { SpreadMap } from "../../znodes/rules/sharded-map.ts";
+import { askToLeave, stop } from "./controlled-shutdown.ts";
 import { addTask } from "./controller.ts";
-import { askToLeave, stop } from "./leaving.ts";
-import { ask, become, type Draft, tell } from "./state.ts";
-import { brokerPath, controllerEpochPath, controllerPath } from "./znodes.ts";
+import { ask, become, type Draft, tell } from "./model/state.ts";
+import { brokerPath, controllerEpochPath, controllerPath } from "./model/znodes.ts";
 
 /** A session is new: nothing of an earlier one is left. */
 export function register(draft: Draft): void {

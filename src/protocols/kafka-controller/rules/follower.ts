@@ -1,7 +1,7 @@
 /** A follower fetches (ReplicaFetcherThread). */
-import type { Fetched, ToldPartition, Wanted } from "./messages.ts";
-import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./replica-log.ts";
-import { type Broker, type Draft, type KafkaEffect, type Replica, tell } from "./state.ts";
+import type { Fetched, ToldPartition, Wanted } from "./model/messages.ts";
+import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
+import { type Broker, type Draft, type KafkaEffect, type Replica, tell } from "./model/state.ts";
 
 /** So long a leader holds a fetch that it has nothing for (replica.fetch.wait.max.ms). */
 export const fetchEveryMs = 500;

@@ -1,16 +1,16 @@
 /** What all are before the first step, when one of them is the controller. */
 
+import type { Ensemble } from "../../../simulation/actors/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
-import type { Ensemble } from "../../protocol.ts";
 import { clientWithLeader } from "../../znodes/rules/client.ts";
-import { SpreadMap } from "../../znodes/rules/spread-map.ts";
+import { SpreadMap } from "../../znodes/rules/sharded-map.ts";
 import { initialSession } from "../../znodes/rules/store.ts";
 import { fetchEveryMs } from "./follower.ts";
-import type { Options, Partition } from "./options.ts";
-import { logOf } from "./replica-log.ts";
-import { selectOffline, withoutReplicas } from "./selectors.ts";
-import type { Broker, Controller, KafkaEffect, Replica } from "./state.ts";
-import { controllerEpochPath, type Stored, statePath } from "./znodes.ts";
+import type { Options, Partition } from "./model/options.ts";
+import { logOf } from "./model/replica-log.ts";
+import { selectOffline, withoutReplicas } from "./model/selectors.ts";
+import type { Broker, Controller, KafkaEffect, Replica } from "./model/state.ts";
+import { controllerEpochPath, type Stored, statePath } from "./model/znodes.ts";
 
 /** The epoch of the controller before the first step; 0 is that of none. */
 export const initialEpoch = 1;

@@ -1,9 +1,9 @@
 /** What a partition's leader does: it appends, answers fetches, and keeps the in-sync replicas (kafka.cluster.Partition). */
 import type { Znode } from "../../znodes/rules/messages.ts";
-import type { Fetched, ToldPartition, Wanted } from "./messages.ts";
-import { appendRecords, partingFrom, recordsFrom } from "./replica-log.ts";
-import { askState, type Broker, type Draft, type KafkaEffect, type Led, type Replica, tell } from "./state.ts";
-import { partitionOf, stateData, statePath } from "./znodes.ts";
+import type { Fetched, ToldPartition, Wanted } from "./model/messages.ts";
+import { appendRecords, partingFrom, recordsFrom } from "./model/replica-log.ts";
+import { askState, type Broker, type Draft, type KafkaEffect, type Led, type Replica, tell } from "./model/state.ts";
+import { partitionOf, stateData, statePath } from "./model/znodes.ts";
 
 /** It leads the partition from now on (Partition.makeLeader). */
 export function lead(draft: Draft, replica: Replica, told: ToldPartition): Replica {

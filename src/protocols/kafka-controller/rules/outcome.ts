@@ -1,8 +1,8 @@
-import type { Ensemble, Outcome, View } from "../../protocol.ts";
-import type { Options } from "./options.ts";
+import type { Ensemble, Outcome, View } from "../../../simulation/actors/protocol.ts";
+import type { Options } from "./model/options.ts";
+import type { Broker } from "./model/state.ts";
+import { controllerPath, stateOf, statePath } from "./model/znodes.ts";
 import type { Service } from "./service.ts";
-import type { Broker } from "./state.ts";
-import { controllerPath, stateOf, statePath } from "./znodes.ts";
 
 /**
  * The controller is who has /controller, knows so, and runs within reach of ZooKeeper. Any broker that runs

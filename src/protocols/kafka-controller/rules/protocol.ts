@@ -6,16 +6,16 @@
  * controller itself, not by way of /admin in ZooKeeper; a leader does not tell the controller of new in-sync replicas
  * (/isr_change_notification), which reads a partition before it decides on it.
  */
-import type { Address, Ensemble, Input, Protocol } from "../../protocol.ts";
+import type { Address, Ensemble, Input, Protocol } from "../../../simulation/actors/protocol.ts";
 import { atRest } from "./at-rest.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
-import type { KafkaEvent, StateEvent } from "./events.ts";
 import { countsAtFirst, replicasAtFirst } from "./initial-leader.ts";
-import type { KafkaMessage } from "./messages.ts";
-import type { Options } from "./options.ts";
+import type { KafkaEvent, StateEvent } from "./model/events.ts";
+import type { KafkaMessage } from "./model/messages.ts";
+import type { Options } from "./model/options.ts";
+import { type Broker, downBroker } from "./model/state.ts";
 import { outcome } from "./outcome.ts";
 import { type Service, serviceAtFirst, serviceStep } from "./service.ts";
-import { type Broker, downBroker } from "./state.ts";
 
 type Actor = Broker | Service;
 

@@ -1,8 +1,8 @@
 /** What a broker makes of a controller's RPCs (ReplicaManager.becomeLeaderOrFollower, stopReplicas). */
 import { follow, wantFrom } from "./follower.ts";
 import { lead } from "./leader.ts";
-import type { ControllerRpc, ToldPartition } from "./messages.ts";
-import { type Draft, type Replica, tell } from "./state.ts";
+import type { ControllerRpc, ToldPartition } from "./model/messages.ts";
+import { type Draft, type Replica, tell } from "./model/state.ts";
 
 const unheard: Replica = {
   ...{ log: { end: 0, epochs: [] }, highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null },

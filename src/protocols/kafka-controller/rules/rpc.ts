@@ -1,7 +1,7 @@
 /** How the controller tells the brokers (ControllerChannelManager, ControllerBrokerRequestBatch). */
-import type { ControllerRpc, ToldPartition } from "./messages.ts";
-import type { Controller, Draft, Work } from "./state.ts";
-import { statePath } from "./znodes.ts";
+import type { ControllerRpc, ToldPartition } from "./model/messages.ts";
+import type { Controller, Draft, Work } from "./model/state.ts";
+import { statePath } from "./model/znodes.ts";
 
 /**
  * What a task came to: LeaderAndIsr to the replicas of what changed, UpdateMetadata to all. A new controller tells

@@ -1,11 +1,11 @@
 /** The ZooKeeper service with what brokers keep there. */
-import type { Address, Ensemble, Input, Step } from "../../protocol.ts";
+import type { Address, Ensemble, Input, Step } from "../../../simulation/actors/protocol.ts";
 import type { Store } from "../../znodes/rules/draft.ts";
 import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
-import type { KafkaEvent, StateEvent } from "./events.ts";
 import { countsAtFirst, initialEpoch, persistentPaths, storedAtFirst } from "./initial-leader.ts";
-import type { KafkaMessage } from "./messages.ts";
-import type { Options } from "./options.ts";
+import type { KafkaEvent, StateEvent } from "./model/events.ts";
+import type { KafkaMessage } from "./model/messages.ts";
+import type { Options } from "./model/options.ts";
 import {
   brokerPath,
   brokersPath,
@@ -15,7 +15,7 @@ import {
   stateData,
   stateOf,
   statePath,
-} from "./znodes.ts";
+} from "./model/znodes.ts";
 
 export interface Service {
   readonly kind: "service";

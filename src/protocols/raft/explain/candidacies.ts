@@ -1,7 +1,7 @@
-import type { Statement } from "../../presenter.ts";
+import type { Statement } from "../../api/presenter.ts";
+import type { Candidacy, Of, Step, Story } from "./analyze-run.ts";
 import type { Answer, RaftFact } from "./facts.ts";
 import { type Likewise, roundsOf, sorted, votesOf } from "./rounds.ts";
-import type { Candidacy, Of, Step, Story } from "./story.ts";
 
 type Told = Statement<RaftFact>;
 

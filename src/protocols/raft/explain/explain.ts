@@ -1,14 +1,14 @@
-import type { Occurrence } from "../../../trace/occurrence.ts";
-import { ascending, sidsOf } from "../../../trace/sids.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
+import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
 import { endOf } from "../rules/log.ts";
+import { type Candidacy, type Of, ofType, type RaftTrace, type Step, type Story, storyOf } from "./analyze-run.ts";
 import { elections } from "./candidacies.ts";
 import type { RaftFact } from "./facts.ts";
-import { late, lateWins, wonLate } from "./late.ts";
+import { late, lateWins, wonLate } from "./late-votes.ts";
 import { logs } from "./log-facts.ts";
-import { slow } from "./slow.ts";
-import { type Candidacy, type Of, ofType, type RaftTrace, type Step, type Story, storyOf } from "./story.ts";
-import { whyNot } from "./why-not.ts";
+import { whyNot } from "./losses.ts";
+import { slow } from "./slow-network.ts";
 
 type Told = Statement<RaftFact>;
 

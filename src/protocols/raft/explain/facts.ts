@@ -1,4 +1,4 @@
-import type { StepAction } from "../../../trace/events.ts";
+import type { StepAction } from "../../../trace/format/events.ts";
 import type { BallotReason } from "../rules/events.ts";
 import type { End } from "../rules/log.ts";
 

@@ -1,9 +1,9 @@
-import { sidsIn } from "../../../trace/leadership-tracker.ts";
-import { ascending } from "../../../trace/sids.ts";
-import type { Statement } from "../../presenter.ts";
+import { ascending } from "../../../trace/cluster/sids.ts";
+import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import type { Statement } from "../../api/presenter.ts";
 import { after, type End, endOf, isUpToDate, type Log, lengthOf, sharedBy, termAt } from "../rules/log.ts";
+import { ofType, type Step, type Story } from "./analyze-run.ts";
 import type { RaftFact } from "./facts.ts";
-import { ofType, type Step, type Story } from "./story.ts";
 
 type Told = Statement<RaftFact>;
 

@@ -1,8 +1,8 @@
-import { maxOf, minOf } from "../../../trace/extremes.ts";
-import type { Occurrence } from "../../../trace/occurrence.ts";
-import type { AnyEvent } from "../../../trace/protocol-events.ts";
-import { ascending } from "../../../trace/sids.ts";
-import type { Candidacy, Step, Story } from "./story.ts";
+import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
+import { ascending } from "../../../trace/cluster/sids.ts";
+import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Candidacy, Step, Story } from "./analyze-run.ts";
 
 /** Candidacies for one term, or questions before it. */
 export interface Round {

@@ -1,7 +1,7 @@
 import { withoutService } from "../../../compare/service-times.ts";
 import type { Summary } from "../../../compare/summary.ts";
-import { needsOf } from "./service.ts";
-import type { RaftTrace } from "./story.ts";
+import type { RaftTrace } from "./analyze-run.ts";
+import { needsOf } from "./availability.ts";
 import { fateOf } from "./writes.ts";
 
 /** What a comparison takes from a trace. */

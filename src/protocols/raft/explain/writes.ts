@@ -1,5 +1,5 @@
 import type { Summary } from "../../../compare/summary.ts";
-import { committedBefore, initialTerm } from "../rules/begin.ts";
+import { committedBefore, initialTerm } from "../rules/initial-state.ts";
 import { emptyLog, type Log, lengthOf, sharedBy, upTo } from "../rules/log.ts";
 import {
   changeOf,
@@ -11,7 +11,7 @@ import {
   type TimedRaftEvent,
   upAtFirst,
   wipe,
-} from "./story.ts";
+} from "./analyze-run.ts";
 
 /** Entries of which no leader has said that they are committed: those of a log from `first` on. */
 interface Pending {

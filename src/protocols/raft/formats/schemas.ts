@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { nonNegativeInteger, sid, time as t } from "../../../trace/fields.ts";
+import { nonNegativeInteger, sid, time as t } from "../../../trace/format/schema-fields.ts";
 
 const term = nonNegativeInteger("Raft's term");
 const index = nonNegativeInteger("place in the log, from 1");

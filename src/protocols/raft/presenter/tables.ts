@@ -1,13 +1,11 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, CellLine, Table } from "../../../render/document.ts";
+import type { Block, Cell, CellLine, Table } from "../../../render/blocks.ts";
 import type { Signs } from "../../../render/style.ts";
-import { condensedAbove } from "../../../trace/condensed.ts";
-import { groupBy } from "../../../trace/group-by.ts";
-import type { Occurrence } from "../../../trace/occurrence.ts";
-import type { Section } from "../../presenter.ts";
-import { late, wonLate } from "../explain/late.ts";
-import { type Likewise, type Round, roundsOf, sorted, votesOf } from "../explain/rounds.ts";
+import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Section } from "../../api/presenter.ts";
 import {
   type Candidacy,
   type Member,
@@ -18,10 +16,12 @@ import {
   type Story,
   storyOf,
   type TimedRaftEvent,
-} from "../explain/story.ts";
+} from "../explain/analyze-run.ts";
+import { late, wonLate } from "../explain/late-votes.ts";
+import { type Likewise, type Round, roundsOf, sorted, votesOf } from "../explain/rounds.ts";
 import { after, type End, endOf, type Log, sharedBy } from "../rules/log.ts";
-import type { RaftTables } from "./en/words.ts";
-import { textsOf } from "./texts.ts";
+import type { RaftTables } from "./en/explain-full.ts";
+import { textsOf } from "./messages.ts";
 
 interface Context {
   readonly step: Step;

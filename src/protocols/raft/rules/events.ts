@@ -1,4 +1,4 @@
-import type { ActorState } from "../../protocol.ts";
+import type { ActorState } from "../../../simulation/actors/protocol.ts";
 import type { Log } from "./log.ts";
 
 /** Why a vote was given or refused. */

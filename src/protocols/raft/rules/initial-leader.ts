@@ -1,4 +1,4 @@
-import { committedBefore, initialTerm } from "./begin.ts";
+import { committedBefore, initialTerm } from "./initial-state.ts";
 import { emptyLog, type Log, lengthOf, sharedBy } from "./log.ts";
 import type { Config, Progress } from "./server.ts";
 import type { Turn } from "./turn.ts";

@@ -1,4 +1,4 @@
-import type { Ensemble, Outcome, View } from "../../protocol.ts";
+import type { Ensemble, Outcome, View } from "../../../simulation/actors/protocol.ts";
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
 import { isVoter, type RaftOptions, type Server, stateOf } from "./server.ts";
 

@@ -1,6 +1,6 @@
-import type { Protocol } from "../../protocol.ts";
-import { begin } from "./begin.ts";
+import type { Protocol } from "../../../simulation/actors/protocol.ts";
 import type { RaftEvent } from "./events.ts";
+import { begin } from "./initial-state.ts";
 import { emptyLog } from "./log.ts";
 import type { RaftMessage } from "./messages.ts";
 import { atRest, outcome, status } from "./outcome.ts";

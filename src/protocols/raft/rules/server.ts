@@ -1,4 +1,4 @@
-import type { ActorState } from "../../protocol.ts";
+import type { ActorState } from "../../../simulation/actors/protocol.ts";
 import type { Log } from "./log.ts";
 
 /** What a cluster description says to Raft alone, every default filled in. */

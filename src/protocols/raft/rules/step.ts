@@ -1,7 +1,7 @@
-import type { Input, Step } from "../../protocol.ts";
+import type { Input, Step } from "../../../simulation/actors/protocol.ts";
 import { electionTimeout, learnTerm, voteAnswered, voteRequested } from "./election.ts";
 import type { RaftEvent } from "./events.ts";
-import { entriesCame } from "./follow.ts";
+import { entriesCame } from "./follower.ts";
 import { startWithLeader } from "./initial-leader.ts";
 import type { RaftMessage } from "./messages.ts";
 import { countAnswers, disconnected, entriesAnswered, heartbeat, release, write } from "./replication.ts";

@@ -1,4 +1,4 @@
-import type { Address, Effect } from "../../protocol.ts";
+import type { Address, Effect } from "../../../simulation/actors/protocol.ts";
 import type { RaftEvent } from "./events.ts";
 import type { RaftMessage } from "./messages.ts";
 import { isVain, isVoter, type Role, type Server, stateOf } from "./server.ts";

@@ -1,8 +1,8 @@
 import type { Summary } from "../../../compare/summary.ts";
-import { type Step, viewOf } from "../../../trace/view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
+import { type Step, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
 import { expirations, gapsIn, inOrder, learnings, overlapsAndGuard } from "../../znodes/explain/facts.ts";
-import { withoutZooKeeper } from "../../znodes/explain/service.ts";
+import { withoutZooKeeper } from "../../znodes/explain/outages.ts";
 import {
   partitionsOf,
   type RaceFact,

@@ -1,5 +1,5 @@
-import type { ProtocolTrace } from "../../../trace/protocol-events.ts";
-import type { Section } from "../../presenter.ts";
+import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { Section } from "../../api/presenter.ts";
 import type { SessionFact } from "../../znodes/explain/facts.ts";
 import { leaderPath, type RaceEvent } from "../rules/types.ts";
 

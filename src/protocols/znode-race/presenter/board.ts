@@ -1,16 +1,16 @@
 /** The board: whose znode it is, the herd that its end wakes, and the race for the next one. */
-import { viewOf } from "../../../trace/view.ts";
+import { viewOf } from "../../../trace/view/trace-view.ts";
+import { type Presenter, titleOfLeader } from "../../api/presenter.ts";
 import { protocolBoard } from "../../board/board.ts";
-import { type Presenter, titleOfLeader } from "../../presenter.ts";
-import { sentencesBelow } from "../../znodes/presenter/board/below.ts";
 import { runningCell } from "../../znodes/presenter/board/cells.ts";
+import { sentencesBelow } from "../../znodes/presenter/board/footer.ts";
 import { ownerAt, znodeRows } from "../../znodes/presenter/board/leader-znode.ts";
-import { znodeTextsOf } from "../../znodes/presenter/texts.ts";
+import { znodeTextsOf } from "../../znodes/presenter/messages.ts";
 import { explain } from "../explain/explain.ts";
 import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/facts.ts";
 import { leaderPath } from "../rules/types.ts";
-import { short } from "./short.ts";
-import { textsOf } from "./texts.ts";
+import { textsOf } from "./messages.ts";
+import { short } from "./short-explanation.ts";
 
 /** Sentences below the board. That a session ends which holds nothing changes nothing. */
 function isTold(fact: RaceFact): boolean {

@@ -1,12 +1,12 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell } from "../../../render/document.ts";
+import type { Block, Cell } from "../../../render/blocks.ts";
 import type { Signs } from "../../../render/style.ts";
-import type { Section } from "../../presenter.ts";
+import type { Section } from "../../api/presenter.ts";
 import { partitionsOf, type RaceTrace, type Tally, type TracedRaceEvent, tallyOf } from "../explain/facts.ts";
 import { leaderPath } from "../rules/types.ts";
-import type { Row } from "./en/words.ts";
-import { textsOf } from "./texts.ts";
+import type { Row } from "./en/explain-full.ts";
+import { textsOf } from "./messages.ts";
 
 interface Line {
   readonly t: number;

@@ -2,7 +2,7 @@
  * A replica in the naive way: it watches one ephemeral znode for each partition, and when that goes it tries to create
  * it, as all others do (the pattern that ZooKeeper's recipes warn of under "herd effect").
  */
-import type { Input } from "../../protocol.ts";
+import type { Input } from "../../../simulation/actors/protocol.ts";
 import { clientStep, clientWithLeader, type News } from "../../znodes/rules/client.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
 import { initialSession } from "../../znodes/rules/store.ts";

@@ -1,4 +1,4 @@
-import type { Address, Ensemble, Input, Outcome, Protocol, View } from "../../protocol.ts";
+import type { Address, Ensemble, Input, Outcome, Protocol, View } from "../../../simulation/actors/protocol.ts";
 import { keepSessions } from "../../znodes/rules/at-rest.ts";
 import { newClient } from "../../znodes/rules/client.ts";
 import { pingEveryMs } from "../../znodes/rules/sessions.ts";

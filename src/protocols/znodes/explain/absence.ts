@@ -1,7 +1,8 @@
 /** Why a server takes no part, as far as every protocol that asks ZooKeeper knows it. */
-import { sidsIn } from "../../../trace/leadership-tracker.ts";
-import type { AnyEvent } from "../../../trace/protocol-events.ts";
-import type { TraceView } from "../../../trace/view.ts";
+
+import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
+import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
 
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
 

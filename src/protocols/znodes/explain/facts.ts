@@ -1,9 +1,9 @@
 /** Facts that the explanations of all recipes share: what became of sessions, and who led at once. */
-import type { StepAction } from "../../../trace/events.ts";
-import type { Leadership } from "../../../trace/leaderships.ts";
-import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/protocol-events.ts";
-import { type Range, type Step, viewOf } from "../../../trace/view.ts";
-import type { Statement } from "../../presenter.ts";
+import type { StepAction } from "../../../trace/format/events.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { Leadership } from "../../../trace/view/leaderships.ts";
+import { type Range, type Step, viewOf } from "../../../trace/view/trace-view.ts";
+import type { Statement } from "../../api/presenter.ts";
 import type { ZnodeEvent } from "../rules/events.ts";
 
 export type Timed<E> = E & { readonly t: number };

@@ -1,6 +1,6 @@
 /** Shapes of what happens at the ZooKeeper service, for the traces of protocols that use it. */
 import * as v from "valibot";
-import { count, sid, time as t } from "../../../trace/fields.ts";
+import { count, sid, time as t } from "../../../trace/format/schema-fields.ts";
 
 export const znodeSchemas = [
   v.looseObject({

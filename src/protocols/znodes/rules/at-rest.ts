@@ -1,4 +1,4 @@
-import type { View } from "../../protocol.ts";
+import type { View } from "../../../simulation/actors/protocol.ts";
 import type { Client } from "./client.ts";
 import type { Store } from "./draft.ts";
 import { pingEveryMs, readTimeoutMs } from "./sessions.ts";

@@ -2,7 +2,7 @@
  * The client's half of a session (ClientCnxn): it connects, pings, and notices when it hears nothing more of the service.
  * A recipe hands every input to `clientStep` first, and then does what its own rules say to the news and the reply.
  */
-import type { Effect, Input, Message } from "../../protocol.ts";
+import type { Effect, Input, Message } from "../../../simulation/actors/protocol.ts";
 import type { Reply, Request } from "./messages.ts";
 import { leftSincePing, pingEveryMs, readTimeoutMs, sincePing } from "./sessions.ts";
 

@@ -1,7 +1,7 @@
-import type { Effect, Step } from "../../protocol.ts";
+import type { Effect, Step } from "../../../simulation/actors/protocol.ts";
 import type { ZnodeEvent } from "./events.ts";
 import type { Reply, Znode } from "./messages.ts";
-import type { SpreadMap } from "./spread-map.ts";
+import type { SpreadMap } from "./sharded-map.ts";
 import type { Watches } from "./watches.ts";
 
 export interface Session {

@@ -1,5 +1,5 @@
 /** What clients ask of the service. */
-import type { Message } from "../../protocol.ts";
+import type { Message } from "../../../simulation/actors/protocol.ts";
 import { type Draft, reply, tell } from "./draft.ts";
 import type { ZnodeEvent } from "./events.ts";
 import type { Reply, Request } from "./messages.ts";

@@ -3,12 +3,12 @@
  * ensemble's own elections, is left out, and so is SessionTrackerImpl's rounding: there a session may last up to one
  * tickTime longer than its timeout.
  */
-import type { Input, Message } from "../../protocol.ts";
+import type { Input, Message } from "../../../simulation/actors/protocol.ts";
 import { draftOf, type Store, type StoreEffect, type StoreStep, stepOf } from "./draft.ts";
 import type { Request } from "./messages.ts";
 import { isRequest, serve } from "./requests.ts";
 import { disconnect, endSession, leftSincePing, sincePing, timerOf, timerPrefix, touch } from "./sessions.ts";
-import { SpreadMap } from "./spread-map.ts";
+import { SpreadMap } from "./sharded-map.ts";
 import { addWatch, addZnode } from "./tree.ts";
 import { noWatches } from "./watches.ts";
 

@@ -1,4 +1,4 @@
-import { SpreadMap } from "./spread-map.ts";
+import { SpreadMap } from "./sharded-map.ts";
 
 /** Watches by path, in the order in which they were set; a session has one on a path, or none (WatchManager.watchTable). */
 export type Watches = SpreadMap<readonly number[]>;

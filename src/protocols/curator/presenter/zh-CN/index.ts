@@ -1,7 +1,7 @@
 /** What Curator says about itself, in simplified Chinese. */
 import type { CuratorTexts } from "../en/index.ts";
-import { zhCN as short } from "./short.ts";
-import { zhCN as words } from "./words.ts";
+import { zhCN as words } from "./explain-full.ts";
+import { zhCN as short } from "./explain-short.ts";
 
 export const texts: CuratorTexts = { short, words };
 

@@ -1,13 +1,13 @@
-import type { Block } from "../../../../render/document.ts";
-import { viewOf } from "../../../../trace/view.ts";
+import type { Block } from "../../../../render/blocks.ts";
+import { viewOf } from "../../../../trace/view/trace-view.ts";
+import type { BoardOptions } from "../../../api/presenter.ts";
 import { protocolBoard } from "../../../board/board.ts";
-import type { BoardOptions } from "../../../presenter.ts";
+import type { ZenTrace } from "../../explain/collect-facts.ts";
 import { eligibleIn, explain, needIn } from "../../explain/explain.ts";
 import { sidesAt } from "../../explain/masters.ts";
 import { isByVersion } from "../../explain/order.ts";
-import type { ZenTrace } from "../../explain/story.ts";
 import type { ZenBoardWords } from "../en/board.ts";
-import { textsOf } from "../texts.ts";
+import { textsOf } from "../messages.ts";
 import { attemptRows, choiceText } from "./rows.ts";
 
 /** An election of masters on one screen: a row an attempt, and why it came so. */

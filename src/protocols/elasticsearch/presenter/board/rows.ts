@@ -1,8 +1,8 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
-import type { Occurrence } from "../../../../trace/occurrence.ts";
-import type { Range } from "../../../../trace/view.ts";
-import type { OwnRow } from "../../../board/part.ts";
-import { ownEvents, type ZenTrace } from "../../explain/story.ts";
+import type { Occurrence } from "../../../../trace/view/occurrence.ts";
+import type { Range } from "../../../../trace/view/trace-view.ts";
+import type { OwnRow } from "../../../board/board-extension.ts";
+import { ownEvents, type ZenTrace } from "../../explain/collect-facts.ts";
 import type { Pinged } from "../../rules/events.ts";
 import type { ZenBoardWords } from "../en/board.ts";
 

@@ -1,5 +1,5 @@
 import { duration, form, plural, shortServers } from "../../../../locales/en/grammar.ts";
-import type { ShortWords } from "../../../presenter.ts";
+import type { ShortWords } from "../../../api/presenter.ts";
 import type { ZenFact } from "../../explain/facts.ts";
 
 const givenUp = {

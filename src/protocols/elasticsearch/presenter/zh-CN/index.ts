@@ -1,8 +1,8 @@
 /** What Elasticsearch says about itself, in simplified Chinese. */
 import type { ZenTexts } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
-import { zhCN as short } from "./short.ts";
-import { zhCN as words } from "./words.ts";
+import { zhCN as words } from "./explain-full.ts";
+import { zhCN as short } from "./explain-short.ts";
 
 export const texts: ZenTexts = { board, short, words };
 

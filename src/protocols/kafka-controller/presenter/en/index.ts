@@ -1,6 +1,7 @@
 /** What Kafka says about itself, in English. */
-import { en as short } from "./short.ts";
-import { decides, office, tableWords, words } from "./words.ts";
+
+import { decides, office, tableWords, words } from "./explain-full.ts";
+import { en as short } from "./explain-short.ts";
 
 export const texts = { decides, office, short, tableWords, words };
 

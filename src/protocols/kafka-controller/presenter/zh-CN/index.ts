@@ -1,7 +1,7 @@
 /** What Kafka says about itself, in simplified Chinese. */
 import type { KafkaTexts } from "../en/index.ts";
-import { zhCN as short } from "./short.ts";
-import { decides, office, tableWords, words } from "./words.ts";
+import { decides, office, tableWords, words } from "./explain-full.ts";
+import { zhCN as short } from "./explain-short.ts";
 
 export const texts: KafkaTexts = { decides, office, short, tableWords, words };
 

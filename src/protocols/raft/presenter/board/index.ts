@@ -1,13 +1,13 @@
-import type { Block } from "../../../../render/document.ts";
-import type { ServerStatus } from "../../../../trace/server-status.ts";
-import { viewOf } from "../../../../trace/view.ts";
+import type { Block } from "../../../../render/blocks.ts";
+import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
+import { viewOf } from "../../../../trace/view/trace-view.ts";
+import { type BoardOptions, titleOfLeader } from "../../../api/presenter.ts";
 import { protocolBoard } from "../../../board/board.ts";
-import type { BoardPart } from "../../../board/part.ts";
-import { type BoardOptions, titleOfLeader } from "../../../presenter.ts";
+import type { BoardPart } from "../../../board/board-extension.ts";
+import { membersBefore, type RaftTrace, storyOf, type TimedRaftEvent } from "../../explain/analyze-run.ts";
 import { explain } from "../../explain/explain.ts";
-import { membersBefore, type RaftTrace, storyOf, type TimedRaftEvent } from "../../explain/story.ts";
 import type { RaftBoardWords } from "../en/board.ts";
-import { textsOf } from "../texts.ts";
+import { textsOf } from "../messages.ts";
 import { termRows } from "./rows.ts";
 
 /** Raft on one screen: a row a term, and why it came so. */

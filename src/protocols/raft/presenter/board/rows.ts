@@ -1,8 +1,8 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
-import { maxOf, minOf } from "../../../../trace/extremes.ts";
-import type { OwnRow } from "../../../board/part.ts";
+import { maxOf, minOf } from "../../../../trace/cluster/extremes.ts";
+import type { OwnRow } from "../../../board/board-extension.ts";
+import type { Candidacy, Step, Story } from "../../explain/analyze-run.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/rounds.ts";
-import type { Candidacy, Step, Story } from "../../explain/story.ts";
 import type { RaftBoardWords } from "../en/board.ts";
 
 interface Context {

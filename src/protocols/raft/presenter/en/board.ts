@@ -1,5 +1,5 @@
 import { capital, form, plural, shortServers } from "../../../../locales/en/grammar.ts";
-import type { ShortWords } from "../../../presenter.ts";
+import type { ShortWords } from "../../../api/presenter.ts";
 import type { Answer, Entries, RaftFact } from "../../explain/facts.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>

@@ -1,7 +1,7 @@
 /** What Raft says about itself, in English. */
 import { en as board } from "./board.ts";
-import { en as short } from "./short.ts";
-import { decides, tables, words } from "./words.ts";
+import { decides, tables, words } from "./explain-full.ts";
+import { en as short } from "./explain-short.ts";
 
 export const texts = { board, decides, short, tables, words };
 

@@ -1,8 +1,8 @@
 /** What Raft says about itself, in simplified Chinese. */
 import type { RaftTexts } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
-import { zhCN as short } from "./short.ts";
-import { decides, tables, words } from "./words.ts";
+import { decides, tables, words } from "./explain-full.ts";
+import { zhCN as short } from "./explain-short.ts";
 
 export const texts: RaftTexts = { board, decides, short, tables, words };
 

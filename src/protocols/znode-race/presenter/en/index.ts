@@ -1,6 +1,7 @@
 /** What the race for a znode says about itself, in English. */
-import { en as short } from "./short.ts";
-import { en as words } from "./words.ts";
+
+import { en as words } from "./explain-full.ts";
+import { en as short } from "./explain-short.ts";
 
 export const texts = { short, words };
 

@@ -1,7 +1,7 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
-import type { ServerState } from "../../../../trace/events.ts";
-import type { AnyEvent } from "../../../../trace/protocol-events.ts";
-import type { TraceView } from "../../../../trace/view.ts";
+import type { ServerState } from "../../../../trace/format/events.ts";
+import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
+import type { TraceView } from "../../../../trace/view/trace-view.ts";
 import { absenceOf } from "../../explain/absence.ts";
 import type { ZnodeBoardWords } from "../en/board.ts";
 

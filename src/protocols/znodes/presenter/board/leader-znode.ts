@@ -1,8 +1,8 @@
 /** A leader's znode on the board: whose it is, whom its end wakes, and who tries to create the next one. */
 import type { BoardCell } from "../../../../render/board/board.ts";
-import type { AnyEvent } from "../../../../trace/protocol-events.ts";
-import type { Range, TraceView } from "../../../../trace/view.ts";
-import type { OwnRow } from "../../../board/part.ts";
+import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
+import type { Range, TraceView } from "../../../../trace/view/trace-view.ts";
+import type { OwnRow } from "../../../board/board-extension.ts";
 import type { ZnodeEvent } from "../../rules/events.ts";
 import type { ZnodeBoardWords } from "../en/board.ts";
 

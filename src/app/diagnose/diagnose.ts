@@ -1,0 +1,258 @@
+import { isServerLog, linesOfClients, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
+import { otherFault, toldApart } from "../../diagnose/input/classify-files.ts";
+import { Diagnoser } from "../../diagnose/input/collector.ts";
+import type { Assumed, Diagnosis } from "../../diagnose/model/diagnosis.ts";
+import type { Finding } from "../../diagnose/model/finding.ts";
+import { nearestOf } from "../../diagnose/parse/ensemble-names.ts";
+import { together } from "../../diagnose/report/combine-ensembles.ts";
+import type { Fault } from "../../errors/error-codes.ts";
+import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { maskFault } from "../../errors/mask-errors.ts";
+import { notingPorts } from "../../logs/messages/define-message.ts";
+import { electionPatterns } from "../../logs/messages/election.ts";
+import { failurePatterns } from "../../logs/messages/index.ts";
+import type { LogRecord, LogWarning } from "../../logs/model/record.ts";
+import type { LogSource } from "../../logs/read/read-log.ts";
+import { isBefore, type Moment } from "../../logs/time/time-argument.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import { maskSecretsIn } from "../../text/mask-secrets.ts";
+import { Tally } from "../../zookeeper/replay/tally.ts";
+import { readElections } from "../logs/elections.ts";
+import { openEnsembles } from "../logs/open-logs.ts";
+
+/** A diagnosis, and the files that had nothing to do with it. */
+export interface Diagnosed {
+  readonly diagnosis: Diagnosis;
+  /** Files that are neither logs nor configurations. */
+  readonly others: readonly PlacedFault[];
+  /** What could not be read. */
+  readonly faults: readonly PlacedFault[];
+}
+
+/** What of the logs is to be told. */
+export interface DiagnosisChoice {
+  /** Kinds of findings that are not told, and do not count. */
+  readonly ignored?: ReadonlySet<string> | undefined;
+  /** What was over by then is not told either. */
+  readonly since?: Moment | undefined;
+  /** As if the logs ended there. */
+  readonly until?: Moment | undefined;
+  /** Files that nobody named, and that may be of no use: such are passed over beside others. */
+  readonly guessed?: ReadonlySet<string> | undefined;
+  /** Whether some that should be there were lost, as with the end of an archive. */
+  readonly isCut?: boolean | undefined;
+  /** Problems with paths that the caller could not turn into files. */
+  readonly absent?: readonly PlacedFault[] | undefined;
+  /** Whether a file can be read only once, like standard input. */
+  readonly hasStream?: boolean | undefined;
+}
+
+/** What reading has to say before the diagnosis is there. */
+export interface DiagnosisNotes {
+  warn(warning: LogWarning): void;
+  /** By how many ms a server's clock is ahead of the first one's. */
+  skew(sid: number, ms: number, first: number): void;
+}
+
+/**
+ * Reads logs, configurations and myid files, told apart by what is in them, and says what is wrong.
+ *
+ * @param open opens each file in turn; what is damaged in it is told to `warn`
+ * @param zone of times that do not say theirs
+ * @returns a result in which secrets are masked
+ * @throws InputError if no file has anything to diagnose
+ */
+export async function diagnose(
+  files: readonly string[],
+  open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
+  zone: Zone,
+  notes: DiagnosisNotes,
+  choice: DiagnosisChoice = {},
+): Promise<Diagnosed> {
+  const { diagnosis, others, faults } = await diagnoseFiles(files, open, zone, notes, choice);
+  const refused = [...(choice.absent ?? []), ...faults];
+  if (isEmpty(diagnosis)) {
+    const reasons = [...refused, ...others];
+    throw new InputError(reasons.length > 0 ? reasons : files.map((file) => ({ file, fault: ["notLog"] })));
+  }
+  return { diagnosis: maskSecretsIn(diagnosis), others: others.map(maskFault), faults: refused.map(maskFault) };
+}
+
+async function diagnoseFiles(
+  files: readonly string[],
+  open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
+  zone: Zone,
+  notes: DiagnosisNotes,
+  { ignored = new Set(), since, until, guessed = new Set(), isCut = false, hasStream = false }: DiagnosisChoice,
+): Promise<Diagnosed> {
+  const assumed = new Map<string, Assumed[]>();
+  const silent = new Set<string>();
+  const excerpts = new Set<string>();
+  const cut = new Set<string>();
+  const warn = (warning: LogWarning) => {
+    if (warning.kind === "assumed-server") {
+      const [sid, name = ""] = warning.args;
+      const { file } = warning;
+      assumed.set(file, [...(assumed.get(file) ?? []), { file, sid: Number(sid), name: String(name) }]);
+    }
+    if (warning.kind === "excerpt") excerpts.add(warning.file);
+    if (warning.kind === "broken-archive") cut.add(warning.file);
+    if (warning.kind === "nothing") silent.add(warning.file);
+    else if (!isFound(warning)) notes.warn(warning);
+  };
+  const opened = (file: string) => open(file, warn);
+  const { sources, besides, pods, ofUse, faults, data, misnamed } = await toldApart(files, opened, guessed);
+  const others: PlacedFault[] = [...misnamed];
+  const diagnosers: Diagnoser[] = [];
+  const patterns = [...electionPatterns, ...failurePatterns].map(notingPorts);
+  const ensembles = await openEnsembles(
+    sources.map(({ source }) => source),
+    zone,
+    (at, groups, among) => {
+      const diagnoser = new Diagnoser();
+      diagnosers[at] = diagnoser;
+      for (const { file, add } of besides) if ((nearestOf(file, groups) ?? at) === at) add(diagnoser);
+      if (among) diagnoser.given.keepConfigsOf(among);
+      return { members: diagnoser.given.configured, timing: {} };
+    },
+    { patterns, keepsUnnamed: true, pods, warn },
+  );
+  const isOver = ({ ms }: { readonly ms: number }) => since !== undefined && isBefore(ms, since, zone);
+  const isLater = (ms: number) => until !== undefined && !isBefore(ms, until, zone);
+  const isTold = ({ kind, last }: Finding, lasts: () => boolean) =>
+    !ignored.has(kind) && (!(last?.ms && isOver({ ms: last.ms })) || lasts());
+  const chosen = new Chosen((ms) => !isOver({ ms }) && !isLater(ms));
+  const diagnoses: Diagnosis[] = [];
+  for (const [at, logs] of ensembles.entries()) {
+    const diagnoser = diagnosers[at] as Diagnoser;
+    const { skew } = logs.known;
+    const own = new Set(logs.known.files);
+    const tally = new Tally(({ start, end }) => !(end && isOver(end)) && !isLater(start.ms));
+    await readElections(logs, tally, ({ record, claimant }) => {
+      const shown = byOneClock(record, skew);
+      chosen.add(shown);
+      if (!isLater(shown.ms)) diagnoser.add(shown, claimant > 0);
+    });
+    for (const [sid, ms] of logs.timeline.clocksApart) notes.skew(sid, ms, Math.min(...logs.logged));
+    for (const { source, tail } of sources.filter(({ source }) => own.has(source.file))) {
+      const { file } = source;
+      if (isCut || excerpts.has(file) || cut.has(file)) diagnoser.addExcerpt();
+      for (const one of assumed.get(file) ?? []) diagnoser.assume(one);
+      if (!silent.has(file)) {
+        if (until !== undefined) continue;
+        await diagnoser.addTail(file, tail, zone, cut.has(file));
+        const beside = readClientLog(file, linesOfClients(tail.text), tail.isWhole);
+        if (beside && beside.trouble !== "none") diagnoser.addClient(beside);
+        continue;
+      }
+      const client = readClientLog(file, tail.text, tail.isWhole);
+      if (isServerLog(tail.text)) diagnoser.addQuiet(file, tail);
+      else if (client) diagnoser.addClient(client);
+      else if (!ofUse.has(file)) others.push({ file, fault: await otherFault(file, tail) });
+    }
+    chosen.end(diagnoser.endMs);
+    diagnoses.push(diagnoser.diagnose(tally.elections, isTold));
+  }
+  chosen.check();
+  const groups = hasStream ? undefined : groupsIn(diagnoses, files);
+  if (groups) {
+    // That they are of several ensembles the first records did not show: each is read again by itself.
+    const silent = { warn: () => {}, skew: () => {} };
+    const again = groups.map((group) =>
+      diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
+    );
+    const each = (await Promise.all(again)).map(({ diagnosis }) => diagnosis);
+    return { diagnosis: together(each, groups), others, faults };
+  }
+  const diagnosis = together(
+    diagnoses,
+    ensembles.map(({ known }) => known.files),
+  );
+  if (data.length > 0 && diagnosis.findings.length === 0 && isDataAlone(diagnosis, data.length))
+    return {
+      diagnosis: { ...diagnosis, looked: { ...diagnosis.looked, dataFiles: 0 } },
+      others: [...others, ...data],
+      faults,
+    };
+  // What stood beside a log that is not there is no use after all.
+  const idle = others.length === 0 && isEmpty(diagnosis) ? new Set(besides.map(({ file }) => file)) : [];
+  const unfilled = new Map(besides.map(({ file, add }) => [file, add.unfilled]));
+  const faultOf = (file: string): Fault => {
+    const name = unfilled.get(file);
+    return name === undefined ? ["notLog"] : ["unfilledVariable", name];
+  };
+  return {
+    diagnosis: withUnread(diagnosis, others),
+    others: [...others, ...Array.from(idle, (file) => ({ file, fault: faultOf(file) }))],
+    faults,
+  };
+}
+
+/** Configurations alone are judged by themselves; where more was given, and not understood, that may say otherwise. */
+function withUnread(diagnosis: Diagnosis, others: readonly PlacedFault[]): Diagnosis {
+  const { logs, answers } = diagnosis.looked;
+  const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
+  if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0 || files.length === 0) return diagnosis;
+  return { ...diagnosis, verdict: { kind: "undecided", doubt: { why: "unread", files } } };
+}
+
+/** Whether nothing was found that could be judged. */
+function isEmpty({ looked: { logs, configs, myids, answers, dataFiles } }: Pick<Diagnosis, "looked">): boolean {
+  return logs + configs + myids + answers + dataFiles === 0;
+}
+
+/** Whether there is nothing but so many snapshots and transaction logs: epochs beside them would be a whole folder. */
+function isDataAlone({ looked }: Diagnosis, count: number): boolean {
+  return looked.dataFiles === count && isEmpty({ looked: { ...looked, dataFiles: 0 } });
+}
+
+/** The files of each ensemble, where a diagnosis was not decided because they are of several; standard input is read once. */
+function groupsIn([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
+  if (!first || more.length > 0 || files.includes("-")) return undefined;
+  const { verdict } = first;
+  const groups = verdict.kind === "undecided" && verdict.doubt.why === "mixed" ? verdict.doubt.groups : undefined;
+  const placeOf = (file: string) => groups?.findIndex((group) => group.includes(file)) ?? -1;
+  return groups?.map((_, at) =>
+    files.filter((file) => (placeOf(file) < 0 ? (nearestOf(file, groups) ?? at) : placeOf(file)) === at),
+  );
+}
+
+/** The time that was asked for, and that of the logs. */
+class Chosen {
+  readonly #isIn: (ms: number) => boolean;
+  #isAny = false;
+  #first: LogRecord | undefined;
+  #last: LogRecord | undefined;
+
+  constructor(isIn: (ms: number) => boolean) {
+    this.#isIn = isIn;
+  }
+
+  add(record: LogRecord): void {
+    this.#isAny ||= this.#isIn(record.ms);
+    if (record.ms < (this.#first?.ms ?? Number.POSITIVE_INFINITY)) this.#first = record;
+    if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
+  }
+
+  /** Takes when the last line was written, whatever it says; no number where nothing was taken of the logs. */
+  end(ms: number): void {
+    this.#isAny ||= Number.isFinite(ms) && this.#isIn(ms);
+  }
+
+  /** @throws InputError where there is nothing of that time: that is no health */
+  check(): void {
+    if (this.#isAny || !this.#first || !this.#last) return;
+    throw new InputError([{ fault: ["noLinesThen", this.#first.at, this.#last.at] }]);
+  }
+}
+
+/** The record with its time by the clock that all are put in order by. */
+function byOneClock(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
+  const aheadMs = skew.get(record.sid) ?? 0;
+  return aheadMs === 0 ? record : { ...record, ms: record.ms - aheadMs };
+}
+
+/** Whether a warning is about something that the diagnosis itself tells. */
+function isFound({ kind }: LogWarning): boolean {
+  return kind === "same-server";
+}

@@ -1,0 +1,220 @@
+/** The logs that a command line names. */
+
+import { BrokenArchive } from "../../archives/byte-source.ts";
+import { unpackingOf } from "../../archives/file-names.ts";
+import { readableBytes } from "../../archives/sniff.ts";
+import { fileError } from "../../cli/usage/report-error.ts";
+import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import type { LogWarning } from "../../logs/model/record.ts";
+import type { LogSource } from "../../logs/read/read-log.ts";
+import { nearest } from "../../text/did-you-mean.ts";
+import { isUnnamedLog } from "./file-kinds.ts";
+import { type Io, NoText } from "./io.ts";
+import { addressFault } from "./reject-url.ts";
+
+/** Which files below a directory are taken beside logs, by their names or by how they begin. */
+export type IsBeside = (name: string, beginning: () => string) => boolean;
+
+/**
+ * The files behind the arguments, in their order: a file by its name, the logs below a directory, the files that fit a
+ * pattern which the shell left as it was (`*`, `?` and, for any number of directories, `**`), `-`. A file that is
+ * named twice comes once. Hidden files are only taken when they are named.
+ *
+ * @throws InputError where there is nothing of that name
+ */
+export function findLogs(args: readonly string[], io: Io, isBeside: IsBeside = () => false): string[] {
+  const files = new Map<string, string>();
+  for (const arg of args) {
+    const address = addressFault(arg);
+    if (address && !io.find(arg)) throw new InputError([{ file: arg, fault: address }]);
+    const found = guarded(arg, () => filesOf(arg, io, isBeside));
+    if (found.length === 0) throw new InputError([{ file: arg, fault: ["noLogFiles"] }]);
+    for (const file of found) {
+      const id = file === "-" ? file : guarded(file, () => io.realPath(file));
+      if (!files.has(id)) files.set(id, file);
+    }
+  }
+  return [...files.values()];
+}
+
+/** The same of those arguments that name something; the others are problems, and do not keep these from being read. */
+export function findEach(
+  args: readonly string[],
+  io: Io,
+  isBeside: IsBeside = () => false,
+): { readonly files: readonly string[]; readonly faults: readonly PlacedFault[] } {
+  const faults: PlacedFault[] = [];
+  const good = args.filter((arg) => {
+    try {
+      return findLogs([arg], io, isBeside).length > 0;
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      faults.push(...error.faults);
+      return false;
+    }
+  });
+  return { files: findLogs(good, io, isBeside), faults };
+}
+
+/**
+ * zookeeper.log, zookeeper.log.1, zookeeper.log.2026-11-22, zookeeper-1.out, and each of them packed in any way; zk-0-log.txt and
+ * zookeeper-1.txt, as logs are called that somebody sent.
+ */
+export function isLogName(name: string): boolean {
+  if (/(?:log|zookeeper|zoo|zk|node|server)s?[-_.]?\d*\.txt$/i.test(name)) return !isAnswerName(name);
+  return /\.(?:log|out)(?:[.-][\d._-]*\d)?(?:\.(?:gz|xz|bz2|zst|lz4|zip|7z|Z))?$/i.test(name);
+}
+
+/** Whether a file is a server's log, by its name or by how it begins. */
+export function isLog(path: string, beginning: () => string): boolean {
+  const name = path.replace(/^.*\//s, "");
+  return isLogName(name) || isUnnamedLog(name, beginning);
+}
+
+/** zk1.json, export.csv, issue.md, messages, syslog.1: what may be a log, or have some in it. */
+function isTextName(name: string): boolean {
+  return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
+    name,
+  );
+}
+
+/** srvr.txt, zk1-monitor.json: names under which answers of servers are saved. */
+export function isAnswerName(name: string): boolean {
+  return /(?:^|[-_.])(?:srvr|mntr|stats?|status|ruok|monitor|leader)(?![a-z]).*\.(?:txt|json)$/i.test(name);
+}
+
+/** zoo_sample.cfg, zoo.example.cfg: what comes with a program, for somebody to begin with. */
+export function isSampleName(path: string): boolean {
+  return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/][^/]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
+}
+
+/**
+ * A log that can be read; of one whose packed data are damaged what can be unpacked, and a warning. Reading throws an
+ * InputError where that is refused, and where it is packed in another way than gzip.
+ */
+export function openLog(file: string, io: Io, warn: (warning: LogWarning) => void): LogSource {
+  return { file, chunks: chunksOf(file, io, warn) };
+}
+
+async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
+  try {
+    yield* readableBytes(file, file === "-" ? io.stdinBytes() : io.readBytes(file));
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    if (error instanceof NoText) throw new InputError([{ file, fault: ["notText"] }]);
+    if (!(error instanceof BrokenArchive)) throw fileError(file, error);
+    warn({ file, kind: "broken-archive", args: error.isTold ? ["told"] : [] });
+  }
+}
+
+/** A path as it is found: Windows writes it with other strokes. */
+export function slashed(path: string, io: Io): string {
+  return path.includes("\\") && io.find(path) === undefined ? path.replace(/\\/g, "/") : path;
+}
+
+/** Logs of another server maybe, in an archive that is not read: it is named, with how to unpack it. */
+function isPackedLogs(name: string): boolean {
+  return (
+    unpackingOf(name) !== undefined && /log|zk\d|zoo(?:keeper)?[-_.]?\d/i.test(name) && !/zookeeper-\d+\.\d/.test(name)
+  );
+}
+
+function filesOf(named: string, io: Io, isBeside: IsBeside): string[] {
+  if (named === "-" && io.archive?.(named) !== "open") return [named];
+  const arg = slashed(named, io);
+  const found = io.find(arg);
+  if (found === "directory") {
+    let hasLog = false;
+    const all = filesBelow(arg, io, (name, path) => {
+      const beginning = () => io.beginning(path);
+      const isOne = isLog(path, beginning);
+      hasLog ||= isOne;
+      return isOne || io.archive?.(path) === "closed" || isPackedLogs(name) || isBeside(name, beginning);
+    });
+    const inUse = all.filter((file) => !isSampleName(file));
+    const taken = inUse.length > 0 ? inUse : all;
+    if (hasLog) return taken;
+    // Texts and exports are what somebody put there, beside a configuration maybe, or archives of a kind that is not read.
+    const known = new Set(taken);
+    return filesBelow(arg, io, (name, path) => known.has(path) || isTextName(name) || unpackingOf(name) !== undefined);
+  }
+  if (found === "file") return [arg];
+  if (!/[*?]/.test(arg)) {
+    const near = nameNear(arg, io);
+    if (near !== undefined) throw new InputError([{ file: arg, fault: ["noFileNear", near] }]);
+    return [arg];
+  }
+  const matching = filesFitting(arg, io);
+  if (matching.length === 0) return [arg];
+  return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isBeside) : [file]));
+}
+
+/** The files whose paths fit a pattern. */
+export function filesFitting(pattern: string, io: Io): string[] {
+  return fitting(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
+}
+
+/** What lies beside a file that is not there, under a name that may be meant. */
+function nameNear(file: string, io: Io): string | undefined {
+  const [, folder = "", name = ""] = /^(.*\/)?([^/]+)\/?$/.exec(file) ?? [];
+  const beside = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
+  if (io.find(beside) !== "directory") return undefined;
+  // That of another server is not meant.
+  const alike = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
+  const names = entries(beside, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
+  const near = nearest(name, names);
+  return near === undefined ? undefined : quote(`${folder}${near}`);
+}
+
+/** The wanted files below a directory, in the order of their names. */
+export function filesBelow(directory: string, io: Io, isWanted: (name: string, path: string) => boolean): string[] {
+  return entries(directory, io).flatMap(({ name, kind }) => {
+    const path = inside(directory, name);
+    if (kind === "directory") return filesBelow(path, io, isWanted);
+    return isWanted(name, path) ? [path] : [];
+  });
+}
+
+/** The files below a directory ("" for the current one) whose paths fit the segments of a pattern. */
+function fitting(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
+  if (!/[*?]/.test(segment)) {
+    const path = inside(directory, segment);
+    if (rest.length === 0) return io.find(path) === "file" || io.archive?.(path) === "open" ? [path] : [];
+    return io.find(path) === "directory" ? fitting(path, rest, io) : [];
+  }
+  const among = entries(directory === "" ? "." : directory, io);
+  if (segment === "**") {
+    const deeper = among.filter(({ kind }) => kind === "directory");
+    const here = rest.length > 0 ? fitting(directory, rest, io) : fitting(directory, ["*"], io);
+    return [...here, ...deeper.flatMap(({ name }) => fitting(inside(directory, name), ["**", ...rest], io))];
+  }
+  const fits = matcher(segment);
+  const isWanted = ({ name, kind }: (typeof among)[number]) =>
+    rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(inside(directory, name)) === "open";
+  return among
+    .filter((entry) => fits.test(entry.name) && isWanted(entry))
+    .flatMap(({ name }) => (rest.length > 0 ? fitting(inside(directory, name), rest, io) : [inside(directory, name)]));
+}
+
+function matcher(segment: string): RegExp {
+  const literal = segment.replace(/[.+^${}()|[\]\\]/g, "\\$&");
+  return new RegExp(`^${literal.replace(/\*+/g, ".*").replace(/\?/g, ".")}$`, "su");
+}
+
+function entries(directory: string, io: Io): ReturnType<Io["list"]> {
+  const visible = io.list(directory).filter(({ name }) => !name.startsWith("."));
+  return visible.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function inside(directory: string, name: string): string {
+  return directory === "" || directory.endsWith("/") ? `${directory}${name}` : `${directory}/${name}`;
+}
+
+function guarded<T>(file: string, look: () => T): T {
+  try {
+    return look();
+  } catch (error) {
+    throw fileError(file, error);
+  }
+}

@@ -1,0 +1,151 @@
+/** Archives as directories: what lies in them is found and read as files below a directory are. */
+
+import type { Contents } from "../../archives/archive.ts";
+import { archiveKindOf } from "../../archives/archive-kind.ts";
+import { isArchiveName } from "../../archives/file-names.ts";
+import { Room } from "../../archives/memory-budget.ts";
+import { fileError } from "../../cli/usage/report-error.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { LogWarning } from "../../logs/model/record.ts";
+import { textOf } from "../../text/encoding.ts";
+import { begun, candidatesAmong, foldersOf, isThere, splitOf, withoutEnd } from "./archive-candidates.ts";
+import { Beside } from "./archive-duplicates.ts";
+import { isLog } from "./find-logs.ts";
+import type { Io } from "./io.ts";
+
+type Warn = (warning: LogWarning) => void;
+
+/** By their names: what is in them, why they cannot be opened, or that they are only called so. */
+type Archives = Map<string, Contents | InputError | "file">;
+
+/**
+ * The same files, with what is in the archives among those that are named, and below the directories that are named. They are opened
+ * now, once; their files are unpacked where they are read.
+ *
+ * @param warn is told of archives that are damaged: what can be unpacked of them is there
+ */
+export async function withArchives(names: readonly string[], given: Io, warn: Warn): Promise<Io> {
+  const archives: Archives = new Map();
+  const room = new Room();
+  let io = given;
+  let beside: Beside | undefined;
+  const { named, found } = candidatesAmong(names, given);
+  for (const file of new Set([...named, ...found])) {
+    try {
+      const split = splitOf(file, given);
+      if (split && !named.has(file) && isThere("file", split.whole, given)) continue;
+      if (split) throw new InputError([{ file, fault: ["archivePart", split.command] }]);
+      const begin = await begun(file, io);
+      io = begin.io;
+      if (begin.kind) {
+        const { openArchive } = await import("../../archives/open.ts");
+        const { contents, isBroken } = await openArchive(file, begin.raw, begin.kind, room);
+        if (!names.includes(file) && isProgram(contents)) continue;
+        if (isBroken) tellBroken(file, contents, warn);
+        if (!named.has(file)) {
+          beside ??= new Beside(names, given);
+          const { copies, older } = beside.repeatedIn(file, contents);
+          if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
+          contents.remove([...copies, ...older]);
+        }
+        archives.set(file, contents);
+        await openWithin(file, contents, archives, room, warn);
+      } else if (isArchiveName(file)) archives.set(file, "file");
+    } catch (error) {
+      archives.set(file, error instanceof InputError ? error : fileError(file, error));
+    }
+  }
+  return archives.size === 0 ? io : { ...io, ...filesWith(archives, io) };
+}
+
+/** Opens the archives in an archive: somebody may have collected one from each server. What is deeper is left, and told when it is read. */
+async function openWithin(outer: string, outside: Contents, archives: Archives, room: Room, warn: Warn): Promise<void> {
+  const { openArchive } = await import("../../archives/open.ts");
+  for (const path of outside.paths.filter(isArchiveName)) {
+    const file = `${outer}/${path}`;
+    const kind = await archiveKindOf(outside.head(path));
+    if (!kind) continue;
+    try {
+      const { contents, isBroken } = await openArchive(file, outside.bytes(path), kind, room, outside.command);
+      if (isBroken) tellBroken(file, contents, warn);
+      if (isProgram(contents)) outside.remove([path]);
+      else archives.set(file, contents);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+    }
+  }
+}
+
+function tellBroken(file: string, contents: Contents, warn: Warn): void {
+  warn({ file, kind: "broken-archive", args: [] });
+  // Half a configuration says what nobody wrote.
+  contents.remove(contents.cut.filter((path) => !isLog(path, () => contents.beginning(path))));
+}
+
+/** Whether it is a program as it is published, ZooKeeper's own maybe, and nothing of a server that runs. */
+function isProgram(contents: Contents): boolean {
+  const { paths } = contents;
+  if (!paths.some((path) => /\.jar$|(?:^|\/)zoo_sample\.cfg$/.test(path))) return false;
+  return !paths.some((path) => {
+    return /(?:^|\/)(?:zoo\.cfg|myid)$/.test(path) || isLog(path, () => contents.beginning(path));
+  });
+}
+
+/** What looks at files and reads them, in archives, too. */
+function filesWith(archives: Archives, io: Io): Partial<Io> {
+  /** The archive in which a path leads, or which it is, and the path in it. */
+  const placeOf = (path: string) => {
+    const plain = withoutEnd(path);
+    const file = [plain, ...foldersOf(plain)].find((folder) => archives.has(folder));
+    const archive = file === undefined ? undefined : archives.get(file);
+    if (file === undefined || archive === undefined || archive === "file") return undefined;
+    return { file, archive, inner: plain.slice(file.length).replace(/^\/+/, "") };
+  };
+  const contentsAt = (path: string) => {
+    const place = placeOf(path);
+    return place && !(place.archive instanceof InputError) ? { ...place, archive: place.archive } : undefined;
+  };
+  const readBytes: Io["readBytes"] = (path) => {
+    const place = placeOf(path);
+    if (!place) return path === "-" ? io.stdinBytes() : io.readBytes(path);
+    const { archive, inner } = place;
+    return archive instanceof InputError ? refused(archive) : archive.read(inner, path);
+  };
+  return {
+    archive: (path) => {
+      const place = contentsAt(path);
+      if (place?.inner === "") return "open";
+      const isClosed = place ? isArchiveName(path) && place.archive.find(place.inner) === "file" : archives.has(path);
+      return isClosed ? "closed" : undefined;
+    },
+    find: (path) => {
+      const place = contentsAt(path);
+      return place ? place.archive.find(place.inner) : io.find(path);
+    },
+    list: (path) => {
+      const place = contentsAt(path);
+      const folder = path.replace(/\/*$/, "/");
+      return (place ? place.archive.list(place.inner) : io.list(path)).map((entry) => {
+        return contentsAt(`${folder}${entry.name}`)?.inner === "" ? { name: entry.name, kind: "directory" } : entry;
+      });
+    },
+    beginning: (path) => {
+      const place = contentsAt(path);
+      return place ? place.archive.beginning(place.inner) : io.beginning(path);
+    },
+    realPath: (path) => {
+      const plain = withoutEnd(path);
+      const outermost = [plain, ...foldersOf(plain)].findLast((folder) => archives.has(folder));
+      if (outermost === undefined) return io.realPath(path);
+      return `${outermost === "-" ? "-" : io.realPath(outermost)}${plain.slice(outermost.length)}`;
+    },
+    readBytes,
+    stdinBytes: () => readBytes("-"),
+    read: (path) => (placeOf(path) ? textOf(readBytes(path)) : io.read(path)),
+  };
+}
+
+// biome-ignore lint/correctness/useYield: it throws where a stream of bytes would begin
+async function* refused(error: InputError): AsyncGenerator<Uint8Array> {
+  throw error;
+}

@@ -1,0 +1,185 @@
+import { readableBytes } from "../../archives/sniff.ts";
+import { languageFor } from "../../cli/options/language.ts";
+import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
+import { noteAssumed, noteIgnored } from "../../cli/terminal/notices.ts";
+import { fileError } from "../../cli/usage/report-error.ts";
+import type { Fault } from "../../errors/error-codes.ts";
+import { InputError, type Place } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import { hintsOf } from "../../locales/index.ts";
+import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { withProtocol } from "../../scenario/flags/set-option.ts";
+import { builtinDescription } from "../../scenario/importers/builtins.ts";
+import { isSentence } from "../../scenario/importers/prose/prose-only.ts";
+import { maxLength, readDescription } from "../../scenario/importers/read-description.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { isMapping } from "../../scenario/schema/builders.ts";
+import { textOf } from "../../text/encoding.ts";
+import { shellCommand } from "../../text/shell-quote.ts";
+import type { Io } from "../files/io.ts";
+import { addressFault } from "../files/reject-url.ts";
+import { normalize, noScenario, sameScenario, withSettings } from "../protocols/scenarios.ts";
+
+/** What `simulate` runs when nothing is named. */
+export const defaultScenario = "five-server-restart";
+
+/** The cluster that a scenario argument and flags describe: a file, `-`, a built-in name, or flags alone. */
+export async function loadCluster(
+  scenario: string | undefined,
+  flags: ScenarioFlags,
+  io: Io,
+  options: ProtocolOptions = {},
+): Promise<Cluster> {
+  return clusterUnder(await describedBy(scenario, flags, io), options, io);
+}
+
+/** Whether flags say anything of a cluster, beyond how its network is. */
+export function describesCluster({ seed, latency, loss, ...others }: ScenarioFlags): boolean {
+  return Object.values(others).some((value) => value !== undefined);
+}
+
+/** How long a pipe is waited for that nobody has asked to be read, in ms. */
+const pipeMs = 2000;
+
+/**
+ * What is read: what is named, else what comes through a pipe, else an example; undefined where flags say it all.
+ *
+ * @param needsPipe an empty pipe is not taken for none: whoever wrote it has failed
+ */
+export async function inputNamed(
+  scenario: string | undefined,
+  flags: ScenarioFlags,
+  { lang }: Pick<ProtocolOptions, "lang">,
+  io: Io,
+  needsPipe = false,
+): Promise<string | undefined> {
+  if (scenario !== undefined) return scenario;
+  if (flags.servers !== undefined) return undefined;
+  const begins = io.stdinIsPiped ? await io.stdinBegins(pipeMs) : "silent";
+  if (begins === "text" || (begins === "end" && needsPipe)) return "-";
+  if (begins === "silent" && io.stdinIsPiped) {
+    io.notes.write(`zk-elect: ${hintsOf(languageFor(lang, io.env)).silentPipe(pipeMs / 1000)}\n`);
+  }
+  return describesCluster(flags) ? undefined : defaultScenario;
+}
+
+/** What they describe, before it is checked. */
+export async function describedBy(name: string | undefined, flags: ScenarioFlags, io: Io): Promise<Description> {
+  const base = name === undefined ? undefined : await loadDescription(name, io);
+  return applyFlags(base, flags);
+}
+
+/** The cluster that a description means under the protocol and with the options that are asked for. */
+export function clusterUnder(base: Description, options: ProtocolOptions, io: Io): Cluster {
+  const { protocol, set = [] } = options;
+  const described = protocol === undefined ? base : withProtocol(base, protocol);
+  const description = withSettings(described, set);
+  const cluster = normalize(description);
+  noteAssumed(description, cluster, options, io);
+  noteIgnored(description, [cluster.protocol ?? "zookeeper"], options, io);
+  return cluster;
+}
+
+/** What a file, `-` or a built-in name describes, before it is checked. */
+export async function loadDescription(name: string, io: Io): Promise<Description> {
+  return (await builtinNamed(name, io)) ?? readDescription(await wholeText(name, io), name);
+}
+
+/** Of files with descriptions. */
+const endings: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
+
+/** What is wrong with texts that say something of servers. */
+const almost: readonly Fault[0][] = ["expected", "leaderUnsaid", "tooMuchSaid", "unclearSentence", "whichUnsaid"];
+
+/** What a name describes that is no name, but the servers themselves: `S1 (1, 8), S2 (2, 9)`, or `servers: 3`. */
+async function describedIn(name: string): Promise<Description | undefined> {
+  if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
+  // In an argument nobody counts lines.
+  const inArgument = <T extends Place>({ file, line, column, ...others }: T) => others;
+  try {
+    const description = await readDescription(name, "");
+    const { data, faults, place } = description;
+    const isList = isMapping(data) && data["servers"] !== undefined;
+    return isList
+      ? { ...description, faults: faults.map(inArgument), place: (path, key) => inArgument(place(path, key)) }
+      : undefined;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const isAlmost = error.faults.some(({ fault: [kind] }) => almost.includes(kind));
+    if (isAlmost) throw new InputError(error.faults.map(inArgument));
+    return undefined;
+  }
+}
+
+/**
+ * The built-in scenario that a name stands for, or the servers that it lists; undefined for a file and for `-`. A file goes before a
+ * scenario.
+ */
+export async function builtinNamed(name: string, io: Io): Promise<Description | undefined> {
+  const found = name === "-" ? "file" : find(name, io);
+  if (found === "file") return undefined;
+  const known = builtinDescription(name);
+  if (!known && !found) {
+    const address = addressFault(name);
+    if (address) throw new InputError([{ file: name, fault: address }]);
+    // As curl, browsers, other programs and Windows name a file.
+    const plain = name
+      .trim()
+      .replace(/^(?:@|file:\/\/)/, "")
+      .replace(/^["'“](.*)["'”]$/, "$1")
+      .replaceAll("\\", "/");
+    const near = [plain, ...endings.map((ending) => plain.replace(/(?:\.\w+)?$/, ending))].find(
+      (other) => other !== name && find(other, io) === "file",
+    );
+    if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);
+    const described = await describedIn(name);
+    if (described) return described;
+    const { isTerm } = await import("../teaching/term-names.ts");
+    const fault: Fault =
+      isTerm(name) && sameScenario(name) === undefined
+        ? ["noScenarioTerm", quote(name), shellCommand(["rules", name])]
+        : noScenario(name);
+    throw new InputError([
+      {
+        fault:
+          fault[0] === "noScenario" && (isSentence(name) || name.trim().includes("\n"))
+            ? ["noDescription", quote(firstLine(name))]
+            : fault,
+      },
+    ]);
+  }
+  return known;
+}
+
+function firstLine(text: string): string {
+  return text.trim().split("\n", 1)[0] ?? "";
+}
+
+function find(name: string, io: Io): ReturnType<Io["find"]> {
+  try {
+    return io.find(name);
+  } catch (error) {
+    throw fileError(name, error);
+  }
+}
+
+/** The whole text of a file, or of standard input for `-`; of one that is too long, enough to show that it is. */
+export async function wholeText(name: string, io: Io): Promise<string> {
+  let text = "";
+  for await (const chunk of chunksOf(name, io)) {
+    text += chunk;
+    if (text.length > maxLength) break;
+  }
+  return text;
+}
+
+/** The text of a file, or of standard input for `-`, in pieces; what cannot be read is a problem of the input. */
+export async function* chunksOf(name: string, io: Io): AsyncGenerator<string> {
+  try {
+    yield* name === "-" ? io.stdin() : textOf(readableBytes(name, io.readBytes(name)));
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    throw fileError(name, error);
+  }
+}

@@ -1,0 +1,147 @@
+/** The elections in logs that are open: as a trace, and as a list. */
+import { logMessagesOf, messagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { Timed } from "../../logs/timeline/timed.ts";
+import {
+  electionList,
+  electionListCsv,
+  electionListJson,
+  electionListMarkdown,
+  electionRow,
+} from "../../render/logs/election-list.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import { type ElectionListener, Elections } from "../../zookeeper/replay/election-finder.ts";
+import { LiveElections } from "../../zookeeper/replay/live-elections.ts";
+import { AllElections, SelectedElections, type Wanted } from "../../zookeeper/replay/selected-elections.ts";
+import type { Divergence } from "../../zookeeper/replay/server/divergence.ts";
+import { Tally } from "../../zookeeper/replay/tally.ts";
+import { replayJson, replayText } from "../../zookeeper/views/common/replay-report.ts";
+import type { OpenLogs } from "./open-logs.ts";
+
+export type { Tally, Wanted };
+
+/** Reads logs to their end, and tells a listener what elections there are. */
+export async function readElections(
+  { timeline, known, waits, logged }: OpenLogs,
+  listener: ElectionListener,
+  each: (timed: Timed) => void = () => {},
+  paused: () => void = () => {},
+): Promise<void> {
+  const writing = new Set(logged);
+  const elections = new Elections(known, writing, waits, listener);
+  const add = (records: readonly Timed[]) => {
+    for (const timed of records) each(timed);
+    // A server that does not know its id has no part in elections.
+    const named = records.filter(({ record }) => record.sid >= 0);
+    // In a log that is still being written one may say its first line at any time.
+    for (const { record } of named) writing.add(record.sid);
+    elections.add(named);
+  };
+  for await (const records of timeline.read()) {
+    if (records.length === 0) {
+      elections.pause();
+      paused();
+    }
+    add(records);
+  }
+  elections.finish();
+}
+
+/** What was made of the elections in logs. */
+export interface TracedElections {
+  /** How many there are, and how many of them the trace has. */
+  readonly elections: number;
+  readonly shown: number;
+  /** How often a server did something else than the protocol would have it do. */
+  readonly divergences: number;
+}
+
+/**
+ * Tells elections as one trace.
+ *
+ * @param wanted which; null for the last ones, `all` for everything in the logs, told as it comes
+ * @param line given the header, each event and the result
+ * @param check told what was found before the first line is given; may throw
+ * @param paused called where the logs are still being written, and nothing more comes for now; with it the last elections are
+ * told then, and what follows as it comes
+ */
+export async function traceElections(
+  logs: OpenLogs,
+  wanted: Wanted | "all",
+  line: (line: TraceLine) => void,
+  check: (shown: number, elections: number) => void = () => {},
+  paused?: () => void,
+): Promise<TracedElections> {
+  let divergences = 0;
+  const diverged = ({ unknown }: Divergence) => {
+    if (!unknown) divergences++;
+  };
+  if (wanted === "all") {
+    const all = new AllElections(logs.known, line, diverged);
+    await readElections(logs, all, undefined, paused);
+    all.finish();
+    return { elections: all.elections, shown: all.elections, divergences };
+  }
+  if (wanted === null && paused) {
+    const live = new LiveElections(logs.known, line, diverged);
+    await readElections(logs, live, undefined, paused);
+    live.finish();
+    return { elections: live.elections, shown: live.shown, divergences };
+  }
+  const selected = new SelectedElections(wanted, diverged);
+  await readElections(logs, selected);
+  const { shown, elections } = selected;
+  check(shown, elections);
+  for (const each of selected.lines(logs.known)) line(each);
+  return { elections, shown, divergences };
+}
+
+/**
+ * What there is to say of the elections that are wanted, and how they agree with the protocol.
+ *
+ * @param told given each of them as soon as it is over, where the logs are still being written
+ */
+export async function tallyElections(
+  logs: OpenLogs,
+  wanted: Wanted,
+  told: (election: ElectionSummary) => void = () => {},
+): Promise<Tally> {
+  const tally = new Tally(wanted ?? (() => true), told);
+  await readElections(logs, tally);
+  return tally;
+}
+
+/**
+ * One of them, as soon as it is over; the first below the names of the columns.
+ *
+ * @param width of the terminal, if it goes to one
+ */
+export function electionText(election: ElectionSummary, isFirst: boolean, language: Language, width?: number): string {
+  return electionRow(election, isFirst, logMessagesOf(language), messagesOf(language), width);
+}
+
+/**
+ * Those elections, a line each.
+ *
+ * @param format `json` is the list alone; undefined: in words
+ * @param width of the terminal, if they go to one
+ */
+export function electionsText(
+  { elections }: Tally,
+  language: Language,
+  format: "json" | "document" | "markdown" | "csv" | undefined,
+  width?: number,
+): string {
+  if (format === "json" || format === "document") return electionListJson(elections, format === "json");
+  const list = { markdown: electionListMarkdown, csv: electionListCsv, words: electionList }[format ?? "words"];
+  return list(elections, logMessagesOf(language), messagesOf(language), width);
+}
+
+/** Where servers did something else than the protocol would have them do. */
+export function divergencesText(tally: Tally, language: Language, format: "json" | "document" | undefined): string {
+  const replayed = { ...tally, elections: tally.elections.length };
+  return format
+    ? replayJson(replayed, format === "document")
+    : replayText(replayed, logMessagesOf(language), messagesOf(language));
+}

@@ -1,0 +1,107 @@
+import { inForce, looksLikeConfig, membersOf, readConfigFile } from "../../diagnose/evidence/config/zoo-cfg.ts";
+import type { LogMessages } from "../../locales/en/logs.ts";
+import type { Configured } from "../../logs/membership/ensemble.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import { filesBelow, isSampleName } from "../files/find-logs.ts";
+import type { Io } from "../files/io.ts";
+import { chunksOf, loadCluster } from "../input/load-scenario.ts";
+import type { KnownEnsemble } from "./open-logs.ts";
+
+/** What a command line says of an ensemble beside the logs that it names. */
+interface Ensemble extends KnownEnsemble {
+  /** Where that is from. */
+  readonly note?: string;
+  /** The configurations that are named among the logs. */
+  readonly configs: readonly string[];
+}
+
+/**
+ * What is known of the ensemble beside its logs: from the configuration that is named, or else from those that stand among the
+ * logs, or lie beside them, where they agree.
+ *
+ * @param args as the user named logs: of folders, the configurations in them are read
+ */
+export async function ensembleOf(
+  args: readonly string[],
+  { config, tz: zone = 0 }: { readonly config?: string; readonly tz?: Zone },
+  words: LogMessages,
+  io: Io,
+): Promise<Ensemble> {
+  const among = await configsIn(
+    args.filter((arg) => isConfigFile(arg) && io.find(arg) === "file"),
+    io,
+  );
+  const configs = among.map(({ file }) => file);
+  if (config !== undefined) return { ...(await named(config, zone, io)), configs };
+  return { ...(await agreed(args, among, zone, words, io)), configs };
+}
+
+type Configs = Awaited<ReturnType<typeof configsIn>>;
+
+async function agreed(
+  args: readonly string[],
+  among: Configs,
+  zone: Zone,
+  words: LogMessages,
+  io: Io,
+): Promise<Omit<Ensemble, "configs">> {
+  const folders = args.filter((arg) => (arg !== "-" || io.archive?.(arg) === "open") && io.find(arg) === "directory");
+  for (const folder of [undefined, ...folders]) {
+    const all = folder === undefined ? among : await configsIn(filesBelow(folder, io, isOwnConfig), io);
+    const found = all.filter(({ members }) => members.length > 0);
+    const [first] = found;
+    if (!first) continue;
+    if (found.every(({ members }) => written(members) === written(first.members))) {
+      return { members: first.members, timing: {}, zone, note: words.configured(first.file) };
+    }
+    // Where only earlier versions of a dynamic configuration differ, members have changed: the logs are of all of them, and the
+    // latest says who is left.
+    const [latest, ...others] = inForce(found);
+    if (!others.every(({ members }) => written(members) === written(latest?.members ?? []))) {
+      return { members: [], timing: {}, zone, note: words.differ(folder) };
+    }
+    return { members: [], latest: latest?.members ?? [], timing: {}, zone };
+  }
+  return { members: [], timing: {}, zone };
+}
+
+async function named(config: string, zone: Zone, io: Io): Promise<KnownEnsemble> {
+  const { servers, timing } = await loadCluster(config, {}, io);
+  const { tickTime, initLimit, syncLimit } = timing;
+  const members = servers.map(({ sid, role, weight, group }): Configured => {
+    return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
+  });
+  return { members, timing: { tickTime, initLimit, syncLimit }, zone };
+}
+
+/** Longer files are something else. */
+const maxLength = 1 << 20;
+
+/** Whether it may be that of a server, and no example. */
+function isOwnConfig(name: string): boolean {
+  return isConfigFile(name) && !isSampleName(name);
+}
+
+function isConfigFile(name: string): boolean {
+  return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
+}
+
+/** Of those files that are configurations: which members they have. */
+async function configsIn(
+  files: readonly string[],
+  io: Io,
+): Promise<{ file: string; members: readonly Configured[] }[]> {
+  const found = [];
+  for (const file of files) {
+    let text = "";
+    for await (const chunk of chunksOf(file, io)) if (text.length <= maxLength) text += chunk;
+    if (!looksLikeConfig(text)) continue;
+    const members = membersOf(readConfigFile(file, text)).sort((a, b) => a.sid - b.sid);
+    found.push({ file, members });
+  }
+  return found;
+}
+
+function written(members: readonly Configured[]): string {
+  return JSON.stringify(members.map(({ sid, role, weight, group }) => [sid, role, weight, group]));
+}

@@ -1,0 +1,12 @@
+import type { CuratorEvent } from "../../protocols/curator/rules/types.ts";
+import type { ZenEvent } from "../../protocols/elasticsearch/rules/events.ts";
+import type { KafkaEvent } from "../../protocols/kafka-controller/rules/model/events.ts";
+import type { RaftEvent } from "../../protocols/raft/rules/events.ts";
+import type { RaceEvent } from "../../protocols/znode-race/rules/types.ts";
+import type { TraceEvent } from "../../trace/format/events.ts";
+import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
+
+type OwnEvent = RaftEvent | ZenEvent | CuratorEvent | RaceEvent | KafkaEvent;
+
+/** An event of any of the protocols; its `type` tells which it is, and what it has. */
+export type RunEvent = TraceEvent | ProtocolEvent<OwnEvent & { readonly t: number }>;

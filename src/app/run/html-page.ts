@@ -1,0 +1,68 @@
+import { pageWordsOf } from "../../locales/index.ts";
+import { type Language, languages } from "../../locales/languages.ts";
+import type { Film } from "../../render/film/film.ts";
+import type { PageData } from "../../render/film/page-data.ts";
+import { darkStyle } from "../../render/picture/colours.ts";
+import { escaped } from "../../render/picture/svg.ts";
+
+/**
+ * Makes a page that plays films, in one file that needs no network.
+ *
+ * @param films by language
+ * @param more what else the page is given; with a `description` or `scenarios` it can run elections itself
+ */
+export type PageMaker = (
+  films: Readonly<Record<string, Film>>,
+  language: Language,
+  more?: Pick<PageData, "description" | "scenarios" | "why" | "lessons" | "lesson">,
+) => string;
+
+/** What a page is made of is loaded only here. */
+export async function loadPage(): Promise<PageMaker> {
+  const [files, { gzipSync }] = await Promise.all([import("./page-files.ts"), import("node:zlib")]);
+  const pack = (text: string) => gzipSync(text).toString("base64");
+  return (films, language, more = {}) => pageHtml({ ...files, pack }, films, language, more);
+}
+
+/** Data longer than this is packed, in characters. */
+const longData = 60_000;
+
+interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
+  /** @returns base64 */
+  readonly pack: (text: string) => string;
+}
+
+function pageHtml(
+  { player, engine, style, pack }: Files,
+  ...[films, language, more = {}]: Parameters<PageMaker>
+): string {
+  const words = Object.fromEntries(languages.map((code) => [code, pageWordsOf(code)]));
+  const data: PageData = { language, films, words, ...more };
+  const text = JSON.stringify(data);
+  const isLong = text.length > longData;
+  const canRun = more.description !== undefined || more.scenarios !== undefined;
+  const title = films[language]?.title ?? "zk-elect";
+  // What may run and load is said first: whatever a trace holds, nothing leaves the page.
+  const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:";
+  return `<!doctype html>
+<html lang="${language}">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escaped(title)}</title>
+<style>${style}${darkStyle()}</style>
+</head>
+<body>
+<div id="page"><noscript>${escaped(films[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
+<script type="application/json" id="data"${isLong ? " data-packed" : ""}>${isLong ? pack(text) : inScript(text)}</script>
+${canRun ? `<script>${inScript(engine)}</script>\n` : ""}<script>${inScript(player)}</script>
+</body>
+</html>
+`;
+}
+
+/** A text that ends no script element: no `<` of it is followed by what could. */
+function inScript(text: string): string {
+  return text.replace(/<(?=\/|!--|script)/gi, "\\u003c");
+}

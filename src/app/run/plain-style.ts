@@ -1,0 +1,9 @@
+import { Chalk } from "chalk";
+import { messagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Style } from "../../render/style.ts";
+
+/** How text looks where nothing is known of who reads it: 80 columns, no colour. */
+export function plainStyle(language: Language = "en", width = 80, ascii = false): Style {
+  return { messages: messagesOf(language), width, ascii, chalk: new Chalk({ level: 0 }) };
+}

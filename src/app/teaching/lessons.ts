@@ -1,0 +1,84 @@
+/** The lessons, with their elections run: a board, and questions about others. */
+import type { Language } from "../../locales/languages.ts";
+import type { Block } from "../../render/blocks.ts";
+import type { Style } from "../../render/style.ts";
+import { applyFlags } from "../../scenario/flags/apply-flags.ts";
+import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { traceHeader } from "../../simulation/header.ts";
+import { lessonsTextsOf } from "../../zookeeper/locales/messages.ts";
+import { type Ask, type LessonId, lessonCalled, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
+import { mythQuestion } from "../../zookeeper/teaching/quiz/myth.ts";
+import { systemOf } from "../protocols/load-protocol.ts";
+import { builtin, normalize } from "../protocols/scenarios.ts";
+import { type AskedQuestion, quizOn } from "./quiz.ts";
+
+export { lessonIds };
+
+export interface Lesson {
+  /** From 1. */
+  readonly number: number;
+  readonly id: LessonId;
+  readonly title: string;
+  readonly lines: readonly string[];
+  /** The election that it shows: its name, and how it is printed. */
+  readonly shows: string;
+  readonly board: string;
+  /** What to type to see more of it. */
+  readonly more: string;
+  readonly questions: readonly AskedQuestion[];
+}
+
+/** Titles and all that a lesson says without running anything. */
+export function lessonTexts(language: Language) {
+  const texts = lessonsTextsOf(language);
+  return {
+    ...texts,
+    /** `Lesson 3 of 13: …` */
+    headings: lessonIds.map((id, at) => texts.heading(at + 1, lessonIds.length, texts.lessons[id].title)),
+  };
+}
+
+/**
+ * @param number from 1
+ * @param format of the board
+ */
+export async function lesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
+  const id = lessonIds[number - 1];
+  if (id === undefined) throw new RangeError(`no lesson ${number}`);
+  const { language } = style.messages;
+  const { shows, more, asks } = lessonCalled(id);
+  const { title, lines } = lessonsTextsOf(language).lessons[id];
+  const questions = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
+  const board = await boardOf(shows, format, style);
+  return { number, id, title, lines, shows, board, more, questions: questions.flat() };
+}
+
+/** What is said before the board. */
+export function lessonBlocks({ number, lines }: Lesson, language: Language): Block[] {
+  return [
+    { kind: "title", text: lessonTexts(language).headings[number - 1] ?? "" },
+    ...lines.map((text): Block => ({ kind: "line", text })),
+  ];
+}
+
+async function questionsFor(ask: Ask, { messages, ascii }: Style): Promise<readonly AskedQuestion[]> {
+  const { language } = messages;
+  if ("myth" in ask) return [{ ...mythQuestion(ask.myth, language), election: undefined }];
+  const { election, kinds, mistake } = ask;
+  const isNamed = typeof election === "string";
+  const cluster = isNamed ? builtin(election) : normalize(applyFlags(undefined, election));
+  if (!cluster) throw new Error(`no scenario ${election}`);
+  const words = isNamed ? [election] : argumentsOf(election, {});
+  return (await quizOn({ kind: "cluster", cluster }, kinds.length, { language, ascii }, words, { kinds, mistake }))
+    .questions;
+}
+
+/** As `simulate` prints it. */
+async function boardOf(name: string, format: "table" | "markdown", style: Style): Promise<string> {
+  const cluster = builtin(name);
+  if (!cluster) throw new Error(`no scenario ${name}`);
+  const system = await systemOf(cluster.protocol);
+  const tables = await system.tables({ format }, () => style);
+  tables.add(traceHeader(cluster));
+  return tables.add(system.simulate(cluster, (event) => tables.add(event))) ?? "";
+}

@@ -1,0 +1,46 @@
+import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { randomNumbers } from "../../simulation/random.ts";
+
+/** Last writes lie this near to each other, so that equal ones meet. */
+const writesApart = 3;
+
+/**
+ * An ensemble whose election is worth a question, always the same for one seed: several last writes, at times several
+ * epochs, and either everybody starts, at times one late, or a leader fails.
+ *
+ * @param seed 0 to 2^32-1
+ */
+export function randomElection(seed: number): ScenarioFlags {
+  const next = randomNumbers(seed);
+  const below = (limit: number) => Math.floor(next() * limit);
+  const among = <Item>(items: readonly Item[]) => items[below(items.length)] as Item;
+  const shuffled = (sids: readonly number[]) =>
+    sids
+      .map((sid) => ({ sid, at: next() }))
+      .sort((a, b) => a.at - b.at)
+      .map(({ sid }) => sid);
+  const hasEpochs = next() < 0.2;
+  // With epochs, the votes of five are too wide for a terminal.
+  const count = hasEpochs ? among([3, 4]) : among([3, 4, 5, 5, 5]);
+  const sids = Array.from({ length: count }, (_, at) => at + 1);
+  const lowest = 5 + below(90);
+  const zxids = sids.map(() => lowest + below(writesApart));
+  const servers = String(count);
+  if (!hasEpochs && next() < 0.6) {
+    const leader = among(sids);
+    // Whom a majority follows has the newest write.
+    zxids[leader - 1] = lowest + writesApart - 1;
+    const others = shuffled(sids.filter((sid) => sid !== leader));
+    const failed = [leader, ...others.slice(0, below(count > 3 ? 2 : 1))].sort((a, b) => a - b);
+    return {
+      ...{ servers, zxid: zxids.join(), epoch: "1", leader: String(leader) },
+      steps: [{ flag: "fail", text: failed.join() }],
+    };
+  }
+  const epoch = hasEpochs ? sids.map(() => 1 + below(2)).join() : "1";
+  const order = shuffled(sids);
+  const late = next() < 0.5 ? 1 : 0;
+  const together = order.slice(0, count - late - below(2)).sort((a, b) => a - b);
+  const text = [together.join("+"), ...order.slice(count - late)].join();
+  return { servers, zxid: zxids.join(), epoch, steps: [{ flag: "start", text }] };
+}

@@ -1,0 +1,112 @@
+/** Files that are no text, told by how they begin. */
+
+import type { Fault } from "../errors/error-codes.ts";
+import { InputError } from "../errors/input-error.ts";
+import { withHead } from "../text/encoding.ts";
+import { shellWord } from "../text/shell-quote.ts";
+import { unpackingOf } from "./file-names.ts";
+import { beginsTar } from "./tar-headers.ts";
+
+/** What files begin with that are packed in a way that is not read here, and the command that unpacks them. */
+const packed: readonly (readonly [magic: string, kind: string, command: string])[] = [
+  ["fd377a585a00", "xz", "xz -dk"],
+  ["425a68", "bzip2", "bzip2 -dk"],
+  ["28b52ffd", "zstd", "zstd -d"],
+  ["04224d18", "lz4", "lz4 -dk"],
+  ["504b0304", "zip", "unzip"],
+  // `zip -s` writes one of these markers first, even if the archive fits in one segment.
+  ["504b0708504b0304", "zip", "unzip"],
+  ["504b3030504b0304", "zip", "unzip"],
+  ["526172211a07", "rar", "unrar x"],
+  ["377abcaf271c", "7z", "7z x"],
+  ["1f9d", "compress", "uncompress -k"],
+];
+
+/** Documents of other programs: what they begin with, or which of their parts a packed one has first. */
+const documents: readonly (readonly [begin: RegExp, program: string])[] = [
+  [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|word\/)/s, "Office"],
+  [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, "LibreOffice"],
+  [/^ÐÏ.à/s, "Office"],
+  [/^%PDF-/, "PDF"],
+  [/^\{\\rtf/, "RTF"],
+];
+
+/** Pictures, as of a slide or a screen. */
+const images: readonly (readonly [begin: RegExp, kind: string])[] = [
+  [/^\x89PNG/, "PNG"],
+  [/^\xff\xd8\xff/, "JPEG"],
+  [/^GIF8/, "GIF"],
+  [/^RIFF.{4}WEBP/s, "WebP"],
+];
+
+/** ZooKeeper's own: FileTxnLog.TXNLOG_MAGIC and FileSnap.SNAP_MAGIC; and Snappy, in which it can pack snapshots. */
+const data: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
+  [/^ZKLG/, "log"],
+  [/^ZKSN|^\x82SNAPPY\0/, "snapshot"],
+];
+
+/** Enough to tell all of them by, in bytes. */
+const headLength = 512;
+
+export type ArchiveKind = "tar" | "tar.gz" | "zip";
+
+export function beginsGzip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b;
+}
+
+/** Whether it begins as gzip or zip. */
+export function isPacked(head: Uint8Array): boolean {
+  return /^(?:1f8b|504b)/.test(hex(head));
+}
+
+export function hex(head: Uint8Array): string {
+  return Buffer.from(head.subarray(0, headLength)).toString("hex");
+}
+
+function latin(head: Uint8Array): string {
+  return Buffer.from(head.subarray(0, headLength)).toString("latin1");
+}
+
+export function documentOf(head: Uint8Array): string | undefined {
+  return documents.find(([begin]) => begin.test(latin(head)))?.[1];
+}
+
+/**
+ * The same bytes.
+ *
+ * @param file its name for messages, `-` for standard input
+ * @throws {InputError} before the first where they are packed, a document of another program, or ZooKeeper's data
+ */
+export async function* readableBytes(file: string, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let isFirst = true;
+  for await (const piece of withHead(bytes, headLength)) {
+    const fault = isFirst ? unreadable(file, piece) : undefined;
+    if (fault) throw new InputError([{ file, fault }]);
+    isFirst = false;
+    yield piece;
+  }
+}
+
+function unreadable(file: string, bytes: Uint8Array): Fault | undefined {
+  const head = latin(bytes);
+  const program = documentOf(bytes);
+  if (program !== undefined) return ["isDocument", program];
+  const [, image] = images.find(([begin]) => begin.test(head)) ?? [];
+  if (image !== undefined) return ["isImage", image];
+  const [, which] = data.find(([begin]) => begin.test(head)) ?? [];
+  if (which !== undefined) return ["isData", which];
+  const [kind, command] = packingOf(bytes) ?? [];
+  return kind === undefined || command === undefined ? undefined : ["packed", kind, unpackingWith(command, file)];
+}
+
+/** What a file is packed with that begins so, and what unpacks it; undefined for gzip, too. */
+export function packingOf(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
+  if (beginsTar(bytes)) return ["tar", "tar xf"];
+  const [, kind, command] = packed.find(([magic]) => hex(bytes).startsWith(magic)) ?? [];
+  return kind === undefined || command === undefined ? undefined : [kind, command];
+}
+
+/** The command that unpacks a file, which its name may tell better. */
+export function unpackingWith(command: string, file: string): string {
+  return `${unpackingOf(file) ?? command} ${file === "-" ? "" : shellWord(file)}`.trimEnd();
+}

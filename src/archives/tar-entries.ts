@@ -1,0 +1,102 @@
+/** The files of a tar archive, and how to read them. */
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { InputError } from "../errors/input-error.ts";
+import { hasText } from "../text/encoding.ts";
+import { type Found, type Stored, wantedOf } from "./archive.ts";
+import { Bytes, Passes } from "./byte-reader.ts";
+import type { Raw } from "./byte-source.ts";
+import { mostMegabytes, type Room } from "./memory-budget.ts";
+import { bounded } from "./size-limit.ts";
+import { beginsGzip } from "./sniff.ts";
+import { tarMembers } from "./tar-headers.ts";
+import { isTooMuch } from "./unpack-limit.ts";
+
+/** @param room for what is packed, or comes through a pipe: logs are read side by side, and not in the order in which they lie there */
+export async function filesInTar(
+  file: string,
+  source: Raw | AsyncIterable<Uint8Array>,
+  kind: "tar" | "tar.gz",
+  command: string,
+  room: Room,
+): Promise<Found> {
+  const unpack = (packed: AsyncIterable<Uint8Array>) =>
+    kind === "tar" ? packed : bounded(packed, file, ["unpacksToMore", command]);
+  const isPipe = !("part" in source);
+  const parts = isPipe ? undefined : kind === "tar" ? source : new Passes(source, unpack);
+  const bytes = new Bytes(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
+  const members = tarMembers(bytes, (name, length) => heldOf(name, length, bytes, room, parts !== source));
+  const files: Stored[] = [];
+  const byName = new Map<string, Stored>();
+  const add = (stored: Stored) => {
+    files.push(stored);
+    byName.set(keyOf(stored.name), stored);
+  };
+  let linkedBytes = 0;
+  for (;;) {
+    const next = await members.next();
+    if (next.done) {
+      // Where what comes next is no header, the last one may have lost some bytes, too.
+      const last = next.value ? undefined : files.pop();
+      return { files: last ? [...files, { ...last, isCut: true }] : files, isBroken: !next.value };
+    }
+    if ("target" in next.value) {
+      const target = byName.get(keyOf(next.value.target));
+      if (!target) continue;
+      // Each link is read like a copy, so many links to one file can multiply the work without limit.
+      linkedBytes += target.length;
+      if (isTooMuch(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
+        await members.return(false);
+        throw new InputError([{ file, fault: ["unpacksToMore", command] }]);
+      }
+      add({ ...target, name: next.value.name });
+      continue;
+    }
+    const { name, from, length, isCut, taken } = next.value;
+    add({
+      name,
+      length,
+      isCut,
+      head: () => inflateRawSync(taken.head),
+      async *rest() {
+        for (const part of taken.more) yield inflateRawSync(part);
+        if (taken.length >= length) return;
+        if (!parts) throw new InputError([{ file, fault: ["longPipe", mostMegabytes] }]);
+        yield* parts.part(from + taken.length, from + length);
+      },
+    });
+  }
+}
+
+function keyOf(name: Uint8Array): string {
+  return Buffer.from(name).toString("latin1");
+}
+
+/** What is held of a file: each part is packed by itself. */
+interface Held {
+  readonly head: Uint8Array;
+  readonly more: readonly Uint8Array[];
+  /** How long they are in all, unpacked. */
+  readonly length: number;
+}
+
+const nothing = deflateRawSync(new Uint8Array(0));
+const partBytes = 1 << 20;
+
+/** @param isAll whether more than its beginning is held where it may be a log */
+async function heldOf(name: Uint8Array, all: number, bytes: Bytes, room: Room, isAll: boolean): Promise<Held> {
+  const begin = await bytes.take(Math.min(all, wantedOf(name)));
+  const isGzip = beginsGzip(begin);
+  const packed = (part: Uint8Array) => room.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
+  const head = begin.length > 0 ? packed(begin) : nothing;
+  if (head.length === 0) return { head: nothing, more: [], length: 0 };
+  const more: Uint8Array[] = [];
+  let { length } = begin;
+  const isLog = isAll && (isGzip || hasText(begin) || begin.every((byte) => byte === 0));
+  while (isLog && length < all && room.isWide) {
+    const part = await bytes.take(Math.min(all - length, partBytes));
+    if (part.length === 0) break;
+    more.push(packed(part));
+    length += part.length;
+  }
+  return { head, more, length };
+}

@@ -1,0 +1,179 @@
+/** Finds the members of a zip archive: by the list at its end or, where that was cut off, one after the other. */
+import { bytesAt, type Near } from "./byte-reader.ts";
+import type { Raw } from "./byte-source.ts";
+
+/** A member as it lies in the archive. */
+export interface ZipMember {
+  readonly name: Uint8Array;
+  /** Where its own header begins. */
+  readonly at: number;
+  /** Lengths in bytes, packed and not. */
+  readonly packed: number;
+  readonly length: number;
+  /** 0 is as it was, 8 is deflate. */
+  readonly method: number;
+  readonly isEncrypted: boolean;
+  /** Whether the archive ends before it does. */
+  readonly isCut: boolean;
+}
+
+const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
+/** The end of the list, and before it that of a longer one, as some programs have it for short ones, too, with what says where it is. */
+const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
+/** Behind it there may be a comment. */
+const longestComment = 0xffff;
+const unsaid = 0xffffffff;
+
+/** The ordinary files in an archive, and whether it is whole. */
+export async function zipMembers(
+  raw: Raw,
+  near: Near,
+): Promise<{ readonly members: readonly ZipMember[]; readonly isWhole: boolean }> {
+  const { length = 0 } = raw;
+  const from = Math.max(0, length - longestComment - endBytes - locatorBytes);
+  const tail = await bytesAt(raw, from, length);
+  for (let at = tail.length - endBytes; at >= 0; at--) {
+    if (tail.readUInt32LE(at) !== signature.end) continue;
+    const list = await listAt(raw, tail, from, at);
+    if (list) return { members: listedIn(list.bytes, list.shift), isWhole: true };
+  }
+  return { members: await oneByOne(near, length), isWhole: false };
+}
+
+/** The list that an end belongs to; undefined where it is none. What stands before the archive moves all places in it. */
+async function listAt(raw: Raw, tail: Buffer, from: number, at: number) {
+  let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
+  const locator = at - locatorBytes;
+  if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
+    // Something may stand before the archive.
+    for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
+      const longer = await bytesAt(raw, place, place + end64Bytes);
+      if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
+      [size, start, end] = [long(longer, 40), long(longer, 48), place];
+      break;
+    }
+  }
+  const shift = end - size - start;
+  if (shift < 0) return undefined;
+  const bytes = await bytesAt(raw, end - size, end);
+  return size === 0 || (bytes.length > 4 && bytes.readUInt32LE(0) === signature.listed) ? { bytes, shift } : undefined;
+}
+
+function listedIn(list: Buffer, shift: number): ZipMember[] {
+  const members: ZipMember[] = [];
+  for (let at = 0; at + 46 <= list.length && list.readUInt32LE(at) === signature.listed; ) {
+    const nameEnd = at + 46 + list.readUInt16LE(at + 28);
+    const moreEnd = nameEnd + list.readUInt16LE(at + 30);
+    const [madeBy, mode] = [list.readUInt8(at + 5), list.readUInt16LE(at + 40)];
+    const isLink = madeBy === 3 && (mode & 0xf000) === 0xa000;
+    const more = list.subarray(nameEnd, moreEnd);
+    const said = {
+      length: list.readUInt32LE(at + 24),
+      packed: list.readUInt32LE(at + 20),
+      at: list.readUInt32LE(at + 42),
+    };
+    const { name = list.subarray(at + 46, nameEnd), ...long } = saidIn(more, said);
+    const flags = list.readUInt16LE(at + 8);
+    const sizes = { ...said, ...long };
+    const how = { method: list.readUInt16LE(at + 10), isEncrypted: (flags & 1) === 1, isCut: false };
+    if (!isLink && !isFolder(name)) members.push({ ...sizes, ...how, name, at: sizes.at + shift });
+    at = moreEnd + list.readUInt16LE(at + 32);
+  }
+  return members;
+}
+
+type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
+
+/** What a header has no room for: numbers of more than 32 bits, and the name in UTF-8 beside one in another encoding. */
+function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
+  const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
+  for (let at = 0; at + 4 <= more.length; ) {
+    const field = more.subarray(at + 4, at + 4 + more.readUInt16LE(at + 2));
+    const kind = more.readUInt16LE(at);
+    if (kind === 0x7075 && field.length > 5) found.name = field.subarray(5);
+    const wide = (["length", "packed", "at"] as const).filter((key) => said[key] === unsaid);
+    if (kind === 1)
+      for (const [place, key] of wide.entries()) if (place * 8 + 8 <= field.length) found[key] = long(field, place * 8);
+    at += 4 + field.length;
+  }
+  return found;
+}
+
+/** Members of an archive without its list, by their own headers. */
+async function oneByOne(near: Near, end: number): Promise<ZipMember[]> {
+  const members: ZipMember[] = [];
+  // The first member follows a marker of 4 bytes if the archive was written by `zip -s`.
+  const first = (await signatureAt(near, 0)) === signature.member ? 0 : 4;
+  for (let at = first; (await signatureAt(near, at)) === signature.member && at + 30 <= end; ) {
+    const header = await near.part(at, at + 30);
+    const [flags, method] = [header.readUInt16LE(6), header.readUInt16LE(8)];
+    const nameEnd = at + 30 + header.readUInt16LE(26);
+    const start = nameEnd + header.readUInt16LE(28);
+    const name = new Uint8Array(await near.part(at + 30, nameEnd));
+    const said = { length: header.readUInt32LE(22), packed: header.readUInt32LE(18), at: 0 };
+    const sizes = { ...said, ...saidIn(await near.part(nameEnd, start), said) };
+    // What writes to a pipe knows sizes only when it has written.
+    const isLater = (flags & 8) !== 0 && sizes.packed === 0;
+    const { length, packed } = isLater ? await sizesBehind(near, start, end) : sizes;
+    const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isCut: start + packed > end };
+    if (!isFolder(name) && name.length > 0) members.push({ name, ...place, method, isEncrypted: (flags & 1) === 1 });
+    at = await nextFrom(near, start + packed);
+  }
+  return members;
+}
+
+/** The sizes behind a member take so many bytes, of 32 or 64 bits each, with a signature or without. */
+const gaps = [16, 24, 12, 20];
+
+/** Where the next header begins behind the bytes of a member. */
+async function nextFrom(near: Near, end: number): Promise<number> {
+  for (const gap of gaps) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
+  return end;
+}
+
+/** How long a member is whose sizes stand behind it, before the next header: they say how far away its beginning is. */
+async function sizesBehind(near: Near, start: number, end: number): Promise<Pick<Sizes, "length" | "packed">> {
+  for (let from = start; from + 4 <= end; ) {
+    const bytes = await near.behind(from, 4);
+    for (let at = bytes.indexOf("PK"); at >= 0 && at + 4 <= bytes.length; at = bytes.indexOf("PK", at + 1)) {
+      const sizes = isHeader(bytes.readUInt32LE(at)) ? await sizesBefore(near, start, from + at) : undefined;
+      if (sizes) return sizes;
+    }
+    from += bytes.length - 3;
+  }
+  return (await sizesBefore(near, start, end)) ?? { packed: Number.POSITIVE_INFINITY, length: end - start };
+}
+
+async function sizesBefore(near: Near, start: number, next: number) {
+  for (const gap of gaps) {
+    const isLong = gap >= 20;
+    const sizes = await near.part(next - (isLong ? 16 : 8), next);
+    const [packed, length] = isLong ? [long(sizes, 0), long(sizes, 8)] : [sizes.readUInt32LE(0), sizes.readUInt32LE(4)];
+    if (start + packed + gap === next) return { packed, length };
+  }
+  return undefined;
+}
+
+async function signatureAt(near: Near, at: number): Promise<number> {
+  const bytes = await near.part(at, at + 4);
+  return bytes.length === 4 ? bytes.readUInt32LE(0) : 0;
+}
+
+function isHeader(found: number): boolean {
+  return found === signature.member || found === signature.listed;
+}
+
+/** Where the packed bytes of a member begin: how long its own header is only that says. Undefined where there is none. */
+export async function packedFrom(near: Near, { at }: ZipMember): Promise<number | undefined> {
+  const header = await near.part(at, at + 30);
+  if (header.length < 30 || header.readUInt32LE(0) !== signature.member) return undefined;
+  return at + 30 + header.readUInt16LE(26) + header.readUInt16LE(28);
+}
+
+function isFolder(name: Uint8Array): boolean {
+  return name.at(-1) === 0x2f || name.at(-1) === 0x5c;
+}
+
+function long(bytes: Buffer, at: number): number {
+  return bytes.readUInt32LE(at) + bytes.readUInt32LE(at + 4) * 2 ** 32;
+}

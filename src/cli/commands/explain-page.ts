@@ -1,0 +1,61 @@
+import type { Io } from "../../app/files/io.ts";
+import { systemOf } from "../../app/protocols/load-protocol.ts";
+import { gathered } from "../../app/run/collect-trace.ts";
+import { type Explained, explain, type Source } from "../../app/run/explain.ts";
+import { plainStyle } from "../../app/run/plain-style.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { languages } from "../../locales/languages.ts";
+import { pagePrinter } from "../terminal/trace-printer.ts";
+import type { ExplainOptions } from "./explain-options.ts";
+
+type Tools = Parameters<typeof explain>[2];
+
+/** The page breaks lines itself. */
+const noWidth = 10_000;
+
+/**
+ * The page that plays the election, with the explanation below it, in every language.
+ *
+ * @param tools `style` is not asked for
+ */
+export async function explanationPage(
+  source: Source,
+  options: Omit<ExplainOptions, "format">,
+  tools: Omit<Tools, "style">,
+  io: Io,
+): Promise<Explained> {
+  if (options.whatIf !== undefined) {
+    throw new InputError([{ path: "--what-if", fault: ["goesNotWith", "--format html"] }]);
+  }
+  const placed = await gathered(source);
+  const [first] = placed;
+  const header = first?.line as { readonly protocol?: string } | undefined;
+  const system = await systemOf(header?.protocol);
+  const why: Record<string, string> = {};
+  let met = true;
+  for (const language of languages) {
+    // Of a cluster, questions are answered by running it again.
+    const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(placed) };
+    const own = await explain(
+      from,
+      { ...options, format: "text" },
+      { ...tools, style: () => plainStyle(language, noWidth) },
+    );
+    why[language] = own.text.trimEnd();
+    met &&= own.met;
+  }
+  let text = "";
+  const printer = await pagePrinter(
+    system,
+    options.lang ? { lang: options.lang } : {},
+    { write: (html) => (text += html) },
+    io,
+    { why },
+  );
+  for (const { line } of placed) printer.line(line);
+  return { text, met };
+}
+
+async function* once<T>(value: T): AsyncGenerator<T> {
+  yield value;
+}

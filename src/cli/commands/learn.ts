@@ -1,0 +1,186 @@
+import { Command } from "commander";
+import type { Io } from "../../app/files/io.ts";
+import { type Lesson, lesson, lessonBlocks, lessonIds, lessonTexts } from "../../app/teaching/lessons.ts";
+import { type QuestionDocument, QuizTexts, questionDocuments } from "../../app/teaching/quiz-format.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Block } from "../../render/blocks.ts";
+import { blocksToMarkdown } from "../../render/markdown.ts";
+import { blocksToText } from "../../render/text.ts";
+import { languageFor } from "../options/language.ts";
+import { styleOf, type TextOptions, withTextOptions } from "../options/output-options.ts";
+import { type Progress, savedProgress, saveProgress } from "../terminal/lesson-progress.ts";
+import { ask, type Classroom, nextLine, stops, tell } from "../terminal/prompt.ts";
+import { typedLines } from "../terminal/typed-lines.ts";
+import { writing } from "../terminal/write-output.ts";
+import { exitCode } from "../usage/report-error.ts";
+
+const formats = ["text", "markdown", "json", "html"] as const;
+
+interface Options extends TextOptions<(typeof formats)[number]> {
+  /** Whether to remember where somebody stopped. */
+  save: boolean;
+}
+
+/** All lessons, as `--json` has them. */
+export interface LessonsDocument {
+  readonly type: "lessons";
+  readonly version: 1;
+  readonly language: Language;
+  readonly lessons: readonly (Pick<Lesson, "id" | "title" | "lines"> & {
+    /** What `zk-elect learn` takes for it, from 1. */
+    readonly number: number;
+  })[];
+}
+
+/** One of them. */
+export interface LessonDocument extends Omit<Lesson, "board" | "questions"> {
+  readonly type: "lesson";
+  readonly version: 1;
+  readonly language: Language;
+  readonly questions: readonly QuestionDocument[];
+}
+
+/** `zk-elect learn [n]`: the lessons, or one of them with its questions. */
+export function learnCommand(io: Io, done: (code: number) => void): Command {
+  const command = new Command("learn").argument("[n]").option("--no-save");
+  return withTextOptions(command, formats).action(async (n: string | undefined, options: Options) => {
+    await run(n === undefined ? undefined : numberIn(n), options, io);
+    done(exitCode.done);
+  });
+}
+
+/** @throws InputError for what is no lesson */
+function numberIn(text: string): number {
+  const number = /^\d{1,3}$/.test(text) ? Number(text) : 0;
+  if (number >= 1 && number <= lessonIds.length) return number;
+  const expected = ["integer", 1, lessonIds.length] as const;
+  throw new InputError([{ path: "learn", fault: ["expected", expected, ["written", quote(text)]] }]);
+}
+
+async function run(number: number | undefined, options: Options, io: Io): Promise<void> {
+  const isTaught = io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
+  if (isTaught) return teach(number, options, io);
+  const text = await textOf(number, options, io);
+  await writing(io, options.output, (output) => output.write(text));
+}
+
+async function textOf(number: number | undefined, options: Options, io: Io): Promise<string> {
+  if (options.format === "html") {
+    const { playground } = await import("../../app/teaching/playground.ts");
+    return playground(languageFor(options.lang, io.env), number ?? 1);
+  }
+  return number === undefined ? overview(options, io) : sheet(number, options, io);
+}
+
+/** All lessons. Whoever reads them in a pipe has no progress. */
+function overview(options: Options, io: Io): string {
+  const language = languageFor(options.lang, io.env);
+  const { title, headings, lessons, next } = lessonTexts(language);
+  if (options.format === "json") {
+    const data = lessonIds.map((id, at) => ({ number: at + 1, id, ...lessons[id] }));
+    const document: LessonsDocument = { type: "lessons", version: 1, language, lessons: data };
+    return `${JSON.stringify(document, undefined, 2)}\n`;
+  }
+  const blocks: Block[] = [
+    { kind: "title", text: title },
+    ...headings.map((_, at) => listed(at, language)),
+    { kind: "line", text: next("zk-elect learn 1") },
+  ];
+  return options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, styleOf(options, io));
+}
+
+function listed(at: number, language: Language, note = ""): Block {
+  const id = lessonIds[at];
+  const title = id === undefined ? "" : lessonTexts(language).lessons[id].title;
+  return { kind: "entry", label: String(at + 1), text: note === "" ? title : `${title} (${note})` };
+}
+
+/** A lesson to be read, its answers at the end. */
+async function sheet(number: number, options: Options, io: Io): Promise<string> {
+  const style = styleOf(options, io);
+  const { language } = style.messages;
+  const { format } = options;
+  const found = await lesson(number, format === "markdown" ? "markdown" : "table", style);
+  const texts = new QuizTexts(language);
+  if (format === "json") {
+    const { board, questions, ...told } = found;
+    const asked = questionDocuments(questions);
+    const document: LessonDocument = { type: "lesson", version: 1, language, ...told, questions: asked };
+    return `${JSON.stringify(document, undefined, 2)}\n`;
+  }
+  const print = format === "markdown" ? blocksToMarkdown : (blocks: Block[]) => blocksToText(blocks, style);
+  return [
+    print(lessonBlocks(found, language)),
+    found.board,
+    print(texts.sheet(found.questions, undefined)),
+    print(endBlocks(found, language)),
+  ].join("\n");
+}
+
+function endBlocks({ number, more }: Lesson, language: Language): Block[] {
+  const texts = lessonTexts(language);
+  const next =
+    number < lessonIds.length ? texts.next(`zk-elect learn ${number + 1}`) : texts.end("zk-elect quiz --random");
+  return [
+    { kind: "line", text: texts.more(more), tone: "quiet" },
+    { kind: "line", text: next, tone: "quiet" },
+  ];
+}
+
+/** Lesson by lesson, for as long as somebody goes on. */
+async function teach(first: number | undefined, options: Options, io: Io): Promise<void> {
+  const style = styleOf(options, io);
+  const { language } = style.messages;
+  const classroom: Classroom = { io, style, texts: new QuizTexts(language), typed: typedLines(io.stdin()) };
+  let progress = savedProgress(io);
+  const save = (now: Progress) => {
+    progress = now;
+    if (options.save && !saveProgress(now, io)) io.notes.write(`zk-elect: ${lessonTexts(language).notSaved}\n`);
+  };
+  if (first === undefined) tell(classroom, listBlocks(progress, language));
+  let number = first ?? (await chosen(nextAfter(progress), classroom));
+  while (number !== undefined) {
+    const taught = await lesson(number, "table", style);
+    save({ ...progress, at: number });
+    tell(classroom, lessonBlocks(taught, language));
+    io.stdout.write(`\n${taught.board}\n`);
+    const { right, asked, stopped } = await ask(taught.questions, taught.questions.length, classroom);
+    if (stopped) return;
+    save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
+    tell(classroom, endBlocks(taught, language));
+    number = number < lessonIds.length ? await chosen(number + 1, classroom) : undefined;
+  }
+}
+
+/** The one that was begun and not ended, else the one behind it. */
+function nextAfter({ at, done }: Progress): number {
+  const next = done[at] === undefined ? at : at + 1;
+  return Math.min(Math.max(next, 1), lessonIds.length);
+}
+
+function listBlocks(progress: Progress, language: Language): Block[] {
+  const texts = lessonTexts(language);
+  const here = progress.at > 0 ? nextAfter(progress) : undefined;
+  const notes = lessonIds.map((_, at) => {
+    const score = progress.done[at + 1];
+    const notes = [...(score ? [texts.done(score.right, score.of)] : []), ...(here === at + 1 ? [texts.here] : [])];
+    return texts.notes(notes);
+  });
+  return [{ kind: "title", text: texts.title }, ...notes.map((note, at) => listed(at, language, note))];
+}
+
+/** Which lesson somebody wants; undefined: none. */
+async function chosen(next: number, classroom: Classroom): Promise<number | undefined> {
+  const { io, texts } = classroom;
+  const { prompt, unknown } = lessonTexts(texts.language);
+  io.stdout.write(`\n${prompt(next)}`);
+  for (;;) {
+    const line = await nextLine(classroom);
+    if (stops(line)) return undefined;
+    const number = line === "" ? next : Number(line);
+    if (lessonIds[number - 1] !== undefined) return number;
+    io.stdout.write(`${unknown(lessonIds.length)} `);
+  }
+}

@@ -1,0 +1,111 @@
+import { Command, Option } from "commander";
+import type { Io } from "../../app/files/io.ts";
+import { builtin, scenariosLike } from "../../app/protocols/scenarios.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import { hintsOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import { localized } from "../../render/headings.ts";
+import { builtinScenarios, firstOnes } from "../../scenario/importers/builtins.ts";
+import { describeCluster } from "../../scenario/normalize/serialize.ts";
+import { nearest } from "../../text/did-you-mean.ts";
+import { langOption, languageFor } from "../options/language.ts";
+import { formatParser, outputOption } from "../options/output-options.ts";
+import { writing } from "../terminal/write-output.ts";
+
+const formats = ["text", "json", "document", "html"] as const;
+
+interface Options {
+  format: (typeof formats)[number];
+  lang?: Language;
+  output?: string;
+}
+
+/** `zk-elect scenarios [name]`: the built-in scenarios, or one of them as YAML to copy and change. */
+export function scenariosCommand(io: Io, done: (code: number) => void): Command {
+  const command = new Command("scenarios");
+  return command
+    .argument("[name]")
+    .option("--json")
+    .on("option:json", () => command.setOptionValue("format", "json"))
+    .addOption(new Option("-f, --format <format>").choices(formats).argParser(formatParser(formats)).default("text"))
+    .addOption(outputOption())
+    .addOption(langOption())
+    .action(async (name: string | undefined, options: Options) => {
+      const language = languageFor(options.lang, io.env);
+      const text = await print(name, options, language);
+      await writing(io, options.output, (output) => output.write(text));
+      done(0);
+    });
+}
+
+async function print(name: string | undefined, options: Options, language: Language): Promise<string> {
+  if (options.format !== "html") return name === undefined ? list(options, language) : one(name, options, language);
+  if (name !== undefined) throw new InputError([{ path: "--format html", fault: ["goesNotWith", quote(name)] }]);
+  return (await import("../../app/teaching/playground.ts")).playground(language);
+}
+
+interface Entry {
+  readonly name: string;
+  readonly protocol: string;
+  readonly title: string | undefined;
+}
+
+/** Built-in scenarios as one document. */
+export interface ScenariosDocument {
+  readonly type: "scenarios";
+  readonly version: 1;
+  readonly language: Language;
+  readonly scenarios: readonly Entry[];
+}
+
+/** Of `--json` the list alone, to which nothing can be added. */
+function listJson(scenarios: readonly Entry[], { format }: Options, language: Language): string {
+  const document: ScenariosDocument = { type: "scenarios", version: 1, language, scenarios };
+  return json(format === "json" ? scenarios : document);
+}
+
+function entriesIn(language: Language): Entry[] {
+  return builtinScenarios().map(({ name, title, protocol }) => ({ name, protocol, title: localized(title, language) }));
+}
+
+function list(options: Options, language: Language): string {
+  const scenarios = entriesIn(language);
+  if (options.format !== "text") return listJson(scenarios, options, language);
+  const line = lineFor(scenarios);
+  const others = scenarios.filter(({ name }) => !firstOnes.includes(name));
+  const parts = [...new Set(["zookeeper", ...others.map(({ protocol }) => protocol)])].map((protocol) => ({
+    heading: protocol === "zookeeper" ? "ZooKeeper:" : `${protocol}:`,
+    some: others.filter((one) => one.protocol === protocol),
+  }));
+  const first = firstOnes.flatMap((name) => scenarios.filter((one) => one.name === name));
+  return [{ heading: hintsOf(language).beginWith, some: first }, ...parts]
+    .map(({ heading, some }) => [`${heading}\n`, ...some.map(line)].join(""))
+    .join("\n");
+}
+
+function lineFor(scenarios: readonly Entry[]): (one: Entry) => string {
+  const width = Math.max(...scenarios.map(({ name }) => name.length));
+  return ({ name, title }) => `${name.padEnd(width)}  ${title}\n`;
+}
+
+function json(value: unknown): string {
+  return `${JSON.stringify(value, undefined, 2)}\n`;
+}
+
+/** The description of a scenario; of a part of several names, the list of them. */
+function one(part: string, options: Options, language: Language): string {
+  const names = scenariosLike(part);
+  if (names.length > 1) {
+    const some = entriesIn(language).filter(({ name }) => names.includes(name));
+    return options.format === "text" ? some.map(lineFor(some)).join("") : listJson(some, options, language);
+  }
+  const scenario = builtinScenarios().find(({ name }) => name === names[0]);
+  const cluster = scenario && builtin(scenario.name);
+  if (cluster) {
+    return options.format === "text" ? scenario.text : json(describeCluster(cluster));
+  }
+  const all = builtinScenarios().map(({ name }) => name);
+  const near = nearest(part, all);
+  throw new InputError([{ fault: near ? ["noBuiltinNear", quote(part), near] : ["noBuiltin", quote(part)] }]);
+}

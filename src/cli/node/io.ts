@@ -1,0 +1,219 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { untilHopeless } from "../../app/files/binary-stream-guard.ts";
+import type { Sink, Terminal, World } from "../../app/files/io.ts";
+import type { Raw } from "../../archives/byte-source.ts";
+import { gunzipBounded } from "../../archives/size-limit.ts";
+import { decoded, textOf } from "../../text/encoding.ts";
+import { sparing } from "./heap-limit.ts";
+import { withPauses } from "./idle-detection.ts";
+import { isWrittenTo } from "./pipe-writer.ts";
+import { bytesOf, partOf } from "./read-file.ts";
+import { create, writeAll } from "./write-file.ts";
+
+/** The process's own streams and files. */
+export function nodeIo(): World {
+  return {
+    stdout: terminal(),
+    stderr: deaf(sink(2, () => process.stderr)),
+    stdinIsPiped: !isNothing(0) && !isTerminal(0),
+    stdinBegins,
+    elapsedMs: () => performance.now(),
+    recall,
+    remember,
+    seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
+    program: calledBy(process.argv[1] ?? ""),
+    env: process.env,
+    stdin: () => (isTerminal(0) ? typed() : textOf(gunzipBounded("-", process.stdin))),
+    read: (file) => textOf(gunzipBounded(file, bytesOf(file))),
+    stdinBytes: () => sparing(untilHopeless(gunzipBounded("-", withPauses(process.stdin)))),
+    readBytes: (file) => {
+      const bytes = gunzipBounded(file, bytesOf(file));
+      return sparing(hasEnd(file) ? bytes : untilHopeless(bytes));
+    },
+    raw,
+    beginning,
+    list,
+    realPath,
+    find,
+    create,
+  };
+}
+
+function stdinBegins(ms: number): ReturnType<World["stdinBegins"]> {
+  const { stdin } = process;
+  return new Promise((tell) => {
+    const look = () => {
+      clearTimeout(timer);
+      tell(stdin.readableLength > 0 ? "text" : "end");
+    };
+    const timer = setTimeout(() => {
+      if (isWrittenTo()) return;
+      stdin.off("readable", look).destroy();
+      tell("silent");
+    }, ms);
+    stdin.once("readable", look);
+  });
+}
+
+/** Line by line, as soon as each is there: a first byte is not waited for a second, by which an encoding would be told. */
+async function* typed(): AsyncGenerator<string> {
+  process.stdin.setEncoding("utf8");
+  for await (const text of process.stdin) yield String(text);
+}
+
+function calledBy(script: string): string {
+  const name = path.basename(script);
+  return /\.[cm]?js$/.test(name) ? `node ${path.relative("", script)}` : "zk-elect";
+}
+
+/** A descriptor that is closed or /dev/null, as services and schedulers leave it. */
+function isNothing(fd: number): boolean {
+  try {
+    return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;
+  } catch {
+    return true;
+  }
+}
+
+function nullDevice(): number | undefined {
+  return fs.statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
+}
+
+/** Only a character device can be a terminal: for pipes and files node's terminal module need not be loaded. */
+function isTerminal(fd: 0 | 1 | 2): boolean {
+  try {
+    const { rdev } = fs.fstatSync(fd);
+    if (rdev === 0 || rdev === nullDevice()) return false;
+  } catch {
+    return false; // The descriptor is closed.
+  }
+  const stream = fd === 0 ? process.stdin : fd === 1 ? process.stdout : process.stderr;
+  return stream.isTTY === true;
+}
+
+function raw(file: string): Raw {
+  if (file === "-") return { length: undefined, part: () => sparing(withPauses(process.stdin)) };
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  if (!found?.isFile()) return { length: undefined, part: () => withPauses(bytesOf(file)) };
+  return { length: found.size, part: (from, to = found.size) => sparing(partOf(file, from, to)) };
+}
+
+function beginning(file: string): string {
+  try {
+    const opened = fs.openSync(file, "r");
+    try {
+      const bytes = new Uint8Array(1 << 16);
+      return decoded(bytes.subarray(0, fs.readSync(opened, bytes)));
+    } finally {
+      fs.closeSync(opened);
+    }
+  } catch {
+    return "";
+  }
+}
+
+function list(directory: string): { name: string; kind: "file" | "directory" }[] {
+  return fs.readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+    const isFile = entry.isFile() || (entry.isSymbolicLink() && isRegular(path.join(directory, entry.name)));
+    const kind = isFile ? "file" : entry.isDirectory() ? "directory" : undefined;
+    return kind ? [{ name: entry.name, kind } as const] : [];
+  });
+}
+
+/** Pipes, which have no path of their own, keep the name they have. */
+function realPath(file: string): string {
+  return fs.statSync(file).isFile() ? fs.realpathSync.native(file) : path.resolve(file);
+}
+
+/** Whether it is a file that ends, or nothing that can be read; a device may go on for ever. */
+function hasEnd(file: string): boolean {
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  return !found || found.isFile() || found.isDirectory();
+}
+
+function isRegular(file: string): boolean {
+  return fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+/** In a folder, in bytes, on the usual file systems. */
+const longestName = 255;
+
+function find(file: string): "file" | "directory" | undefined {
+  // A text in place of a name may be longer than any.
+  if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > longestName)) return undefined;
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  if (!found) return undefined;
+  return found.isDirectory() ? "directory" : "file";
+}
+
+/**
+ * The stream is asked only for the width of a terminal: a pipe it would make non-blocking. One that `script` or a container
+ * made without a size has 0 columns and rows, which says nothing.
+ */
+function sink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
+  const isTTY = isTerminal(fd);
+  return { write: (text) => writeAll(fd, text), isTTY, columns: isTTY ? stream().columns || undefined : undefined };
+}
+
+function terminal(): Terminal {
+  const out = sink(1, () => process.stdout);
+  return out.isTTY ? { ...out, rows: process.stdout.rows || undefined, page } : out;
+}
+
+/** As git does: ZK_ELECT_PAGER, else PAGER, else less, which ends at once where a screen is enough; none where it is empty or cat. */
+async function page(text: string): Promise<boolean> {
+  const { env } = process;
+  const pager = env["ZK_ELECT_PAGER"] ?? env["PAGER"] ?? "less";
+  if (/^\s*(?:cat)?\s*$/.test(pager) || env["TERM"] === "dumb") return false;
+  const { spawnSync } = await import("node:child_process");
+  const { status } = spawnSync(pager, {
+    shell: true,
+    input: text,
+    stdio: ["pipe", "inherit", "inherit"],
+    // What is written is UTF-8, whatever the locale says.
+    env: { LESS: "FRX", LV: "-c", LESSCHARSET: "utf-8", ...env },
+  });
+  // 127: the shell knows no such program, 126: it may not run it.
+  return status !== 127 && status !== 126;
+}
+
+/** Where errors are told, an error has nowhere to go; the exit code still tells. */
+function deaf(to: Sink): Sink {
+  const write = (text: string) => {
+    try {
+      to.write(text);
+    } catch {}
+  };
+  return { ...to, write };
+}
+
+/** By the XDG Base Directory Specification, where a path that is not absolute counts for nothing. */
+function stateFile(): string | undefined {
+  const { XDG_STATE_HOME: given = "", HOME: home = "" } = process.env;
+  const folder = path.isAbsolute(given) ? given : path.isAbsolute(home) ? path.join(home, ".local/state") : undefined;
+  return folder && path.join(folder, "zk-elect", "learn.json");
+}
+
+function recall(): string | undefined {
+  const file = stateFile();
+  try {
+    return file && fs.readFileSync(file, "utf8");
+  } catch {
+    return undefined;
+  }
+}
+
+function remember(text: string): boolean {
+  const file = stateFile();
+  if (file === undefined) return false;
+  try {
+    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
+    const written = create(file);
+    written.write(text);
+    written.commit();
+    return true;
+  } catch {
+    return false;
+  }
+}

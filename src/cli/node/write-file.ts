@@ -1,0 +1,89 @@
+/** Writes to streams, and to files that are there whole or not at all. */
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { ClosedPipe, type OutputFile } from "../../app/files/io.ts";
+
+/** Writes at once, so that a closed pipe or a full disk is known where the write stands. */
+export function writeAll(fd: number, text: string): void {
+  const bytes = Buffer.from(text);
+  for (let at = 0; at < bytes.length; ) {
+    try {
+      at += fs.writeSync(fd, bytes, at);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      // A pipe that is a socket says so in the second way when its reader left something unread.
+      if (code === "EPIPE" || code === "ECONNRESET") throw new ClosedPipe();
+      if (code !== "EAGAIN") throw error;
+      // A pipe that another process has made non-blocking is full: wait a moment for its reader.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+    }
+  }
+}
+
+export function create(file: string): OutputFile {
+  // A device or a pipe is written as it is; only a regular file can be put in place whole.
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  return found && !found.isFile() ? createDirect(file) : createBeside(targetOf(file), found?.mode);
+}
+
+/** What a symbolic link points to, even where nothing stands there yet: the link itself is to stay. */
+function targetOf(file: string): string {
+  const isLink = fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
+  return isLink ? targetOf(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;
+}
+
+function createDirect(file: string): OutputFile {
+  const fd = fs.openSync(file, "w");
+  return { write: (text) => writeAll(fd, text), commit: () => fs.closeSync(fd), discard: () => fs.closeSync(fd) };
+}
+
+/**
+ * What is written gathers in a file without a name, so that nothing stays of a program that is stopped; it gets a name when
+ * it is whole.
+ *
+ * @param mode that of the file in whose place it is put, if there is one
+ */
+function createBeside(target: string, mode: number | undefined): OutputFile {
+  const folder = path.dirname(target);
+  const gathered = openTemporary(folder);
+  fs.rmSync(gathered.name);
+  return {
+    write: (text) => writeAll(gathered.fd, text),
+    commit: () => {
+      const { fd, name } = openTemporary(folder);
+      try {
+        copyAll(gathered.fd, fd);
+        if (mode !== undefined) fs.fchmodSync(fd, mode);
+        fs.closeSync(fd);
+        fs.renameSync(name, target);
+      } catch (error) {
+        fs.rmSync(name, { force: true });
+        throw error;
+      } finally {
+        fs.closeSync(gathered.fd);
+      }
+    },
+    discard: () => fs.closeSync(gathered.fd),
+  };
+}
+
+function copyAll(from: number, to: number): void {
+  const buffer = Buffer.allocUnsafe(1 << 20);
+  for (let at = 0; ; ) {
+    const length = fs.readSync(from, buffer, 0, buffer.length, at);
+    if (length === 0) return;
+    for (let done = 0; done < length; ) done += fs.writeSync(to, buffer, done, length - done);
+    at += length;
+  }
+}
+
+function openTemporary(folder: string): { fd: number; name: string } {
+  for (let attempt = 0; ; attempt++) {
+    const name = path.join(folder, `.zk-elect.${process.pid}.${attempt}.part`);
+    try {
+      return { fd: fs.openSync(name, "wx+"), name };
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+    }
+  }
+}

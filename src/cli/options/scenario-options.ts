@@ -1,0 +1,60 @@
+import { type Command, Option } from "commander";
+import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
+
+/** Flags that say one thing; given twice, they contradict themselves. */
+const single = {
+  servers: "<n|sids>",
+  zxid: "<zxids>",
+  epoch: "<epochs>",
+  observers: "<sids>",
+  leader: "<sid>",
+  start: "<sids>",
+  partition: "<sides>",
+  seed: "<n>",
+  latency: "<ms>",
+  loss: "<p>",
+} as const;
+
+type Single = keyof typeof single;
+
+/** Every text that such a flag was given, and the flags that make steps in their order. */
+export type ScenarioOptions = { readonly [Flag in Single]?: readonly string[] } & {
+  readonly steps?: readonly StepFlag[];
+};
+
+/** Adds to a command the flags that make a cluster description, or change one. */
+export function withScenarioFlags(command: Command): Command {
+  const gather = (text: string, before: readonly string[] = []) => [...before, text];
+  for (const [name, value] of Object.entries(single)) {
+    command.addOption(new Option(`--${name} ${value}`).argParser(gather));
+    if (name === "start") for (const flag of ["fail", "restart", "pause", "resume"]) command.option(`--${flag} <sids>`);
+    if (name === "partition") command.option("--heal").option("--write <n>").option("--wipe <sids>");
+  }
+  for (const flag of stepFlags) {
+    command.on(`option:${flag}`, (text: string | null) => {
+      const before = (command.getOptionValue("steps") ?? []) as readonly StepFlag[];
+      command.setOptionValue("steps", [...before, { flag, text: text ?? "" }]);
+    });
+  }
+  return command;
+}
+
+/**
+ * Those that were given.
+ *
+ * @throws {InputError} naming each that was given twice and may not be
+ */
+export function flagsOf(options: ScenarioOptions): ScenarioFlags {
+  const flags: Record<string, string> = {};
+  const faults: PlacedFault[] = [];
+  for (const name of Object.keys(single) as Single[]) {
+    const [first, second] = options[name] ?? [];
+    if (first === undefined) continue;
+    if (second !== undefined) faults.push({ path: `--${name}`, fault: ["flagTwice", quote(first), quote(second)] });
+    if (name !== "start" && name !== "partition") flags[name] = first;
+  }
+  if (faults.length > 0) throw new InputError(faults);
+  return { ...flags, ...(options.steps && { steps: options.steps }) };
+}

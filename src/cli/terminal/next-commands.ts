@@ -1,0 +1,119 @@
+/** What to type next, below an election on a terminal. Nobody reads it in a pipe or a file, where nothing is said. */
+
+import type { Io } from "../../app/files/io.ts";
+import type { Example } from "../../locales/en/help.ts";
+import type { Hints } from "../../locales/en/notices.ts";
+import { hintsOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import { flagsFor } from "../../scenario/flags/from-cluster.ts";
+import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { shellCommand } from "../../text/shell-quote.ts";
+import type { AnyResult } from "../../trace/format/protocol-events.ts";
+import { exampleLines } from "../commands/help.ts";
+import { languageFor } from "../options/language.ts";
+import { isStdout } from "./write-output.ts";
+
+/** How an election ended, as far as a reader asks about it. */
+export interface Ending {
+  readonly leader: number | null;
+  /** Who lost although it was up and its sid is the largest, which many expect to win. */
+  readonly rival: number | undefined;
+  /** Who was not up: the largest sid of them that might have led. */
+  readonly absent: number | undefined;
+}
+
+interface Member {
+  readonly sid: number;
+  readonly role?: string;
+}
+
+export function endingOf(
+  members: readonly Member[],
+  { leader, servers }: Pick<AnyResult, "leader" | "servers">,
+): Ending {
+  const voters = new Set(members.filter(({ role }) => role !== "observer").map(({ sid }) => sid));
+  const able = servers.filter(({ sid }) => voters.has(sid) && sid !== leader);
+  const largest = (isDown: boolean) => {
+    const sids = able.filter(({ state }) => (state === "DOWN") === isDown).map(({ sid }) => sid);
+    return sids.length === 0 ? undefined : Math.max(...sids);
+  };
+  const up = largest(false);
+  const rival = leader !== null && up !== undefined && up > leader ? up : undefined;
+  return { leader, rival, absent: largest(true) };
+}
+
+/** What the commands that are suggested have in common with the one that was typed. */
+interface Typed {
+  /** The arguments that name the scenario; undefined where it came through a pipe. */
+  readonly words: readonly string[] | undefined;
+  readonly lang: Language | undefined;
+  readonly output: string | undefined;
+}
+
+interface Shown {
+  readonly isZooKeeper: boolean;
+  /** Whether every message is there already. */
+  readonly messages: boolean;
+  /** The cluster, where it is the example that nobody has asked for. */
+  readonly fromFlags: Cluster | undefined;
+}
+
+export function hintAfterSimulate(
+  typed: Typed,
+  { leader, rival }: Ending,
+  { isZooKeeper, messages, fromFlags }: Shown,
+  io: Io,
+): void {
+  hint(typed, io, (words, texts) => {
+    const flags = fromFlags && flagsFor(fromFlags);
+    return [
+      [["explain", ...words], texts.why(leader, isZooKeeper ? rival : undefined)],
+      !messages && [["simulate", ...words, "--messages"], texts.messages(isZooKeeper)],
+      flags && [["simulate", ...argumentsOf(flags, {})], texts.fromFlags],
+    ];
+  });
+}
+
+/**
+ * @param ending undefined where no other outcome can be asked for
+ * @param told the command that draws what was explained, and whether every comparison was told, with its terms
+ */
+export function hintAfterExplain(
+  typed: Typed,
+  ending: Ending | undefined,
+  { picture, full = false }: { readonly picture: "simulate" | "table"; readonly full?: boolean | undefined },
+  io: Io,
+): void {
+  const { rival, absent } = ending ?? {};
+  hint(typed, io, (words, texts) => [
+    rival !== undefined && [["explain", ...words, "--why-not", String(rival)], texts.whyNot(rival)],
+    absent !== undefined && [["explain", ...words, "--what-if", `${absent}.up`], texts.whatIf(absent)],
+    full ? [["rules", "recvset"], texts.term] : ending && [["explain", ...words, "--full"], texts.full],
+    [[picture, ...words], texts.picture],
+  ]);
+}
+
+type Suggestion = readonly [words: readonly string[], note: string] | false | undefined;
+
+/** More than three are not read. */
+const most = 3;
+
+function hint(
+  { words, lang, output }: Typed,
+  io: Io,
+  suggest: (words: readonly string[], texts: Hints["next"]) => readonly Suggestion[],
+): void {
+  if (!words || !io.stdout.isTTY || !isStdout(output)) return;
+  const spoken = lang === undefined ? [] : ["--lang", lang];
+  const examples = suggest(words, hintsOf(languageFor(lang, io.env)).next)
+    .flatMap((one) => (one ? [one] : []))
+    .slice(0, most)
+    .map(
+      ([command, note]): Example => [
+        shellCommand([...command, ...spoken]).replace(/^zk-elect/, () => io.program),
+        note,
+      ],
+    );
+  io.notes.write(`\n${exampleLines(examples)}`);
+}

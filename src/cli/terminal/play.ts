@@ -1,0 +1,59 @@
+import type { Io } from "../../app/files/io.ts";
+import { hintsOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+
+/**
+ * Shows a board a row at a time. Enter shows the next row, a number goes back to that row, `q` stops; what stands below
+ * the board comes a paragraph at a time.
+ */
+export async function play(text: string, language: Language, { stdin, stdout }: Io): Promise<void> {
+  const parts = partsOf(text);
+  let next = 1;
+  const show = (part: string) => stdout.write(`${part}\n`);
+  show(parts[0] ?? "");
+  stdout.write(hintsOf(language).play);
+  for await (const typed of stdin()) {
+    for (const line of typed.replace(/\n$/, "").split("\n")) {
+      const wish = line.trim();
+      if (/^q/i.test(wish)) return;
+      if (/^\d+$/.test(wish)) {
+        next = Math.max(1, Math.min(parts.length, Number(wish) + 1));
+        show(["", ...parts.slice(0, next)].join("\n"));
+      } else {
+        // Over the empty line that Enter has made.
+        stdout.write("\u001b[1A\u001b[2K");
+        show(parts[next++] ?? "");
+      }
+      if (next >= parts.length) return;
+    }
+  }
+}
+
+/** What a terminal takes for a colour, and does not show. */
+const colour = /\p{Cc}\[[\d;]*m/gu;
+
+/** The text above the board with its heads, then each row, then each paragraph below. */
+function partsOf(text: string): string[] {
+  const lines = text.trimEnd().split("\n");
+  const plain = lines.map((line) => line.replace(colour, ""));
+  const head = plain.findIndex((line) => /^ +S\d+/.test(line));
+  if (head < 0) return [text.trimEnd()];
+  const labels = plain[head]?.search(/\S/) ?? 0;
+  const end = lines.findIndex((line, at) => at > head && line === "");
+  const board = lines.slice(head + 1, end < 0 ? undefined : end);
+  const rows: string[] = [];
+  for (const line of board) {
+    // A long label goes on below, beside no cells.
+    const isMore = rows.length > 0 && line.replace(colour, "").length <= labels;
+    if (isMore) rows.push(`${rows.pop()}\n${line}`);
+    else rows.push(line);
+  }
+  const below =
+    end < 0
+      ? []
+      : lines
+          .slice(end + 1)
+          .join("\n")
+          .split("\n\n");
+  return [lines.slice(0, head + 1).join("\n"), ...rows, ...below.map((part) => `\n${part}`)];
+}

@@ -1,0 +1,95 @@
+import type { Io } from "../../app/files/io.ts";
+import { type System, tablesOf } from "../../app/run/explain.ts";
+import { loadPage } from "../../app/run/html-page.ts";
+import { plainStyle } from "../../app/run/plain-style.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { PageData } from "../../render/film/page-data.ts";
+import { isPicture } from "../../render/picture/picture.ts";
+import { encodeLine, toJson } from "../../trace/format/encode.ts";
+import type { Header } from "../../trace/format/events.ts";
+import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
+import { languageFor } from "../options/language.ts";
+import { type ShowOptions, styleOf } from "../options/output-options.ts";
+import { exitCode } from "../usage/report-error.ts";
+
+/** Where a printer writes. */
+interface Target {
+  write(text: string): unknown;
+}
+
+/** Takes a trace line by line and prints it in the format that was asked for. */
+export interface Printer {
+  line(line: AnyLine): void;
+}
+
+/** The printer of a format. Traces are written as they come; tables when the last line has come. */
+export async function printerOf(
+  system: System,
+  options: ShowOptions & { readonly command?: string },
+  output: Target,
+  io: Io,
+): Promise<Printer> {
+  const { format } = options;
+  if (format === "ndjson" || format === "json") {
+    if (options.rounds || options.server) {
+      throw new InputError([{ fault: ["wholeTrace", format] }]);
+    }
+    return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
+  }
+  if (format === "html") return pagePrinter(system, options, output, io);
+  if (isPicture(format)) checkPicture(format, options);
+  const tables = await tablesOf(system, { ...options, format }, () => styleOf(options, io));
+  return {
+    line: (line) => {
+      const text = tables.add(line);
+      if (text !== undefined) output.write(text);
+    },
+  };
+}
+
+/** A page that plays the trace; one of a simulated election can also run it again. */
+export async function pagePrinter(
+  system: System,
+  options: Omit<Partial<ShowOptions>, "format">,
+  output: Target,
+  io: Io,
+  more: Pick<PageData, "why"> = {},
+): Promise<Printer> {
+  checkPicture("html", options);
+  const page = await loadPage();
+  const tables = await tablesOf(system, { format: "film" }, () => plainStyle());
+  let description: unknown;
+  return {
+    line: (line) => {
+      if (isHeader(line) && line.source === "simulation" && line.protocol === "zookeeper") {
+        description = (toJson(line) as Header).cluster;
+      }
+      const films = tables.add(line);
+      if (films === undefined) return;
+      output.write(page(JSON.parse(films), languageFor(options.lang, io.env), { description, ...more }));
+    },
+  };
+}
+
+/** @throws InputError for what only tables can show */
+function checkPicture(format: string, { messages, rounds, server, phases }: Partial<ShowOptions>): void {
+  const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
+  const given = Object.entries(others).filter(([, value]) => value !== undefined);
+  if (given.length === 0) return;
+  throw new InputError(given.map(([path]) => ({ path, fault: ["goesNotWith", `--format ${format}`] })));
+}
+
+function jsonPrinter(output: Target): Printer {
+  return {
+    line: (line) => {
+      const text = encodeLine(line).trimEnd();
+      output.write(line.type === "trace" ? `[\n${text}` : `,\n${text}`);
+      if (line.type === "result") output.write("\n]\n");
+    },
+  };
+}
+
+/** Whether the scenario's expectation, if it has one, held. */
+export function verdict(result: AnyResult): number {
+  return result.expect === "failed" ? exitCode.negative : exitCode.done;
+}

@@ -1,0 +1,63 @@
+import type { Command, Option } from "commander";
+import { comparedNames } from "../../app/run/compare.ts";
+import { lessonIds } from "../../app/teaching/lessons.ts";
+import { termNames } from "../../app/teaching/term-names.ts";
+import { diagnoseMessagesOf } from "../../locales/index.ts";
+import { builtinScenarios } from "../../scenario/importers/builtins.ts";
+import { schemaNames } from "../commands/schema-names.ts";
+
+/** What may stand in place of the last word, which is not whole yet. */
+export async function wordsAfter(words: readonly string[], program: Command): Promise<string[]> {
+  const begun = words.at(-1) ?? "";
+  const before = words.slice(0, -1);
+  const found = await candidates(before, begun, program);
+  return found.filter((word) => word.startsWith(begun)).sort();
+}
+
+async function candidates(before: readonly string[], begun: string, program: Command): Promise<readonly string[]> {
+  const names = program.commands.map((command) => command.name());
+  const command = program.commands.find((one) => one.name() === before.find((word) => names.includes(word)));
+  // What all commands have may stand before them.
+  const options = command?.options ?? [program, ...program.commands].flatMap((one) => one.options);
+  const option = options.find((one) => [one.long, one.short].includes(before.at(-1)));
+  if (option && !option.isBoolean() && option.required) return valuesOf(option, begun);
+  const [prefix, long] = /^(--[^=]+)=/.exec(begun) ?? [];
+  if (prefix !== undefined) {
+    const attached = options.find((one) => one.long === long);
+    const values = attached ? await valuesOf(attached, begun.slice(prefix.length)) : [];
+    return values.map((value) => prefix + value);
+  }
+  if (begun.startsWith("-")) return (command ?? program).options.flatMap(({ long }) => long ?? []);
+  if (!command || command.name() === "help") return names;
+  const [argument] = command.registeredArguments;
+  const takes: Readonly<Record<string, () => readonly string[]>> = {
+    scenario: () => builtinScenarios().map(({ name }) => name),
+    shell: () => ["bash", "fish", "zsh"],
+    term: () => termNames,
+    n: () => lessonIds.map((_, at) => String(at + 1)),
+  };
+  if (command.name() === "schema") return schemaNames;
+  const isScenario = command.name() === "scenarios" || command.name() === "explain";
+  return takes[isScenario ? "scenario" : (argument?.name() ?? "")]?.() ?? [];
+}
+
+async function valuesOf(option: Option, begun: string): Promise<readonly string[]> {
+  switch (option.name()) {
+    case "protocol":
+      return comparedNames;
+    case "protocols":
+      return listed(comparedNames, begun);
+    case "ignore":
+      return listed(Object.keys(diagnoseMessagesOf("en").findings), begun);
+    case "set":
+      return (await import("./setting-words.ts")).settingWords();
+    default:
+      return option.argChoices ?? [];
+  }
+}
+
+/** Of a list with commas the last item is completed, and each stands once. */
+function listed(names: readonly string[], begun: string): string[] {
+  const given = begun.split(",").slice(0, -1);
+  return names.filter((name) => !given.includes(name)).map((name) => [...given, name].join(","));
+}

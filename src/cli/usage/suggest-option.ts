@@ -1,0 +1,161 @@
+/** What a word means that is unknown where it stands: an option of another command, or the name of a file. */
+import { CommanderError } from "commander";
+import { isLogName } from "../../app/files/find-logs.ts";
+import type { Io } from "../../app/files/io.ts";
+import type { Fault } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import { builtinScenarios } from "../../scenario/importers/builtins.ts";
+import { unknownWord } from "../../text/did-you-mean.ts";
+import { shellCommand } from "../../text/shell-quote.ts";
+
+const story = `servers zxid epoch observers leader start fail restart pause resume partition heal write wipe latency loss seed`;
+const shown = "format json output lang ascii no-color";
+
+/**
+ * The options of every command, but for `--help`. That they are the same as the commands have them is tested: to load all
+ * commands takes longer than to say what is wrong.
+ */
+export const optionsOf: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  Object.entries({
+    simulate: `${story} ${shown} set protocol messages step full rounds server phases play`,
+    explain: `${story} ${shown} set protocol why-not what-if server round full step brief source`,
+    table: `${shown} messages step full rounds server phases`,
+    trace: `${shown} messages step full rounds server phases all config election list replay since until tz`,
+    diagnose: `${shown} ignore since until tz`,
+    compare: `${story} ${shown} set protocols runs`,
+    quiz: `${story} ${shown} answers questions random`,
+    learn: `${shown} no-save`,
+    rules: `${shown} myths source`,
+    scenarios: "format json output lang",
+    schema: "json output lang",
+    help: "lang",
+    completion: "lang",
+  }).map(([command, options]) => [command, options.split(" ")]),
+);
+
+/**
+ * The error that says so; any other error as it is.
+ *
+ * @param argv the arguments, the command first where there is one
+ */
+export function elsewhere(error: unknown, argv: readonly string[], io: Io): unknown {
+  const fault =
+    error instanceof InputError
+      ? (formatFault(error, argv, io) ?? (mayBeApart(error) ? valuesApart(argv) : undefined))
+      : error instanceof CommanderError
+        ? usageFault(error, argv, io)
+        : undefined;
+  return fault ? new InputError([{ fault }]) : error;
+}
+
+/** `-f FILE`, as other programs have it. */
+function formatFault({ faults }: InputError, argv: readonly string[], io: Io): Fault | undefined {
+  const [first] = faults;
+  if (first?.path !== "--format") return undefined;
+  const file = argv.find((_, at) => /^(?:-f|--format)$/.test(argv[at - 1] ?? ""));
+  return file !== undefined && isFile(file, io) ? fileAlone(file, argv) : undefined;
+}
+
+/** Options that take several values, and how each of these looks. */
+const lists: readonly (readonly [option: RegExp, value: RegExp])[] = [
+  [
+    /^--(?:servers?|zxid|epoch|observers|start|fail|restart|pause|resume|wipe|partition)$/,
+    /^(?:S?\d|0x)[\da-f:x,+/]*$/i,
+  ],
+  [/^--(?:protocols?|answers)$/, /^[a-z][a-z-]*,?$/i],
+];
+
+/** `--fail 3 5`, as other programs have several values. */
+function valuesApart(argv: readonly string[]): Fault | undefined {
+  for (const [at, option] of argv.entries()) {
+    const [, form] = lists.find(([name]) => name.test(option)) ?? [];
+    const behind = argv.slice(at + 1);
+    const end = behind.findIndex((word) => !form?.test(word));
+    const values = end === -1 ? behind : behind.slice(0, end);
+    if (!form || values.length < 2) continue;
+    const joined = values.map((value) => value.replace(/,$/, "")).join(option === "--partition" ? "/" : ",");
+    return ["valuesApart", `${option} ${joined}`];
+  }
+  return undefined;
+}
+
+/** Whether an error may come of values that stand apart: a part was taken for a name, or the rest is no list. */
+function mayBeApart({ faults: [first] }: InputError): boolean {
+  return (
+    /^(?:noScenarioNumber|tooManyArguments)$/.test(first?.fault[0] ?? "") ||
+    /^--(?:protocols?|answers)\b/.test(first?.path ?? "")
+  );
+}
+
+function usageFault(error: CommanderError, argv: readonly string[], io: Io): Fault | undefined {
+  const [name = ""] = argv;
+  if (error.code === "commander.unknownCommand") {
+    const isScenario = builtinScenarios().some((scenario) => scenario.name === name);
+    if (!isScenario && !isFile(name, io)) {
+      const known = unknownWord("command", name, Object.keys(optionsOf));
+      return known[0] === "unknownNear" ? known : undefined;
+    }
+    const isLog = isLogName(name) || (!isScenario && io.find(name) === "directory");
+    return ["inputAsCommand", quote(name), shellCommand([isLog ? "diagnose" : "simulate", ...argv])];
+  }
+  if (error.code === "commander.excessArguments") return valuesApart(argv);
+  if (error.code !== "commander.unknownOption") return undefined;
+  const [, option = ""] = /'(.*)'(?:\n\(Did you mean .*)?$/s.exec(error.message) ?? [];
+  const long = option.replace(/^--|=.*/gs, "");
+  const owners = Object.keys(optionsOf).filter((command) => optionsOf[command]?.includes(long));
+  if (name.startsWith("-")) {
+    const command = argv.find((word) => Object.hasOwn(optionsOf, word)) ?? owners[0];
+    if (command === undefined) return undefined;
+    return ["commandFirst", shellCommand([command, ...argv.filter((word) => word !== command)])];
+  }
+  const file = argv[argv.indexOf(option) + 1];
+  if (file !== undefined && isFile(file, io) && !owners.includes(name) && ofFiles.test(option))
+    return fileAlone(file, argv);
+  if (owners.includes(name)) return ["flagWithValue", quote(`--${long}`), quote(option.replace(/^[^=]*=/, ""))];
+  const setting = settingOf(option, argv);
+  if (setting !== undefined && optionsOf[name]?.includes("set"))
+    return ["unknownNear", "option", quote(option), [setting]];
+  const field = Object.hasOwn(fieldsOfFiles, long) ? fieldsOfFiles[long] : undefined;
+  if (field && optionsOf[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
+  if (owners.length > 0) return ["optionOf", quote(option), owners];
+  // Commander's own suggestions count the dashes as letters.
+  const fault = unknownWord("option", long, optionsOf[name] ?? []);
+  const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
+  return near.length > 0
+    ? ["unknownNear", "option", quote(option), near.map((word) => `--${word}`)]
+    : ["unknown", "option", quote(option)];
+}
+
+/** What a cluster description says, and no option. */
+const fieldsOfFiles: Readonly<Record<string, readonly [field: string, example: string]>> = {
+  title: ["title", "late-joiner"],
+  expect: ["expect", "late-joiner"],
+  until: ["until", "late-joiner"],
+  weight: ["weight", "hierarchical-groups"],
+  weights: ["weight", "hierarchical-groups"],
+  group: ["group", "hierarchical-groups"],
+  groups: ["group", "hierarchical-groups"],
+};
+
+/** `--release 3.9.3` and `--timing.tickTime=500` as `--set` has them. */
+function settingOf(option: string, argv: readonly string[]): string | undefined {
+  const [, field, value = argv[argv.indexOf(option) + 1]] =
+    /^--(release|[a-z][\w-]*\.\w+)(?:=(.*))?$/i.exec(option) ?? [];
+  return field === undefined || value === undefined ? undefined : `--set ${field}=${value}`;
+}
+
+/** What other programs call the option that names the file to read. */
+const ofFiles = /^--?(?:f\w*|i|in|input|c|config|conf|scenario|cluster|from)$/;
+
+function fileAlone(file: string, [name = ""]: readonly string[]): Fault {
+  return ["fileBehindOption", shellCommand([name, file])];
+}
+
+function isFile(name: string, io: Io): boolean {
+  try {
+    return name !== "" && !name.startsWith("-") && io.find(name) !== undefined;
+  } catch {
+    return false;
+  }
+}

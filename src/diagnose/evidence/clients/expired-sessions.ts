@@ -1,0 +1,44 @@
+/** Sessions that clients had and servers let go, as the end of a log and those of clients show them. */
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import type { Tail } from "../server-log/tail-summary.ts";
+
+export interface Expired {
+  readonly session: string;
+  /** How long it lasts without its client, in ms. */
+  readonly timeoutMs: number;
+  readonly evidence: Evidence;
+}
+
+/** A client, and the sessions whose connection it lost. */
+interface Loser {
+  readonly sessions: ReadonlySet<string>;
+  readonly evidence: Evidence;
+}
+
+/** ZooKeeperServer.expire. */
+const expiring = /Expiring session (0x[\da-f]{1,16}), timeout of (\d+) ?ms exceeded/;
+/** What a client says of a connection that it has lost. */
+const losing =
+  /(?:likely server has closed socket|have not heard from server|Connection reset by peer|socket connection broken|closing socket connection)/;
+const ofSession = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
+
+/** @param text lines of a client */
+export function sessionsLostIn(text: readonly string[]): ReadonlySet<string> {
+  return new Set(text.flatMap((line) => (losing.test(line) ? (ofSession.exec(line)?.[1] ?? []) : [])));
+}
+
+export function expiredIn(file: string, { text, isWhole }: Tail): Expired[] {
+  if (!isWhole || !expiring.test(text)) return [];
+  return text.split(/\r?\n/).flatMap((line, at) => {
+    const [, session, ms] = expiring.exec(line) ?? [];
+    const evidence = evidenceAt(file, at, line);
+    return session ? [{ session, timeoutMs: Number(ms), evidence }] : [];
+  });
+}
+
+/** A session that a client lost with its connection, as it lived and found no server in time: the one that its line names, if any. */
+export function expiredOf({ sessions, evidence }: Loser, expired: readonly Expired[]): Expired | undefined {
+  const own = expired.filter(({ session }) => sessions.has(session));
+  return own.find(({ session }) => evidence.text.includes(session)) ?? own[0];
+}

@@ -1,0 +1,28 @@
+/** Which configuration a server says it reads as it starts. */
+import { type ImageVariables, variablesOfImage } from "../../../deployment/images.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+
+export interface ReadConfig {
+  readonly path: string;
+  /** Of the image whose entry point has written it; undefined where none has, or it is not known. */
+  readonly image: ImageVariables | undefined;
+  readonly evidence: Evidence;
+}
+
+/** QuorumPeerConfig.parse */
+const reads = /Reading configuration from: (\S+)/;
+
+/** The last that a text names. */
+export function readConfigsIn(file: string, text: string): ReadConfig[] {
+  const lines = text.split(/\r\n|\r|\n/);
+  const at = lines.findLastIndex((line) => reads.test(line));
+  const path = reads.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
+  return path === undefined ? [] : [{ path, image: imageOf(path, text), evidence: evidenceAt(file, at, lines[at]) }];
+}
+
+function imageOf(path: string, text: string): ImageVariables | undefined {
+  if (path === "/conf/zoo.cfg") return variablesOfImage("zookeeper");
+  if (path.startsWith("/opt/bitnami/")) return variablesOfImage("bitnami/zookeeper");
+  return /^===> (?:Configuring|Launching)/m.test(text) ? variablesOfImage("cp-zookeeper") : undefined;
+}

@@ -1,0 +1,19 @@
+/** currentEpoch and acceptedEpoch of a data directory. */
+import type { Evidence } from "../../model/finding.ts";
+
+export interface EpochFile {
+  readonly which: "currentEpoch" | "acceptedEpoch";
+  readonly epoch: number;
+  readonly evidence: Evidence;
+}
+
+/** Whether a file is one, by its name. */
+export function isEpochFile(file: string): boolean {
+  return /(?:^|[/\\])(?:current|accepted)Epoch$/.test(file);
+}
+
+export function readEpochFile(file: string, content: string): EpochFile {
+  const [text = ""] = content.split(/\r\n|\r|\n/);
+  const which = file.endsWith("currentEpoch") ? "currentEpoch" : "acceptedEpoch";
+  return { which, epoch: Number(text), evidence: { file, line: 1, at: null, ms: null, text } };
+}

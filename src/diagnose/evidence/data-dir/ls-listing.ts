@@ -1,0 +1,48 @@
+/** Transaction logs without a byte, as a full disk leaves them: lists of files show which, and the server only that there is one. */
+import type { Case } from "../../facts/facts.ts";
+import type { Finding } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import type { DataFile } from "./data-files.ts";
+import { dataFileNamed } from "./data-files.ts";
+
+/** Rows of `ls -l` and `dir`: the size, and the name. */
+const rows: readonly RegExp[] = [
+  /^-[rwxsStT-]{9}\S?\s+\d+\s+\S+\s+\S+\s+(\d+)\s.*\s(\S+)$/,
+  /^\d[\d/.-]+\s+\d+:\d\d(?:\s?[AP]M)?\s+(\d[\d,.]*)\s+(\S+)$/i,
+];
+
+/** The newest log of each list where it is empty. */
+export function emptyLogsIn(file: string, text: string): DataFile[] {
+  if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(text)) return [];
+  const found: DataFile[] = [];
+  let newest: DataFile | undefined;
+  for (const [at, line] of [...text.split(/\r\n|\r|\n/), ""].entries()) {
+    const [, size, name = ""] = rows.flatMap((row) => [row.exec(line.trim()) ?? []]).find(([all]) => all) ?? [];
+    if (size === undefined) {
+      if (newest?.isEmpty) found.push(newest);
+      newest = undefined;
+      continue;
+    }
+    const data = dataFileNamed(name, true);
+    if (data?.which !== "log" || (newest && newest.zxid > data.zxid)) continue;
+    const evidence = evidenceAt(file, at, line);
+    newest = { ...data, isEmpty: size === "0", evidence };
+  }
+  return found;
+}
+
+/** What a server says of its data, and the empty log that it is: one finding. */
+export function withEmptyLogs(findings: readonly Finding[], { dataFiles }: Case): Finding[] {
+  const isOfLog = (one: Finding) => one.kind === "database" && one.problem === "cut-short" && one.first !== null;
+  const told = findings.filter(isOfLog);
+  const shown = findings.filter((one) => one.kind === "database" && one.empty !== undefined && one.first === null);
+  if (told.length !== 1 || shown.length === 0 || dataFiles.length === 0) return [...findings];
+  const empty = shown.flatMap((one) => (one.kind === "database" ? (one.empty ?? []) : []));
+  const evidence = shown.flatMap((one) => one.evidence);
+  return findings.flatMap((one) => {
+    if (shown.includes(one)) return [];
+    return told.includes(one)
+      ? [{ ...one, evidence: [...one.evidence, ...evidence].slice(0, 4), empty } as Finding]
+      : [one];
+  });
+}

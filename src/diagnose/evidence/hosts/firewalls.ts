@@ -1,0 +1,209 @@
+/** Firewalls of machines, as a terminal shows them: firewalld, ufw, iptables. */
+
+import type { Evidence } from "../../model/finding.ts";
+import type { Wall } from "../../model/findings/hosts.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import { askedIn } from "../document/command-target.ts";
+import { admits, type Chain, ruleIn } from "./iptables.ts";
+
+export interface Firewall {
+  readonly by: Wall;
+  /** Where it was shown, "" where nothing says. */
+  readonly host: string;
+  readonly isOn: boolean;
+  /** Whether somebody switched it off behind that, or before it was shown to be off: it may have done harm until then. */
+  readonly isStopped: boolean;
+  /** Present where nothing but that shows it: it may have been off already. */
+  readonly isGuessed?: true;
+  /** Whether it lets other hosts connect to a port; undefined where that is not shown. */
+  readonly admits: (port: number) => boolean | undefined;
+  readonly evidence: Evidence;
+}
+
+type State = Omit<Firewall, "host">;
+
+/** What tells that there is one in a text. */
+const telling = /firewall|iptables|\bufw\b|Chain INPUT|-P INPUT/i;
+
+const stops =
+  /\b(?:systemctl|service) +(?:(?:stop|disable)\b.*\b(?:firewalld|iptables|ufw)|(?:iptables|ufw) +stop)\b|\bufw +disable\b|\biptables +-F\b/;
+
+const unknown = () => undefined;
+const open = () => true;
+
+/** The last state of each host, and where nothing names them, each that is shown. */
+export function firewallsIn(file: string, text: string): Firewall[] {
+  if (!telling.test(text)) return [];
+  const lines = text.split(/\r\n|\r|\n/);
+  const found: Firewall[] = [];
+  let host = "";
+  let isStopped = false;
+  for (const [at, line] of lines.entries()) {
+    const asked = askedIn(line);
+    if (asked && asked.host !== host) [host, isStopped] = [asked.host, false];
+    if (stops.test(line)) {
+      isStopped = true;
+      for (const [index, one] of found.entries()) if (one.host === host) found[index] = { ...one, isStopped };
+      if (!found.some((one) => one.host === host)) {
+        const by =
+          /ufw|iptables/.exec(line)?.[0] === "ufw" ? "ufw" : line.includes("iptables") ? "iptables" : "firewalld";
+        const evidence = evidenceAt(file, at, line);
+        found.push({ by, host, isOn: true, isStopped, isGuessed: true, admits: unknown, evidence });
+      }
+    }
+    const state = stateAt(lines, at, evidenceAt(file, at, line));
+    if (state) found.push({ ...state, host, isStopped: isStopped || state.isStopped });
+  }
+  return lastOf(found);
+}
+
+/** What is shown of one host in several ways belongs together: that it is on, and what it lets in. */
+function lastOf(found: readonly Firewall[]): Firewall[] {
+  return found.filter((one, at) => {
+    const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
+    // Of one that was switched off that it was on is what matters.
+    if (!one.isOn && one.isStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
+    return !later.some(({ isOn, isStopped, admits: tells }) =>
+      isOn ? tells !== unknown || one.admits === unknown : !isStopped,
+    );
+  });
+}
+
+function stateAt(lines: readonly string[], at: number, evidence: Evidence): State | undefined {
+  const line = (lines[at] ?? "").normalize("NFKC");
+  const above = lines.slice(Math.max(0, at - 2), at).join("\n");
+  const next = lines.slice(at + 1).find((one) => /\S/.test(one)) ?? "";
+  const off = (by: Wall): State => ({ by, isOn: false, isStopped: false, admits: open, evidence });
+  const on = (by: Wall, lets: Firewall["admits"] = unknown): State => ({ ...off(by), isOn: true, admits: lets });
+  if (/^\s*(?:FirewallD is not running|Unit firewalld\.service could not be found)/i.test(line))
+    return off("firewalld");
+  if (/iptables: (?:Firewall is not running|未运行防火墙)/.test(line)) return off("iptables");
+  if (/firewall-cmd +--state|is-active +firewalld/.test(above)) {
+    if (/^\s*(?:running|active)\s*$/.test(line)) return on("firewalld");
+    if (/^\s*(?:not running|inactive|unknown)\s*$/.test(line)) return off("firewalld");
+  }
+  const unit = /^\s*Active: (active \(running\)|inactive)(.*)$/.exec(line);
+  if (unit && /\bfirewalld\.service\b/.test(lines.slice(Math.max(0, at - 6), at).join("\n")))
+    // It says since when only where it was on before.
+    return unit[1] === "inactive" ? { ...off("firewalld"), isStopped: / since /.test(unit[2] ?? "") } : on("firewalld");
+  if (/firewall-cmd\b.* --list-ports/.test(line) && !/&&|\|/.test(line)) {
+    const listed = /^\s*\d+(?:-\d+)?\/\w+/.test(next) ? next : "";
+    return on("firewalld", within(listed));
+  }
+  if (/^\s+target: \S/.test(line)) return zoneAt(lines, at, evidence.file, on);
+  if (/^\s*(?:Status|状态) ?: ?(?:inactive|不活动|未激活)/.test(line)) return off("ufw");
+  if (/^\s*(?:Status|状态) ?: ?(?:active|激活|活动)/.test(line)) return on("ufw", tableBelow(lines, at));
+  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return chainsFrom(lines, at, on, off);
+  return undefined;
+}
+
+/** `2181/tcp 3888-3890/tcp` */
+function within(listed: string): Firewall["admits"] {
+  const ranges = Array.from(
+    listed.matchAll(/(\d+)(?:[-:](\d+))?(?:\/(\w+))?/g),
+    ([, from, to = from, protocol = "tcp"]) => (protocol === "tcp" ? [Number(from), Number(to)] : []),
+  );
+  return (port) => ranges.some(([from = 0, to = -1]) => from <= port && port <= to);
+}
+
+/** A zone as `firewall-cmd --list-all` has it, from its target on. */
+function zoneAt(
+  lines: readonly string[],
+  at: number,
+  file: string,
+  on: (by: Wall, lets: Firewall["admits"]) => State,
+): State | undefined {
+  const own: string[] = [];
+  for (let to = at; /^\s+\S/.test(lines[to] ?? ""); to++) own.push(lines[to] as string);
+  const settingOf = (key: string) =>
+    own.flatMap((line) => new RegExp(`^\\s+${key}: *(.*)$`).exec(line)?.[1] ?? [])[0] ?? "";
+  const [head = ""] = lines.slice(Math.max(0, at - 1), at);
+  // Of all zones those count that have an interface.
+  if (!/\bactive\b/.test(head) && lines.filter((line) => /^\s+target: \S/.test(line)).length > 1) return undefined;
+  const rules = own.filter((line) => /\brule\b.*\baccept\b/.test(line));
+  const listed = within(settingOf("ports"));
+  const isOpen = settingOf("target") === "ACCEPT" || /zoo/i.test(settingOf("services"));
+  const shown =
+    at +
+    Math.max(
+      0,
+      own.findIndex((line) => /^\s+ports:/.test(line)),
+    );
+  const evidence = evidenceAt(file, shown, lines[shown]);
+  const lets = (port: number) => {
+    if (isOpen || listed(port)) return true;
+    return rules.some((rule) => !/\bport=/.test(rule) || rule.includes(`"${port}"`)) || /\S/.test(settingOf("sources"))
+      ? undefined
+      : false;
+  };
+  return { ...on("firewalld", lets), evidence };
+}
+
+/** Rows are shorter. */
+const longest = 300;
+
+/** The rows below the state of ufw: `2181/tcp  ALLOW  Anywhere`. */
+function tableBelow(lines: readonly string[], at: number): Firewall["admits"] {
+  const below = lines.slice(at + 1).filter(({ length }) => length < longest);
+  const rows = below.flatMap((line) => {
+    const [, to = "", action, from = ""] =
+      /^\s*(?:\[ *\d+\] *)?(\S.*?)\s+(ALLOW|LIMIT|DENY|REJECT)(?: IN)?\s+(\S.*?)\s*$/.exec(line) ?? [];
+    return action === undefined
+      ? []
+      : [{ to, isOpen: action === "ALLOW" || action === "LIMIT", isAll: /^Anywhere/.test(from) }];
+  });
+  const isOpenElse = lines.slice(at + 1, at + 6).some((line) => /^\s*Default: allow \(incoming\)/.test(line));
+  return (port) => {
+    for (const { to, isOpen, isAll } of rows) {
+      const isOfAll = /^Anywhere/.test(to);
+      if (
+        !isOfAll &&
+        !(
+          /^\d/.test(to) &&
+          to
+            .replace(/ .*$/, "")
+            .split(",")
+            .some((one) => within(one)(port))
+        )
+      )
+        continue;
+      if (isAll) return isOpen;
+      if (isOpen) return undefined;
+    }
+    return isOpenElse;
+  };
+}
+
+/** The chains of iptables, of which that for what comes in is the first. */
+function chainsFrom(
+  lines: readonly string[],
+  at: number,
+  on: (by: Wall, lets: Firewall["admits"]) => State,
+  off: (by: Wall) => State,
+): State {
+  const chains = new Map<string, Chain>();
+  const chainOf = (name: string, policy?: string) => {
+    const chain = chains.get(name) ?? { policy, rules: [] };
+    chain.policy ??= policy;
+    chains.set(name, chain);
+    return chain;
+  };
+  let current = "";
+  for (const line of lines.slice(at)) {
+    const [, chain, policy] = /^\s*(?:Chain |-P |-N |:)(\S+)(?: \(?(?:policy )?([A-Z]+)\b)?/.exec(line) ?? [];
+    if (chain !== undefined) {
+      current = chain;
+      chainOf(chain, policy);
+      continue;
+    }
+    const found = ruleIn(line);
+    if (found?.rule) chainOf(found.chain ?? current).rules.push(found.rule);
+    else if (askedIn(line)) break;
+  }
+  const isBare = [...chains.values()].every(
+    ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
+  );
+  // Those of firewalld are changed by its own command.
+  const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
+  return isBare ? off("iptables") : on(by, (port) => admits(port, chains));
+}

@@ -1,0 +1,50 @@
+/** What the program that starts and stops a server logs of it: Exhibitor, Supervisor, Monit. The server's own log is another. */
+
+import { stampsIn } from "../../../logs/time/timestamp.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { Supervisor } from "../../model/findings/processes.ts";
+import { type Shown, shownIn } from "../../shown.ts";
+
+type Event = "stops" | "serves" | "down" | "list" | "other";
+
+export interface Supervised {
+  readonly by: Supervisor;
+  readonly event: Event;
+  /** The log that has it, of several in one text. */
+  readonly log: Shown;
+  /** The servers that it is told to manage, "" elsewhere. */
+  readonly list: string;
+  readonly evidence: Evidence;
+}
+
+const name = "'?[\\w.-]*(?:zoo|zk)[\\w.-]*'?";
+/** The first that fits holds. */
+const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
+  ["Exhibitor", "stops", /\bAttempting to stop instance\b/],
+  ["Exhibitor", "serves", /\bState: serving\b/],
+  ["Exhibitor", "down", /\bState: (?:down|not serving)\b/],
+  ["Exhibitor", "list", /\bwill change the server list: +(?:==> *)?(\S+)/],
+  [
+    "Exhibitor",
+    "other",
+    /\bcom\.netflix\.exhibitor\b|\b(?:INFO|ERROR)\s+(?:Attempting to start\/restart ZooKeeper|Process started via: .*zkServer|ZooKeeper Server: |Server list has changed|Cleanup task completed|State: \w+)/,
+  ],
+  ["Supervisor", "other", new RegExp(`\\bINFO (?:spawned: ${name} with pid|success: ${name} entered RUNNING state)`)],
+  ["Monit", "down", new RegExp(`\\berror\\s*: ${name} process is not running`)],
+  ["Monit", "other", new RegExp(`\\b(?:info|error)\\s*: ${name} (?:start|stop|restart|process|failed|connection)`)],
+];
+
+export function supervisedIn(file: string, text: string): Supervised[] {
+  const lines = text.split(/\r\n|\r|\n/);
+  if (!lines.some((line) => events.some(([, , pattern]) => pattern.test(line)))) return [];
+  const shown = shownIn(lines);
+  return lines.flatMap((line, at): Supervised[] => {
+    const [by, event, pattern] = events.find(([, , one]) => one.test(line)) ?? [];
+    const log = shown[at];
+    if (!by || !event || !log) return [];
+    const stamp = stampsIn(line)[0]?.stamp;
+    const time = /\d\d:\d\d:\d\d/.exec(stamp?.at ?? "")?.[0] ?? null;
+    const evidence = { file, line: at + 1, at: time, ms: stamp?.local ?? null, text: line.trim() };
+    return [{ by, event, log, list: (event === "list" && pattern?.exec(line)?.[1]) || "", evidence }];
+  });
+}

@@ -1,0 +1,255 @@
+/** What servers said to `srvr`, `stat`, `mntr` or `ruok`, or to the AdminServer, saved to a file or copied from a terminal. */
+import { countFromZero, sidOfName } from "../../../logs/identity/id-from-name.ts";
+import { inEnglish } from "../../../logs/os-messages/chinese.ts";
+import { hexZxid } from "../../../zxid.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import type { ConfigFile } from "../config/zoo-cfg.ts";
+import { type Asked, askedIn, portIn } from "../document/command-target.ts";
+import { loopedHosts } from "../document/shell-loops.ts";
+import type { ServerLog } from "../server-log/server-log.ts";
+import { latestOf } from "./latest-responses.ts";
+import { type Unanswered, unansweredIn } from "./missing-responses.ts";
+import { isOfStatusList, type Status, statusesIn } from "./solr-exhibitor.ts";
+import { type Answer, type Mode, nothingElse } from "./status-response.ts";
+
+const begins = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
+const roles = "(leader|follower|observer|standalone|read-only)";
+const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
+
+/** How an answer shows what a server is; the group of a role names it. */
+const modes: readonly (readonly [Mode | "role", RegExp])[] = [
+  [
+    "not-serving",
+    /This ZooKeeper instance is not currently serving requests|^Error contacting service\. ?It is probably not running/,
+  ],
+  ["role", new RegExp(`^(?:Mode ?: ?|zk_server_state\\s+)${roles}\\b|"server_state" ?: ?"${roles}"`)],
+  ["leader", /"is_leader" ?: ?true/],
+  ["follower", /"is_leader" ?: ?false/],
+  ["refused", refused],
+  ["alive", /^\s*imok\s*$|"command" ?: ?"ruok"/],
+  [
+    "unreachable",
+    /^(?:Ncat|nc|telnet|\(UNKNOWN\)|[\w.-]+ \[[\d.]+\] \d+ ).*(?:Connection refused|timed out|No route to host)/i,
+  ],
+  // What Docker and Kubernetes say of a container in which a command was to run.
+  [
+    "unreachable",
+    /^service "[^"]+" is not running|^(?:ERROR: )?No container found for |^Error response from daemon: [Cc]ontainer \S+ is not running|^error: unable to upgrade connection: container not found|^Error from server \(BadRequest\): pod \S+ does not have a host/,
+  ],
+];
+
+const isPlain = /^[\t -~]*$/;
+
+function modeIn(line: string): Mode | undefined {
+  // Whoever types it from a screen may have the punctuation of another language.
+  const said = (isPlain.test(line) ? line : inEnglish(line.normalize("NFKC"))).trimStart();
+  for (const [mode, pattern] of modes) {
+    const match = pattern.exec(said);
+    if (match) return mode === "role" ? ((match[1] ?? match[2]) as Mode) : mode;
+  }
+  return undefined;
+}
+
+/** What stands before an answer: a host and a colon or an arrow, or a blank alone behind what can be no word. */
+const hostBefore = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
+
+/** A line without the host that pdsh, or a loop of a shell, put before each one: `zk1: Mode: follower`. */
+function partedFromHost(line: string): { readonly host: string | undefined; readonly text: string } {
+  const [, marked, bare, text = ""] = modeIn(line) ? [] : (hostBefore.exec(line) ?? []);
+  const host = marked ?? bare;
+  return modeIn(text) || begins.test(text) ? { host, text } : { host: undefined, text: line };
+}
+
+/** Whether a text has such answers in it. */
+export function hasAnswers(text: string): boolean {
+  const lines = text.split(/\r\n|\r|\n/);
+  return lines.some((line) => modeIn(partedFromHost(line).text) !== undefined || isOfStatusList(line));
+}
+
+/** What a shell, or the server itself, says when that does not start or serve. */
+const unstarted =
+  /\b\w+Exception\b|already running as process|FAILED TO START|main class|加载主类|: line \d+: |: (?:No such file or directory|Permission denied|command not found)/;
+
+/** Whether a text is such answers, and no log that repeats one, nor a terminal at which a server did not start. */
+export function looksLikeAnswers(text: string): boolean {
+  return hasAnswers(text) && !/\b(?:INFO|WARN|ERROR)\b/.test(text) && !unstarted.test(inEnglish(text));
+}
+
+/** All answers in a file, each with the server that gave it where that can be told. */
+export function readAnswers(file: string, text: string): Answer[] {
+  const statuses = statusesIn(text);
+  if (statuses.length > 0) return statuses.map((status) => listed(file, text, status));
+  const blocks: Block[] = [];
+  let asked: Asked = { host: "", isPod: false };
+  let port: number | undefined;
+  let config = "";
+  let block: Block | undefined;
+  let above = "";
+  const place = new Place();
+  const lines = text.split(/\r\n|\r|\n/);
+  const looped = loopedHosts(lines, (line) => modeIn(line) !== undefined);
+  for (const [at, whole] of lines.entries()) {
+    const { host: shown, text: line } = partedFromHost(whole);
+    const host = shown ?? looped.get(at);
+    const mode = modeIn(line);
+    // Some put a host between two lines of dashes.
+    const here = mode === undefined ? askedIn(/^[-=]{3,}$/.test(above) ? `${above} ${line}` : line) : undefined;
+    above = line;
+    const next = host === undefined ? here : host === asked.host ? undefined : { host, isPod: false };
+    if (next) [asked, port, config] = [next, undefined, ""];
+    port = portIn(line) ?? port;
+    config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
+    place.note(asked.host, config, at + 1);
+    if (next || begins.test(line) || (mode && block?.mode)) block = undefined;
+    if (!block) {
+      block = new Block(asked);
+      blocks.push(block);
+    }
+    if (mode) block.config = config;
+    block.add(line, mode, port, place.since, evidenceAt(file, at, whole));
+  }
+  const answers = [
+    ...blocks.flatMap((one) => one.answer ?? []),
+    ...unansweredIn(lines).map((one) => unsaid(file, one, lines)),
+  ];
+  return latestOf(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter((one) => !isServedAfter(one, text));
+}
+
+/** Of a server that said nothing. */
+function unsaid(file: string, { host, isPod, port, line }: Unanswered, lines: readonly string[]): Answer {
+  const evidence = evidenceAt(file, line - 1, lines[line - 1]);
+  return { ...nothingElse, sid: sidOfName(host, isPod), host, port, mode: "unreachable", evidence };
+}
+
+/** Whether a client on the same machine has a session further down: the server has been started since. */
+function isServedAfter({ mode, host, evidence }: Answer, text: string): boolean {
+  if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
+  const below = text.split(/\r\n|\r|\n/).slice(evidence.line);
+  return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
+}
+
+/** An answer that stands in a list of all servers. */
+function listed(file: string, text: string, { host, mode }: Status): Answer {
+  const lines = text.split(/\r\n|\r|\n/);
+  const at = lines.findIndex(
+    (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
+  );
+  const evidence = evidenceAt(file, at, lines[at]);
+  return { ...nothingElse, sid: sidOfName(host, false), host, mode, evidence };
+}
+
+/** Since which line a text shows the same server: by its host, and its configuration where a host has several. */
+class Place {
+  since = 1;
+  #host = "";
+  #config = "";
+
+  note(host: string, config: string, line: number): void {
+    const isOther = host !== this.#host || (config !== "" && this.#config !== "" && config !== this.#config);
+    if (isOther) [this.since, this.#config] = [line, ""];
+    this.#host = host;
+    this.#config = config || this.#config;
+  }
+}
+
+/** The lines of one answer. */
+class Block {
+  mode: Mode | undefined;
+  config = "";
+  #port: number | undefined;
+  #since = 1;
+  readonly #asked: Asked;
+  #evidence: Evidence | undefined;
+  #zxid: bigint | undefined;
+  #nodes: Answer["nodes"] = null;
+  #synced: number | undefined;
+  #voters: number | undefined;
+  #leader: number | undefined;
+  #command: string | undefined;
+
+  constructor(asked: Asked) {
+    this.#asked = asked;
+  }
+
+  add(line: string, mode: Mode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
+    if (mode) [this.mode, this.#port, this.#since, this.#evidence] = [mode, port, since, evidence];
+    const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);
+    if (zxid) this.#zxid = BigInt((zxid[1] ?? zxid[2]) as string);
+    const nodes = /^Node count: (\d+)|^zk_znode_count\s+(\d+)|"(?:node|znode)_count" ?: ?(\d+)/.exec(line);
+    if (nodes) this.#nodes = { count: Number(nodes[1] ?? nodes[2] ?? nodes[3]), evidence };
+    const synced = /^zk_synced_followers\s+(\d+)|"synced_followers" ?: ?(\d+)/.exec(line);
+    if (synced) this.#synced = Number(synced[1] ?? synced[2]);
+    const voters = /^zk_quorum_size\s+(\d+)|"quorum_size" ?: ?(\d+)/.exec(line);
+    if (voters) this.#voters = Number(voters[1] ?? voters[2]);
+    const leader = /"leader_id" ?: ?(\d{1,15})/.exec(line)?.[1];
+    if (leader) this.#leader = Number(leader);
+    this.#command ??= refused.exec(line)?.[1];
+  }
+
+  get answer(): Answer | undefined {
+    const { host, isPod } = this.#asked;
+    if (!this.mode || !this.#evidence) return undefined;
+    return {
+      sid: host === "" ? undefined : sidOfName(host, isPod),
+      host,
+      port: this.#port ?? null,
+      config: this.config,
+      mode: this.mode,
+      zxid: this.#zxid === undefined ? null : hexZxid(this.#zxid),
+      nodes: this.#nodes,
+      synced: this.#synced ?? null,
+      voters: this.#voters ?? null,
+      leader: this.#leader ?? null,
+      command: this.#command ?? null,
+      evidence: this.#evidence,
+      since: this.#since,
+    };
+  }
+}
+
+/** The same with the servers that they are of: by the hosts of configurations or logs, or a name such as zk1. */
+export function assigned(
+  answers: readonly Answer[],
+  configs: readonly ConfigFile[],
+  logs: readonly ServerLog[] = [],
+): Answer[] {
+  const servers = configs.flatMap((config) => [...config.servers.values()]);
+  const places = [
+    ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
+    ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: place.replace(/:\d+$/, "") }))),
+  ];
+  /** Pods are asked by their names alone. */
+  const listedAt = (host: string) =>
+    host === ""
+      ? undefined
+      : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
+  const isFromZero = countFromZero(answers.map(({ evidence }) => evidence.file));
+  // Where one is called 0, they are pods, and counted from there; so they are where a log has the name and the id of one.
+  const isZero =
+    (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
+    logs.some(({ sid, first, saysState }) => saysState && sid > 0 && sidOfName(first.file, false) === sid - 1);
+  return answers.map((answer) => {
+    const { host, evidence, sid } = answer;
+    // What a list of pods has is counted so already.
+    const isPlain = sid !== undefined && sid === sidOfName(host, false);
+    const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
+    const own = sid === undefined ? undefined : sid + (isZero && isPlain ? 1 : 0);
+    return { ...answer, sid: listedAt(asked) ?? own ?? sidOfName(evidence.file, isFromZero) };
+  });
+}
+
+/** The one host that the name of a file has, as where an answer was saved to 10.0.0.3.txt; "" where there is none. */
+function hostInName(file: string, hosts: ReadonlySet<string>): string {
+  const name = file.split(/[/\\]/).at(-1) ?? "";
+  const isPart = (host: string) => {
+    const at = host === "" ? -1 : name.indexOf(host);
+    return (
+      at >= 0 &&
+      !/(?:[a-z\d]|\d\.)$/i.test(name.slice(0, at)) &&
+      !/^(?:[a-z\d]|\.\d)/i.test(name.slice(at + host.length))
+    );
+  };
+  const [found = "", ...others] = [...hosts].filter(isPart);
+  return others.length === 0 ? found : "";
+}

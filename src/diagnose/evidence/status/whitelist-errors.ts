@@ -1,0 +1,27 @@
+/** Four-letter commands that a server does not allow, as those tell who ask them: Solr, exporters, other monitoring. */
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+
+export interface RefusedCommands {
+  readonly commands: readonly string[];
+  /** The server that was asked, as it is called there; "" where that is not told. */
+  readonly host: string;
+  readonly evidence: Evidence;
+}
+
+const command =
+  /(?<![\w./-])(?:ruok|mntr|conf|cons|crst|dirs|dump|envi|gtmk|isro|srst|srvr|stat|stmk|wch[cps])(?![\w./-])/g;
+const refusal =
+  /not executed because|could not execute|n['o]t allowed|not in (?:the )?['"]?(?:4lw\.commands\.)?whitelist|not enabled/i;
+/** The server's own words, in its log or as its answer: these are read as what they are. */
+const ofServer = /\bCommand \w+ is not executed|^\s*\w{4} is not executed/;
+
+export function refusedCommandsIn(file: string, text: string): RefusedCommands[] {
+  if (!/whitelist/i.test(text)) return [];
+  return text.split(/\r\n|\r|\n/).flatMap((line, at): RefusedCommands[] => {
+    const commands = [...new Set(line.match(command) ?? [])];
+    if (!/whitelist/i.test(line) || !refusal.test(line) || ofServer.test(line) || commands.length === 0) return [];
+    const host = /(?<![\w.-])([\w-]+(?:\.[\w-]+)*):\d{4,5}\b/.exec(line)?.[1] ?? "";
+    return [{ commands, host, evidence: evidenceAt(file, at, line) }];
+  });
+}

@@ -1,0 +1,57 @@
+/** What lists of processes say of servers that run: `kubectl get pods`, `docker ps`, `systemctl status`. */
+import { sidOfName } from "../../../logs/identity/id-from-name.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import { containerIn } from "../../running-processes.ts";
+import { countsFromZero } from "../document/workload-names.ts";
+import { type PodRow, podRowIn } from "../kubernetes/pod-rows.ts";
+import { type Answer, nothingElse } from "./status-response.ts";
+
+/** So young a pod is not expected to be ready. */
+const young = /^(?:\d+s|1m(?:\d+s)?)$/;
+/** More often than that nobody starts a pod whose process runs: it ends again and again, which is told as that. */
+const manyRestarts = 5;
+/** What `systemctl status` begins with, and says further down. */
+const unit = /^\W*([\w@.-]+)\.service - /;
+const active = /^\s*Active: active \(running\)/;
+
+interface Process {
+  readonly host: string;
+  readonly sid: number | undefined;
+  readonly isReady: boolean;
+}
+
+/** The servers in a text that run, by the last row of each. */
+export function processesIn(file: string, text: string): Answer[] {
+  const found = new Map<string, Answer>();
+  const isFromZero = countsFromZero(text);
+  let service = "";
+  for (const [at, raw] of text.split(/\r\n|\r|\n/).entries()) {
+    service = unit.exec(raw)?.[1] ?? service;
+    const row = podRowIn(raw, isFromZero);
+    // With `kubectl get pods -w` a later row says that it runs no more.
+    if (row && row.state !== "Running") found.delete(row.name);
+    const process = active.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
+    if (!process) continue;
+    const { host, sid, isReady } = process;
+    const evidence = evidenceAt(file, at, raw);
+    found.set(host, { ...nothingElse, sid, host, mode: isReady ? "running" : "unready", evidence });
+  }
+  return [...found.values()];
+}
+
+function serviceOf(name: string): Process | undefined {
+  return /zoo|zk/i.test(name) ? { host: "", sid: undefined, isReady: true } : undefined;
+}
+
+function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
+  const isReady = row.isReady || young.test(age);
+  const isSteady = isReady || restarts < manyRestarts;
+  return isServer && state === "Running" && isSteady ? { host: name, sid, isReady } : undefined;
+}
+
+function containerOf(line: string): Process | undefined {
+  const name = containerIn(line);
+  return name === undefined
+    ? undefined
+    : { host: name, sid: sidOfName(name, false), isReady: !line.includes("(unhealthy)") };
+}

@@ -1,8 +1,0 @@
-/** Kubernetes objects, and where they stand. */
-import type { Objects } from "../scenario/pod-sets.ts";
-
-/** The Kubernetes objects of a file, and its lines. */
-export interface GivenObjects extends Objects {
-  readonly file: string;
-  readonly lines: readonly string[];
-}

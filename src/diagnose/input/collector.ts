@@ -1,0 +1,357 @@
+import { parseServerAddress } from "../../deployment/server-address.ts";
+import { MemberWatch } from "../../logs/membership/member-tracker.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
+import { Steady } from "../../logs/time/monotonic-clock.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import { allBesides, type Besides } from "../besides.ts";
+import { copiesAmong } from "../copies.ts";
+import { withComplaints } from "../engine/merge.ts";
+import { ordered } from "../engine/order.ts";
+import type { ClientLog } from "../evidence/clients/client-log.ts";
+import { type Expired, expiredIn } from "../evidence/clients/expired-sessions.ts";
+import { inForce } from "../evidence/config/zoo-cfg.ts";
+import { Tallies } from "../evidence/server-log/failure-counts.ts";
+import { Lives } from "../evidence/server-log/process-tracker.ts";
+import { ServerLog } from "../evidence/server-log/server-log.ts";
+import { signsOf, type Tail } from "../evidence/server-log/tail-summary.ts";
+import { DataWatch } from "../evidence/server-log/zxid-tracker.ts";
+import { assigned, readAnswers } from "../evidence/status/four-letter-words.ts";
+import type { Answer } from "../evidence/status/status-response.ts";
+import { ensemblesIn } from "../facts/ensemble-groups.ts";
+import { type Case, graceMs, isBare } from "../facts/facts.ts";
+import { isGone, leadershipOf } from "../facts/leadership.ts";
+import { namesAmong } from "../facts/server-names.ts";
+import { allMachines, filesOf, type Machines } from "../machines.ts";
+import type { Member, Members } from "../members.ts";
+import { latestList, membersBy } from "../members-by.ts";
+import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { isNamed, unnamedSid } from "../model/server-id.ts";
+import { withMuteLeader } from "../mute-leader.ts";
+import { findingsOf } from "../pipeline.ts";
+import { judgedFiles } from "../pod-names.ts";
+import { variablesAmong } from "../report/env-variable-names.ts";
+import { leaderChanges } from "../report/leader-changes.ts";
+import { verdictOf } from "../report/verdict.ts";
+import { beginsProcess, goesOnFrom, repeats } from "../rolled.ts";
+import { harmlessFindings } from "../rules/general/harmless.ts";
+import { errorsOfQuiet } from "../rules/general/unknown-error.ts";
+import { withOneName } from "../same-servers.ts";
+import { doubles } from "../starting.ts";
+import { GivenFiles } from "./config-store.ts";
+
+/** The ids in what stands before messages. */
+function writersIn({ text }: Tail): Set<number> {
+  return new Set(Array.from(text.matchAll(/\[myid[:=](\d{1,15})\]/g), ([, id]) => Number(id)));
+}
+
+/**
+ * Takes what logs say line by line, and configurations and myid files as they are; then says what is wrong. Of the
+ * lines it keeps the first and the last of each kind, so that logs may be of any length. Records of one server must
+ * come in the order in which it wrote them; those of several may come in any.
+ */
+export class Diagnoser {
+  /** Of a piece of a rolled log the stream of its first piece; of all others their own. */
+  readonly #streams = new Map<number, number>();
+  /** By stream, as the lives and the clocks are. */
+  readonly #logs = new Map<number, ServerLog>();
+  /** The log of each server that has its last record. */
+  readonly #latest = new Map<number, ServerLog>();
+  /** The logs by the file in which they end; built on demand, and dropped when a record is added. */
+  #byLastFile: Map<string, ServerLog[]> | undefined;
+  readonly #lives = new Map<number, Lives>();
+  readonly #clocks = new Map<number, Steady>();
+  readonly #files = new Set<string>();
+  readonly #tallies = new Tallies();
+  readonly #data = new Map<number, DataWatch>();
+  readonly #echoed = new Map<number, Member>();
+  readonly #lists = new MemberWatch();
+  /** What was given beside logs. */
+  readonly given = new GivenFiles();
+  readonly #answers: Answer[] = [];
+  readonly #clients: ClientLog[] = [];
+  readonly #expired: Expired[] = [];
+  readonly #besides: Besides[] = [];
+  /** Lines that no server wrote: of a program beside it, or of a shell that went on. */
+  readonly #foreign = new Set<string>();
+  #isFromWindows = false;
+  readonly #machines: Machines[] = [];
+  readonly #assumed: Assumed[] = [];
+  /** Logs in which nothing is said of elections, and their ends. */
+  readonly #quiet: { readonly file: string; readonly tail: Tail; readonly sid: number | undefined }[] = [];
+  /** The ends of all other logs. */
+  readonly #tails: { readonly file: string; readonly tail: Tail; readonly sid: undefined }[] = [];
+  /** Servers that write in a log, whatever they say. */
+  readonly #writers = new Set<number>();
+  #endMs = Number.NEGATIVE_INFINITY;
+  #isExcerpt = false;
+
+  /** @param isRival whether another log of its server is written at the same time */
+  add(read: LogRecord, isRival = false): void {
+    this.#byLastFile = undefined;
+    const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
+    // That a process began anew counts only where its log says so; else it may have been off before.
+    if (read.entry.kind === "start" && read.entry.isUnsaid) {
+      this.#logs.get(stream)?.presence.add(read);
+      return;
+    }
+    this.#files.add(read.file);
+    if (this.#foreign.size > 0 && this.#foreign.has(`${read.file}:${read.line}`)) return;
+    const ms = this.#steady(stream, read);
+    const sid = isNamed(read.sid) ? read.sid : unnamedSid(read.stream);
+    const record = sid === read.sid && ms === read.ms && stream === read.stream ? read : { ...read, stream, sid, ms };
+    const log = this.#logs.get(stream) ?? this.#begin(record);
+    this.#latest.set(sid, log);
+    if (repeats(read, log)) return;
+    this.#lives.get(stream)?.add(record);
+    log.add(record);
+    this.#tallies.add(record, log.last);
+    this.#data.get(sid)?.add(record, log.last);
+    this.#endMs = Math.max(this.#endMs, record.ms);
+    this.#lists.add(record, log.state);
+    const { entry } = record;
+    if (entry.kind !== "member") return;
+    const role = parseServerAddress(entry.value)?.role;
+    if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
+  }
+
+  /** With which stream the one is counted that begins with this record. */
+  #streamOf(first: LogRecord, isRival: boolean): number {
+    const before =
+      isRival || beginsProcess(first) ? undefined : [...this.#logs.values()].findLast((log) => goesOnFrom(log, first));
+    this.#streams.set(first.stream, before?.stream ?? first.stream);
+    return before?.stream ?? first.stream;
+  }
+
+  /** The first record of a log. */
+  #begin(record: LogRecord): ServerLog {
+    const { stream, sid } = record;
+    const log = new ServerLog(record, this.#latest.get(sid));
+    this.#logs.set(stream, log);
+    this.#lives.set(stream, new Lives(record));
+    if (!this.#data.has(sid)) this.#data.set(sid, new DataWatch());
+    return log;
+  }
+
+  /** Where a clock is put back while a server looks for others, its wait goes on; anything else begins another log. */
+  #steady(stream: number, { ms, entry }: LogRecord): number {
+    const before = this.#clocks.get(stream);
+    const goesOn = entry.kind === "unreachable" || entry.kind === "timeout";
+    const isBack = before !== undefined && ms + before.putBackMs < before.last - graceMs;
+    const clock = before && (goesOn || !isBack) ? before : new Steady(graceMs);
+    if (clock !== before) this.#clocks.set(stream, clock);
+    clock.last = clock.next(ms);
+    return ms + clock.putBackMs;
+  }
+
+  /** A log that a client wrote, and no server. */
+  addClient(log: ClientLog): void {
+    this.#clients.push(log);
+  }
+
+  addAnswers(file: string, text: string): void {
+    this.#answers.push(...readAnswers(file, text));
+  }
+
+  /** What a text shows beside logs. */
+  addBesides(besides: Besides): void {
+    this.#besides.push(besides);
+    for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
+      this.#foreign.add(`${evidence.file}:${evidence.line}`);
+  }
+
+  /** What a terminal showed of the machines that servers run on. */
+  addMachines(machines: Machines): void {
+    this.#machines.push(machines);
+  }
+
+  /** That lines were taken for those of a server by a name alone. */
+  assume(assumed: Assumed): void {
+    this.#assumed.push(assumed);
+  }
+
+  /** That lines are left out of a log. */
+  addExcerpt(): void {
+    this.#isExcerpt = true;
+  }
+
+  /** A log of a server that says nothing of elections. */
+  addQuiet(file: string, tail: Tail): void {
+    const [sid, ...others] = writersIn(tail);
+    this.#isFromWindows ||= tail.text.includes("\r\n");
+    this.#quiet.push({ file, tail, sid: others.length === 0 ? sid : undefined });
+    this.#expired.push(...expiredIn(file, tail));
+  }
+
+  /**
+   * What the end of a log shows; to be told when all of it has been added.
+   *
+   * @param isCut whether there was more of it
+   */
+  async addTail(file: string, tail: Tail, zone: Zone, isCut: boolean): Promise<void> {
+    this.#byLastFile ??= new Map(
+      groupBy([...this.#logs.values()], ({ last }) => last.file).map((logs) => [logs[0].last.file, logs]),
+    );
+    const logs = this.#byLastFile.get(file) ?? [];
+    this.#tails.push({ file, tail, sid: undefined });
+    for (const sid of writersIn(tail)) this.#writers.add(sid);
+    this.#expired.push(...expiredIn(file, tail));
+    this.#isFromWindows ||= tail.text.includes("\r\n");
+    if (logs.length === 0) return;
+    for (const { log, signs } of await signsOf(file, tail, zone, logs)) {
+      log.addSigns(signs);
+      log.isCut = isCut;
+      this.#endMs = Math.max(this.#endMs, signs.ms);
+    }
+  }
+
+  /**
+   * @param elections those that the same logs show; without them nothing is said of how often there were any
+   * @param isTold whether a finding is wanted, given whether what it tells of lasts to the end; what follows from one that is not is
+   *   left out, too
+   */
+  diagnose(
+    elections: readonly ElectionSummary[],
+    isTold: (finding: Finding, lasts: () => boolean) => boolean = () => true,
+  ): Diagnosis {
+    for (const lives of this.#lives.values()) lives.finish();
+    const copies = copiesAmong([...this.#logs.values()]);
+    const copied = new Set(copies.map(({ copy }) => copy));
+    const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
+    // Who seeks a word seeks it in all logs.
+    if (logs.every(({ isSought }) => isSought)) for (const log of logs) log.leavesOut();
+    const ensembles = ensemblesIn(logs);
+    const repeated = new Set(copies.map(({ copy }) => copy.stream));
+    const misnamed = this.#misnamedIn(logs);
+    const machines = allMachines(this.#machines);
+    const besides = allBesides(this.#besides);
+    const answers = assigned([...this.#answers, ...besides.processes], this.given.configs, logs);
+    const about: Case = {
+      logs,
+      lives: [...this.#lives.values()].filter(({ stream }) => !repeated.has(stream)),
+      tallies: this.#tallies.without(repeated),
+      data: this.#data,
+      copies,
+      misnamed,
+      assumed: this.#assumed,
+      members: this.#members(),
+      lists: this.#lists,
+      configs: inForce(this.given.configs),
+      formerMembers: this.given.formerMembers,
+      myids: this.given.myids,
+      containers: this.given.containers,
+      objects: this.given.objects,
+      epochs: this.given.epochs,
+      dataFiles: this.given.dataFiles,
+      clients: this.#clients,
+      expired: this.#expired,
+      ...besides,
+      isFromWindows: this.#isFromWindows,
+      machines,
+      answers: withMuteLeader(withOneName(answers, this.given.configs, machines.addresses), this.given.configs),
+      elections,
+      quiet: this.#quietOnes,
+      isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
+      endMs: this.#endMs,
+    };
+    const servers = sidsOf(logs).filter((sid) => isNamed(sid) && !misnamed.has(sid));
+    const { causes, explained } = ensembles ? { causes: [], explained: [] } : findingsOf(about);
+    const told = (found: Finding[]) =>
+      ordered(found)
+        .filter((one) => isTold(one, () => lasts(one, about)))
+        .map(this.#renamed, this)
+        .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
+    const service = leadershipOf(about);
+    const isWell = causes.every(({ severity }) => severity === "note");
+    const unknown = isWell && !service.isSeen ? errorsOfQuiet(this.#quiet) : [];
+    // What happened to its session a client's own log tells.
+    const isHarmless = isWell && !ensembles && unknown.length === 0 && this.#clients.length === 0;
+    const worries = isHarmless ? harmlessFindings([...this.#quiet, ...this.#tails], service.isSeen, causes) : [];
+    const followed = told(explained);
+    const findings = withComplaints(told([...causes, ...unknown, ...worries]), followed);
+    const quiet = this.#quiet.map(({ tail }) => tail);
+    const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
+    const telling = new Set([
+      ...[
+        ...besides.kills,
+        ...besides.supervised,
+        ...besides.processes,
+        ...besides.vainStarts,
+        ...besides.refusedCommands,
+      ].map(fileOf),
+      ...filesOf(about.machines),
+    ]);
+    const variables = variablesAmong(about);
+    // Who has which address counts where there is nothing that it could be read with.
+    const starts = besides.thrown.filter(({ from }) => from === "start");
+    const addressed = new Set([...besides.ownNames, ...about.machines.addresses, ...starts].map(fileOf));
+    return {
+      verdict: ensembles
+        ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
+        : verdictOf(about, findings, service, quiet),
+      service,
+      names: namesAmong(about),
+      ...(variables && { variables }),
+      looked: {
+        logs: new Set([
+          ...this.#files,
+          ...[...this.#quiet, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
+        ]).size,
+        configs: this.given.configs.length + judgedFiles(this.given.objects, this.given.configs).size,
+        myids: this.given.myids.length,
+        answers: this.#answers.length + (isBare(about) && telling.size + quiet.length === 0 ? addressed : telling).size,
+        dataFiles: this.given.epochs.length + this.given.dataFiles.length,
+        servers: ascending([...servers, ...about.quiet]),
+        elections: elections.length,
+      },
+      findings,
+      explained: followed,
+      changes: ensembles ? [] : leaderChanges(elections, new Set(servers)),
+    };
+  }
+
+  /** When the last line was written, in ms since 1970. */
+  get endMs(): number {
+    return this.#endMs;
+  }
+
+  /** Servers of which there are lines, and none that says anything of elections. */
+  get #quietOnes(): number[] {
+    const known = new Set(sidsOf([...this.#logs.values()]));
+    const all = [...this.#quiet.flatMap(({ sid }) => sid ?? []), ...this.#writers];
+    return [...new Set(all)].filter((sid) => !known.has(sid));
+  }
+
+  /** Ids that logs of several servers have by their names alone, as where numbers were put behind one name. */
+  #misnamedIn(logs: readonly ServerLog[]): Set<number> {
+    const isAssumed = ({ first, sid }: ServerLog) =>
+      this.#assumed.some((one) => one.file === first.file && one.sid === sid);
+    const twins = doubles(logs).filter((pair) => pair.every(isAssumed));
+    return new Set(twins.map(([{ sid }]) => sid));
+  }
+
+  /** A myid file says more than the name of a log: where there is one of each, they belong together. */
+  #renamed(finding: Finding): Finding {
+    const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
+    const id = this.given.myids[0]?.id;
+    if (this.#files.size !== 1 || this.given.myids.length !== 1 || id === undefined || !this.#files.has(file))
+      return finding;
+    return { ...finding, sids: finding.sids.map((one) => (one === sid ? id : one)) };
+  }
+
+  #members(): Members {
+    const logs = [...this.#logs.values()];
+    // That there are groups or weights, logs say; which, they do not.
+    const isWeighted = this.#tallies.of("hierarchical").length > 0;
+    const known = { echoed: this.#echoed, lists: this.#lists, logs, quiet: this.#quietOnes, isWeighted };
+    return membersBy(latestList(this.given.configs), known);
+  }
+}
+
+/** Whether it took a server away that has not come back. */
+function lasts({ severity, past, sids }: Finding, about: Case): boolean {
+  return severity !== "note" && !past && sids.some((sid) => isGone(sid, about));
+}

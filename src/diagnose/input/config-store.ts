@@ -1,0 +1,108 @@
+/** Configurations, myid files and whatever else tells how servers are set up, as it was given. */
+import type { ComposeServer } from "../../deployment/compose.ts";
+import type { Objects } from "../../deployment/kubernetes-workloads.ts";
+import { type Container, containerOf, lineOf } from "../evidence/config/container-setup.ts";
+import { type MyidFile, readMyidFile } from "../evidence/config/myid.ts";
+import { type ConfigFile, configOf, inForce, membersOf, readConfigFile } from "../evidence/config/zoo-cfg.ts";
+import type { DataFile } from "../evidence/data-dir/data-files.ts";
+import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.ts";
+import type { Passage } from "../evidence/document/embedded-files.ts";
+import type { GivenObjects } from "../evidence/kubernetes/manifests.ts";
+import type { Member } from "../members.ts";
+import { latestList } from "../members-by.ts";
+import { type Among, ownConfigs } from "./configs-by-ensemble.ts";
+
+export class GivenFiles {
+  readonly configs: ConfigFile[] = [];
+  readonly myids: MyidFile[] = [];
+  readonly containers: Container[] = [];
+  readonly objects: GivenObjects[] = [];
+  readonly epochs: EpochFile[] = [];
+  readonly dataFiles: DataFile[] = [];
+
+  addConfig(file: string, text: string): void {
+    this.configs.push(readConfigFile(file, text));
+  }
+
+  /** One that stands in a longer text: its place tells it apart from others there. */
+  addShownConfig(file: string, { text, line, shown }: Passage): void {
+    const { host = "" } = shown ?? {};
+    const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
+    this.configs.push({ ...readConfigFile(file, text), file: label, shown });
+  }
+
+  /** Drops the configurations of others, where there are several ensembles. */
+  keepConfigsOf(among: Among): void {
+    this.configs.splice(0, this.configs.length, ...ownConfigs(this.configs, among));
+  }
+
+  addMyid(file: string, text: string): void {
+    this.myids.push(readMyidFile(file, text));
+  }
+
+  /** One that was shown at a terminal: its host tells it apart from others in the same text. */
+  addShownMyid(file: string, { text, line, host = "" }: Passage): void {
+    const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
+    this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
+  }
+
+  /**
+   * The servers of a docker-compose file.
+   *
+   * @param origin tells it apart from others in the same text, which may be of other machines
+   */
+  addContainers(file: string, text: string, servers: readonly ComposeServer[], origin = file): void {
+    for (const server of servers) {
+      const { name, settings, myid, neighbours, published, forwarded, copies, version, ignored: unread } = server;
+      this.containers.push(containerOf(server, file, text, origin));
+      if (settings.length === 0) continue;
+      const label = `${origin} (${name})`;
+      const image = version && { version: version.text, evidence: lineOf(file, version.line, text) };
+      const ignored = unread.map((one) => ({ ...one, evidence: lineOf(file, one.line, text) }));
+      const network = { neighbours, published, forwarded, isOpen: server.isOpen === true };
+      this.configs.push({ ...configOf(label, file, settings, text), origin, ...network, image, ignored });
+      if (!myid) continue;
+      const own = {
+        ...readMyidFile(label, myid.text),
+        evidence: lineOf(file, myid.line, text),
+        setup: server.setup,
+        scaled: server.scaled,
+      };
+      this.myids.push(own);
+      // Docker calls them so.
+      const isEnsemble = settings.filter(({ key }) => key.startsWith("server.")).length > 1;
+      if (copies > 1 && isEnsemble) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
+    }
+  }
+
+  /** Kubernetes objects; what they set is a configuration. */
+  addObjects(file: string, text: string, objects: Objects): void {
+    this.objects.push({ ...objects, file, lines: text.split(/\r\n|\r|\n/) });
+    for (const { name, settings } of objects.sets) {
+      const label = `${file} (${name})`;
+      const isKnown = this.configs.some(({ origin, file: other }) => (origin ?? other) === file);
+      if (settings.length > 0 && !isKnown)
+        this.configs.push({ ...configOf(label, file, settings, text), origin: file });
+    }
+  }
+
+  addEpoch(file: string, text: string): void {
+    this.epochs.push(readEpochFile(file, text));
+  }
+
+  addDataFile(data: DataFile): void {
+    this.dataFiles.push(data);
+  }
+
+  /** The members by the configurations so far. */
+  get configured(): Member[] {
+    const list = latestList(this.configs);
+    return list ? membersOf(list) : [];
+  }
+
+  /** Those of configurations that are no longer in force. */
+  get formerMembers(): Set<number> {
+    const current = new Set(inForce(this.configs));
+    return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
+  }
+}

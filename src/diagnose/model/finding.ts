@@ -1,0 +1,64 @@
+/** What a diagnosis finds, as data: which server, what, since when, shown by which lines. The words are elsewhere. */
+
+import type { AheadFinding, ClientFinding, CutOffFinding, HarmlessFinding, ProbeFinding } from "./findings/clients.ts";
+import type { ConfigFinding } from "./findings/configs.ts";
+import type { ConnectionFinding } from "./findings/connections.ts";
+import type { DataFinding } from "./findings/data.ts";
+import type { MachineFinding } from "./findings/hosts.ts";
+import type { LeaderFinding } from "./findings/leaders.ts";
+import type { PlaceFinding } from "./findings/listeners-and-auth.ts";
+import type { ProcessFinding, SupervisedFinding } from "./findings/processes.ts";
+import type { ServiceFinding } from "./findings/replication.ts";
+import type { StartFinding } from "./findings/startup.ts";
+import type { AnswerFinding } from "./findings/status.ts";
+
+/** A line that shows something. */
+export interface Evidence {
+  readonly file: string;
+  /** 1-based. */
+  readonly line: number;
+  /** The log's own timestamp and the same in ms since 1970; null in a configuration. */
+  readonly at: string | null;
+  readonly ms: number | null;
+  /** What it says. */
+  readonly text: string;
+}
+
+/**
+ * `error`: servers cannot do their work, or the ensemble cannot. `warning`: something went wrong, or will at the next
+ * failure. `note`: worth knowing, no problem.
+ */
+export type Severity = "error" | "warning" | "note";
+
+export interface Common {
+  readonly severity: Severity;
+  /** On which servers it was seen, the first one first; empty where a configuration does not say whose it is. */
+  readonly sids: readonly number[];
+  /** Lines that show it: the first of each server, and one of each kind. */
+  readonly evidence: readonly Evidence[];
+  /** The first and last line of all, and how many there are; null where it is not in logs. */
+  readonly first: Evidence | null;
+  readonly last: Evidence | null;
+  readonly count: number;
+  /** Present where it is over, and the servers serve when the logs end; a note where somebody mended it. */
+  readonly past?: true;
+}
+
+export type Detail =
+  | DataFinding
+  | ConnectionFinding
+  | StartFinding
+  | ServiceFinding
+  | ConfigFinding
+  | ProcessFinding
+  | MachineFinding
+  | LeaderFinding
+  | PlaceFinding
+  | AheadFinding
+  | ClientFinding
+  | CutOffFinding
+  | AnswerFinding
+  | ProbeFinding
+  | SupervisedFinding
+  | HarmlessFinding;
+export type Finding = Common & Detail;

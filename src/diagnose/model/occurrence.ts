@@ -1,0 +1,76 @@
+import { remembered } from "../../logs/model/memoize.ts";
+import type { Entry, LogRecord } from "../../logs/model/record.ts";
+import { hexZxid } from "../../zxid.ts";
+import type { Evidence } from "./finding.ts";
+import { isNamed } from "./server-id.ts";
+
+/** How often something was seen, first and last; of all between nothing is kept. */
+export interface Occurrence {
+  readonly first: Evidence;
+  last: Evidence;
+  count: number;
+}
+
+/** One more of them. */
+export function countOccurrence(sighting: Occurrence | undefined, evidence: Evidence): Occurrence {
+  if (!sighting) return { first: evidence, last: evidence, count: 1 };
+  sighting.last = evidence;
+  sighting.count++;
+  return sighting;
+}
+
+/** The line of a record as evidence. */
+export function evidenceOf(record: LogRecord): Evidence {
+  const { file, line, at, ms, cause } = record;
+  const text = textOf(record.entry, record.sid);
+  return { file, line, at, ms, text: cause === undefined ? text : `${withoutColon(text)}: ${cause}` };
+}
+
+const withoutColon = remembered((text) => text.replace(/:? *$/, ""));
+
+/** A line that is no record of a log, by its place from 0, as evidence. */
+export function evidenceAt(file: string, at: number, text = ""): Evidence {
+  return { file, line: at + 1, at: null, ms: null, text: text.trim() };
+}
+
+/** What the line says, as far as it matters: of a failure word for word, of the rest as versions since 3.6 write it. */
+function textOf(entry: Entry, sid: number): string {
+  switch (entry.kind) {
+    case "failure":
+      return entry.args["text"] ?? entry.signature;
+    case "start":
+      return isNamed(sid) ? `Starting quorum peer, myid=${sid}` : "Starting quorum peer";
+    case "look":
+      return entry.zxid === null ? "LOOKING" : `New election. My id = ${sid}, proposed zxid=${hexZxid(entry.zxid)}`;
+    case "timeout":
+      return `Notification time out: ${entry.next} ms`;
+    case "state":
+      return entry.state;
+    case "unreachable":
+      return `Cannot open channel to ${entry.to} at election address ${entry.address}`;
+    case "left":
+      return entry.reason === "" ? `no longer ${entry.role}` : entry.reason;
+    case "exit":
+      return entry.code === null ? "QuorumPeer main thread exited" : `Exiting JVM with code ${entry.code}`;
+    case "broken":
+      return `Connection broken for id ${entry.to}${isNamed(sid) ? `, my id = ${sid}` : ""}`;
+    case "quorum":
+      return `Have quorum of supporters, sids: [[${entry.sids.join(", ")}]]`;
+    case "phase":
+      return `Peer state changed: ${entry.state.toLowerCase()}${entry.phase ? ` - ${entry.phase}` : ""}${entry.mode ? ` - ${entry.mode.toLowerCase()}` : ""}`;
+    case "loaded":
+      return `Snapshot loaded, highest zxid is ${hexZxid(entry.zxid)}`;
+    case "sync":
+      return `${entry.mode} from the leader${entry.zxid === null ? "" : ` ${hexZxid(entry.zxid)}`}`;
+    case "learner":
+      return entry.unlisted === undefined
+        ? `Follower sid: ${entry.sid}`
+        : `Follower sid: ${entry.sid} not in the current config ${entry.unlisted.toString(16)}`;
+    case "notification":
+      return `Notification: n.sid:${entry.from}, n.state:${entry.state}, n.leader:${entry.vote.leader}`;
+    case "member":
+      return `server.${entry.sid}=${entry.value}`;
+    default:
+      return entry.kind;
+  }
+}

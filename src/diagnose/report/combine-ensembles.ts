@@ -1,0 +1,54 @@
+/** Diagnoses of several ensembles, each by itself, as one. */
+
+import { ascending } from "../../trace/cluster/sids.ts";
+import type { Diagnosis } from "../model/diagnosis.ts";
+import { namesOf } from "../parse/ensemble-names.ts";
+
+/** Nobody leads several ensembles. */
+const nobody = {
+  leader: null,
+  elected: null,
+  isSeen: false,
+  following: [],
+  missing: [],
+  missingSince: null,
+  unlogged: [],
+};
+
+/**
+ * @param diagnoses of each ensemble; one at least
+ * @param files the logs of each
+ */
+export function together(diagnoses: readonly Diagnosis[], files: readonly (readonly string[])[]): Diagnosis {
+  const [first] = diagnoses;
+  if (first && diagnoses.length === 1) return first;
+  const names = namesOf(files);
+  const sum = (count: (looked: Diagnosis["looked"]) => number) =>
+    diagnoses.reduce((all, { looked }) => all + count(looked), 0);
+  return {
+    verdict: worstOf(diagnoses),
+    service: nobody,
+    // One id is of several servers then.
+    names: [],
+    looked: {
+      logs: sum(({ logs }) => logs),
+      configs: sum(({ configs }) => configs),
+      myids: sum(({ myids }) => myids),
+      answers: sum(({ answers }) => answers),
+      dataFiles: sum(({ dataFiles }) => dataFiles),
+      servers: ascending(diagnoses.flatMap(({ looked }) => looked.servers)),
+      elections: sum(({ elections }) => elections),
+    },
+    findings: diagnoses.flatMap(({ findings }) => findings),
+    explained: diagnoses.flatMap(({ explained }) => explained),
+    changes: diagnoses.flatMap(({ changes }) => changes),
+    ensembles: diagnoses.map((one, at) => ({ name: (names[at] ?? []).join(" "), files: files[at] ?? [], ...one })),
+  };
+}
+
+/** Problems in one of them are worse than not to know of another. */
+function worstOf(diagnoses: readonly Diagnosis[]): Diagnosis["verdict"] {
+  const verdicts = diagnoses.map(({ verdict }) => verdict);
+  const of = (kind: Diagnosis["verdict"]["kind"]) => verdicts.find((verdict) => verdict.kind === kind);
+  return of("problems") ?? of("undecided") ?? { kind: "healthy" };
+}

@@ -1,0 +1,137 @@
+/**
+ * The procedures that move or remove a server's data. Fixes use these and do not word their own.
+ * `test/recordings/rehearse.sh` follows the printed steps on real servers: run it after changing a step.
+ */
+
+import { list, servers } from "../../../locales/en/grammar.ts";
+import { findNewFiles, numberSteps, type Overwritten } from "../shared/procedures.ts";
+
+/** A server does not start if only one of the two folders is removed. */
+export const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
+
+const askMode = "echo srvr | nc HOST 2181";
+
+/** Names the servers of a finding: "S1", "S1 and zk3", or "the affected server" if the input does not identify any. */
+export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
+  return list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]) || "the affected server";
+}
+
+/** How to restart several servers without losing the quorum. */
+export const oneAtATime = "one at a time (while there is a leader, wait for each server to rejoin)";
+
+/** Returns a clause that restarts servers which may be part of a working quorum. */
+export function restart(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return sids.length > 1
+    ? `restart ${name} ${oneAtATime}`
+    : `restart ${name} (if ${name} is serving, first check that the others are a quorum)`;
+}
+
+/**
+ * Replaces the data of servers with the leader's data, while the ensemble keeps serving.
+ *
+ * @param change a step to take while the server is stopped
+ */
+export function resyncFromLeader(
+  sids: readonly number[],
+  { hosts = [] as readonly string[], change = "" } = {},
+): string {
+  const isSeveral = sids.length + hosts.length > 1;
+  const all = nameServers(sids, hosts);
+  const name = isSeveral ? "that server" : all;
+  return `Replace the data of ${all} with the leader's data${isSeveral ? ", one server at a time" : ""}:${numberSteps([
+    `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue: ${name} may hold the only copy of some writes.`,
+    `Stop ${name}.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `On ${name}, remove those version-2 folders. Keep the myid file.`,
+    `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
+  ])}`;
+}
+
+/**
+ * Returns the steps that give every server the data of one server.
+ *
+ * All other servers must be emptied, because a leader compares only zxids (`LearnerHandler.syncFollower`) and would treat a
+ * different history as its own. Only a bare quorum starts first, so that the empty servers cannot elect one of themselves.
+ *
+ * @param source the server whose data is kept, or a step that tells the user how to choose the source server
+ * @param change a step to take while all servers are stopped
+ */
+export function rebuildFrom(source: number | string, change = ""): string {
+  const name = typeof source === "number" ? `S${source}` : "the source server";
+  return numberSteps([
+    typeof source === "string" ? source : "",
+    "Stop the clients, then stop all servers.",
+    `On every server, copy the ${folders} to a safe place.`,
+    change,
+    `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
+    `Start ${name}, then only as many other voting servers as make a quorum with ${name}: one more in an ensemble of three, two more in an ensemble of five.`,
+    `Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
+    "Start the remaining servers, then the clients.",
+  ]);
+}
+
+/** Joins servers that have different histories. `change` is the correction of their configuration. */
+export function joinServers(change: string): string {
+  return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
+    "Choose the server whose data you want to keep. This is the source server.",
+    `${change} Do not start any server yet.`,
+  )}`;
+}
+
+/** Adds the joining procedure to a configuration fix, for servers that may or may not have run already. */
+export function joinIfUsed(fix: string): string {
+  return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
+}
+
+/** Rebuilds the ensemble from data that only a backup, or a server that the logs do not show, still has. */
+export function restoreLostData(): string {
+  return `Restore the data as follows. Writes made since the loss will remain only in the copies:${rebuildFrom(
+    "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
+    "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
+  )}`;
+}
+
+/** Rebuilds the ensemble from the files that a server wrote before a leader overwrote its data. */
+export function rescueOverwritten(finding: Overwritten): string {
+  const [sid = 0] = finding.sids;
+  const files = findNewFiles(finding);
+  const which =
+    "above" in files
+      ? `whose hexadecimal suffix is greater than ${files.above}`
+      : `last modified at or after ${files.since ?? "the synchronization quoted above"} (log time)`;
+  const steps = rebuildFrom(
+    sid,
+    `On S${sid}, remove from those folders every snapshot.* and log.* file ${which}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.`,
+  );
+  const mixed =
+    "above" in files
+      ? ""
+      : `\nIf S${sid} was not restarted before that time, one log.* file may hold both old and new writes. Read the copy of that file with zkTxnLogToolkit.sh.`;
+  return `Act now: the older files of S${sid} hold the data until they are purged. Writes made since the loss will remain only in the copies.${steps}${mixed}`;
+}
+
+/** Returns the steps for changing single files in a server's data folders. */
+export function changeFiles(sids: readonly number[], change: string): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `Stop ${name}, if still running.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `Start ${name}.`,
+  ]);
+}
+
+/** Frees disk space. Allows no deletion by hand: a log that starts before the oldest snapshot can hold the newest writes. */
+export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
+  const name = nameServers(sids, hosts);
+  return `Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(
+    [
+      `On ${name}, copy the ${folders} to another disk.`,
+      `On ${name}, run zkCleanup.sh -n 3. This keeps three snapshots and the logs that they need.`,
+      "Set autopurge.purgeInterval=1 in zoo.cfg, so that old files are purged every hour.",
+      `Start ${name}, if not running.`,
+    ],
+  )}`;
+}

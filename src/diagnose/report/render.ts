@@ -1,0 +1,171 @@
+import type { Block } from "../../render/blocks.ts";
+import { clean } from "../../text/sanitize.ts";
+import { shared } from "../engine/order.ts";
+import { named } from "../facts/server-names.ts";
+import type { Diagnosis } from "../model/diagnosis.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { unnamed } from "../model/server-id.ts";
+import type { DiagnoseMessages } from "./en/index.ts";
+import { withVariables } from "./env-variable-names.ts";
+
+/** A diagnosis as blocks; of several ensembles each has a title of its own. */
+export function diagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
+  const { ensembles } = diagnosis;
+  if (!ensembles) return ensembleBlocks(diagnosis, words);
+  return [
+    { kind: "line", text: words.ensembles(ensembles.map(({ name }) => clean(name))), tone: "strong" },
+    ...ensembles.flatMap((one): Block[] => [
+      { kind: "title", text: words.ensemble(clean(one.name)) },
+      ...ensembleBlocks(one, words),
+    ]),
+  ];
+}
+
+/** Each finding with its lines, what it leads to and what to do; what was looked at comes last. */
+function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
+  const { findings, changes, variables } = diagnosis;
+  const problems = findings.filter(({ severity }) => severity !== "note");
+  const notes = findings.filter(({ severity }) => severity === "note");
+  const heading: Block[] = notes.length === 0 ? [] : [{ kind: "heading", text: words.notes }];
+  const blocks = [
+    ...doubtBlocks(diagnosis, words),
+    ...problems.flatMap((finding) => findingBlocks(finding, words, variables)),
+    ...heading,
+    ...notes.flatMap((finding) => findingBlocks(finding, words, variables)),
+    closing(diagnosis, problems.length, words),
+    ...changeBlocks(changes, words),
+  ];
+  const names = cleaned(diagnosis.names);
+  return blocks.map((block) =>
+    "text" in block && !isQuoted(block) ? { ...block, text: named(block.text, names) } : block,
+  );
+}
+
+/** Whether it is a line as it stands in a file. */
+function isQuoted(block: Block): boolean {
+  return block.kind === "entry" && block.whole === true;
+}
+
+/** More changes of leader than this are told by their number. */
+const mostChanges = 10;
+
+function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): Block[] {
+  const [first, last] = [changes[0], changes.at(-1)];
+  if (!first || !last) return [];
+  const isOneDay = dayOf(first.at) === dayOf(last.at);
+  const when = (at: string) => (isOneDay ? timeOf(at) : clean(at).replace(/(\d{2}:\d{2}:\d{2}).*$/, "$1"));
+  if (changes.length <= mostChanges) {
+    return changes.map((change) => ({ kind: "entry", text: words.change(when(change.at), change) }));
+  }
+  const longest = Math.max(...changes.map(({ recoveryMs }) => recoveryMs ?? 0));
+  return [{ kind: "entry", text: words.changes(changes.length, when(first.at), when(last.at), longest) }];
+}
+
+/** Where nothing is wrong and yet not all is shown: why, and how to get what is missing. */
+function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): Block[] {
+  if (verdict.kind !== "undecided") return [];
+  const { why, get } = words.doubt(cleaned(verdict.doubt), service);
+  return [
+    { kind: "heading", text: words.undecided(why) },
+    { kind: "entry", text: get },
+  ];
+}
+
+/** What was looked at, and who serves. */
+function closing({ verdict, looked, service, findings }: Diagnosis, problems: number, words: DiagnoseMessages): Block {
+  if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
+  // Of two leaders neither is the one; and without logs nobody can be seen to lead.
+  const isSeen =
+    looked.servers.length > 0 &&
+    findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
+  const texts = [words.looked(problems, looked), ...(isSeen ? [words.service(service)] : [])];
+  return { kind: "line", text: texts.join(words.space), tone: problems === 0 ? "strong" : "quiet" };
+}
+
+function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {
+  const finding = cleaned(raw);
+  const { what, effect, cure: told } = sentencesOf(finding, words);
+  const cure = withVariables(told, variables);
+  const { evidence, first, last, count, sids, severity } = finding;
+  const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
+  const others = namesFirst.has(finding.kind) ? sids.slice(1) : [];
+  const seen = first?.at && last?.at ? words.seen(...timesOf(first.at, last.at), count) : "";
+  const texts = [words.weight(severity, seen, others), words.effect(effect), ...words.cure(cure).split("\n")];
+  return [{ kind: "heading", text: what }, ...lines, ...texts.map((text): Block => ({ kind: "entry", text }))];
+}
+
+/** Findings that are told of the first server alone: that others report the same is told behind. */
+const namesFirst: ReadonlySet<Finding["kind"]> = new Set([...shared, "unreachable", "unresolved", "tls"]);
+
+/** Longest text of a line that is shown. */
+const maxText = 160;
+/** How much of that is left for an exception at its end. */
+const maxThrown = 110;
+
+function lineText({ file, line, text }: Evidence): string {
+  return `${file}:${line}  ${shortened(text)}`.trimEnd();
+}
+
+/** The packages of a class that is named with them. */
+const packages = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
+
+const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
+
+/** The text of a line that is not too long; of one that ends with an exception the middle is left out, as that says why. */
+function shortened(text: string): string {
+  if (text.length <= maxText) return text;
+  const plain = text.replace(packages, "");
+  if (plain.length <= maxText) return plain;
+  const at = [...plain.matchAll(exception)].at(-1)?.index ?? 0;
+  const why = cutTo(maxThrown, plain.slice(at));
+  const begin = plain.slice(0, Math.min(at, maxText - why.length)).replace(/\s\S*$/, "");
+  return at + why.length <= maxText ? cutTo(maxText, plain) : `${begin} … ${why}`;
+}
+
+function cutTo(length: number, text: string): string {
+  return text.length <= length ? text : `${text.slice(0, length)}…`;
+}
+
+export function sentencesOf(
+  finding: Finding,
+  { findings, nameless, past, over }: DiagnoseMessages,
+): Record<"what" | "effect" | "cure", string> {
+  // Each kind has sentences that take a finding of that kind: a relation that the compiler cannot follow.
+  const told = findings[finding.kind] as Record<"what" | "effect" | "cure", (finding: Finding) => string>;
+  const one = finding.sids.length === 0 && finding.first !== null ? withNobody(finding) : finding;
+  const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
+  if (finding.past) {
+    const what = past.what(say(told.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
+    const isMended = finding.severity === "note";
+    return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), cure: over.cure(say(told.cure(one))) };
+  }
+  return { what: say(told.what(one), true), effect: say(told.effect(one)), cure: say(told.cure(one)) };
+}
+
+/** A finding of a log that does not tell whose it is, with an id that no server has: `nameless` finds it again. */
+function withNobody(finding: Finding): Finding {
+  const nobody = { sids: [unnamed] };
+  return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
+}
+
+/** The time of day, with the day where the two are not of one day. */
+function timesOf(first: string, last: string): [string, string] {
+  const [from, to] = [dayOf(first), dayOf(last)];
+  return from === to ? [timeOf(first), timeOf(last)] : [clean(first), clean(last)];
+}
+
+function timeOf(at: string): string {
+  return /\d{2}:\d{2}:\d{2}/.exec(at)?.[0] ?? clean(at);
+}
+
+function dayOf(at: string): string {
+  return at.replace(/[T ]?\d{2}:\d{2}:\d{2}.*$/, "");
+}
+
+/** The same with every text fit for a terminal: they come from files. */
+export function cleaned<T>(value: T): T {
+  if (typeof value === "string") return clean(value) as T;
+  if (Array.isArray(value)) return value.map(cleaned) as T;
+  if (value === null || typeof value !== "object") return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, cleaned(inner)])) as T;
+}

@@ -1,0 +1,158 @@
+/** 出错之后服务器仍在运行的情况。 */
+import type { Mishap } from "../../model/findings/processes.ts";
+import type { mishapFindings as english } from "../en/mishaps.ts";
+import { of } from "./common.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
+
+interface Told {
+  readonly what: (who: string, about: string) => string;
+  readonly effect: string;
+  readonly cure: string | ((sids: readonly number[]) => string);
+}
+
+const repair = (sids: readonly number[]) =>
+  `磁盘写满时，文件会不完整。如果${nameServers(sids)}在正常服务，就不用处理；无法启动时才需要${resyncFromLeader(sids)}`;
+const shown = (about: string) => (about === "" ? "" : `（${about}）`);
+
+const mishaps: Readonly<Record<Mishap, Told>> = {
+  "members-unwritten": {
+    what: (who) => `${who}无法写入成员名单（文件 zoo.cfg.dynamic.VERSION）`,
+    effect: "它现在使用新的成员名单，但下次启动后又会用旧的。",
+    cure: "让它的用户能写入 zoo.cfg 所在的目录。如果该目录来自 ConfigMap 或是只读的，就在启动时把 zoo.cfg 复制到卷中，并用那个文件启动。",
+  },
+  "members-stale": {
+    what: (who) => `${who}收到的成员名单比它自己的旧`,
+    effect: "带着旧文件回来的服务器，会按已经不存在的集群计算过半。",
+    cure: (sids) =>
+      `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${nameServers(sids)}的旧文件，换成最新的那份，再${restart(sids)}。`,
+  },
+  "epoch-unwritten": {
+    what: (who, about) => `${who}无法写入它的纪元（epoch）${shown(about)}`,
+    effect: "它无法跟随新的 Leader。",
+    cure: (sids) => `让运行${nameServers(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(sids)}。`,
+  },
+  "log-damaged": {
+    what: (who) => `${who}有一个事务日志不完整`,
+    effect: "它读不到后面的内容，会从 Leader 取得。",
+    cure: repair,
+  },
+  "snapshot-damaged": {
+    what: (who, about) => `${who}有一个快照无法读取${shown(about)}`,
+    effect: "它从更早的快照开始恢复。",
+    cure: repair,
+  },
+  "init-short": {
+    what: (who) => `${who}当选后，虽然有足够的 Follower 连上，却没有在 initLimit 个 tick 内完成同步`,
+    effect: "它放弃领导，接着开始下一次选举。",
+    cure: "在所有服务器上调大 initLimit，并查看是否快照太大、磁盘或网络太慢。",
+  },
+  "syncs-limited": {
+    what: (who) => `${who}拒绝了要来同步的服务器：同时来的太多`,
+    effect: "它们会一再重试，直到轮到自己。",
+    cure: "逐台启动它们，或允许更多（3.5 中是 leader.maxConcurrentSnapshots，3.6 起是 leader.maxConcurrentSnapSyncs 和 leader.maxConcurrentDiffSyncs）。",
+  },
+  unpurged: {
+    what: (who) => `${who}无法删除旧快照和旧日志`,
+    effect: "它们会占满磁盘。",
+    cure: "检查 dataDir 和 dataLogDir（包括其中的 version-2）是否属于运行 ZooKeeper 的用户（chown）。",
+  },
+  "user-unknown": {
+    what: (who, about) => `${who}不认识${about === "" ? "请求认证的用户" : `用户 "${about}"`}`,
+    effect: "用这个名字认证的一方会被拒绝。",
+    cure: '在它的 JAAS 文件中写入 user_NAME="PASSWORD"：客户端用 Server 一节，服务器之间用 QuorumServer 一节；或在另一方改正用户名。',
+  },
+  "no-login": {
+    what: (who) => `${who}没有自己的 SASL 登录，而客户端要用 SASL 认证`,
+    effect: "客户端连得上，但无法通过认证。",
+    cure: "给它配置含有 Server 一节的 JAAS 文件（-Djava.security.auth.login.config=文件；使用 Kerberos 时，还要写上 keytab 和 principal zookeeper/主机名），并在 zoo.cfg 中设置 authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider。如果客户端不需要认证，就删掉客户端 JAAS 文件中的 Client 一节。",
+  },
+  "settings-lost": {
+    what: (_, about) => `shell 无法读取${about === "" ? "含有设置的文件" : ` ${about}`}`,
+    effect: "服务器照样启动，但其中的设置（例如堆大小）没有生效。",
+    cure: (sids) =>
+      `改正它指出的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(sids)}。`,
+  },
+  "keys-unread": {
+    what: (who) => `${who}无法读取 keyStore 或 trustStore`,
+    effect: "TLS 继续使用以前读到的证书；如果以前没有读到过，或在下次启动之后，TLS 连接就会失败。",
+    cure: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及它的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
+  },
+  "keys-unwatched": {
+    what: (who) => `${who}发现不了 keyStore 或 trustStore 的更改`,
+    effect: "它继续使用旧证书，过期了也不换。",
+    cure: (sids) => `不要移动或删除这些文件所在的目录，并让它的用户能读取；然后${restart(sids)}。`,
+  },
+  "auth-unloaded": {
+    what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
+    effect: "它照样启动，但会拒绝用这种方式认证的客户端。",
+    cure: `把它的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
+  },
+  "auth-refused": {
+    what: (who, about) => `${who}拒绝了${about === "" ? "" : `用 "${about}" 方式`}认证的客户端`,
+    effect: "客户端收到 AuthFailed，连接被断开。",
+    cure: "检查客户端给出的用户名和密码。如果服务器不支持这种认证方式，就在所有服务器的 zoo.cfg 中用 authProvider.N 配置对应的类，或让客户端改用其他方式。",
+  },
+  "ensemble-strange": {
+    what: (who, about) => `${who}有客户端要连接的是另一个集群${about === "" ? "" : ` "${about}"`}`,
+    effect: "它们会被拒绝。",
+    cure: "改正这些客户端连接串中的服务器；如果连接串没错，就改正服务器上的 zookeeper.ensembleAuthName。",
+  },
+  "log-uncut": {
+    what: (who, about) => `${who}无法删除${about === "" ? "一个事务日志" : ` ${about}`}，其中有 Leader 已丢弃的事务`,
+    effect: "下次启动后，这些事务又会出现，它的数据将与其他服务器不同。",
+    cure: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
+  },
+  "log-short": {
+    what: (who) => `${who}的事务日志比最新的快照结束得早`,
+    effect: "日志丢失或被移走，或者写日志时进程被杀：它的数据可能与其他服务器不同。",
+    cure: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
+  },
+  "proposal-missed": {
+    what: (who) => `${who}缺少一个 Leader 已提交的事务`,
+    effect: "它的数据可能与其他服务器不同，客户端在它那里会读到旧值。",
+    cure: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本出现这种缺口后会继续运行：请逐台升级所有服务器。`,
+  },
+  "snapshots-skipped": {
+    what: (who) => `该写下一个快照时，${who}还没有写完上一个`,
+    effect: "它跳过这个快照；事务日志越来越大，下次启动也更慢。",
+    cure: "换用更快的磁盘，并让 dataLogDir 独占一块盘；或调大 snapCount。",
+  },
+  "quota-exceeded": {
+    what: (who, about) => `${who}有客户端${about === "" ? "" : `在 ${about} 下`}写入的内容超过了配额`,
+    effect: "如果是硬限制并且启用了配额检查，这些写入会失败。",
+    cure: "查出是谁在写入，或调大配额（在 zkCli.sh 中用 setquota）。",
+  },
+  "vote-unread": {
+    what: (who, about) => `${who}无法读取${about === "" ? "另一台服务器" : ` S${about} `}在选举中发来的消息`,
+    effect: "这些选票不会计入。",
+    cure: "检查两台服务器的版本是否相同，以及中间是否有程序改动了消息内容。",
+  },
+  "answer-misread": {
+    what: (who, about) => `${who}有客户端使用 3.4 之前的协议${shown(about)}`,
+    effect: "ZooKeeper 3.9.0 到 3.9.2 给它们的应答多一个字节：有些客户端会因此断开，并一再重连。",
+    cure: "把服务器升级到 3.9.3 或更高版本，或者升级这些客户端。",
+  },
+  "login-ended": {
+    what: (who) => `${who}无法更新它的 Kerberos 票据`,
+    effect: "票据过期后，别人无法在它那里通过认证，它也无法向别人认证。",
+    cure: (sids) =>
+      `检查它能否连上 KDC（用它的 keytab 运行 kinit）、两边的时钟是否一致，以及它用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(sids)}。`,
+  },
+  "learner-strange": {
+    what: (who) => `${who}的 quorum 端口有程序在连接，但不是要跟随它的服务器`,
+    effect: "连接被断开。",
+    cure: "查出是谁在连接：健康检查、端口扫描，或版本太旧的服务器。",
+  },
+};
+
+export const mishapFindings: typeof english = {
+  mishap: {
+    what: ({ sids, what, about, reason }) =>
+      `${mishaps[what].what(of(sids), about)}${reason === null ? "" : `：${reason}`}。`,
+    effect: ({ what }) => mishaps[what].effect,
+    cure: ({ what, sids }) => {
+      const { cure } = mishaps[what];
+      return typeof cure === "string" ? cure : cure(sids);
+    },
+  },
+};

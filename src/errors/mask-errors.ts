@@ -1,0 +1,39 @@
+/** Masks secrets in the parts of the input that errors quote. */
+import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
+import { printable } from "./quote.ts";
+
+/** Returns a copy of a fault, with or without its place, in which secrets are masked. */
+export function maskFault<T>(fault: T): T {
+  return maskSecretsIn(fault, (text) => withinQuotes(text, maskSecrets) ?? maskSecrets(text));
+}
+
+/**
+ * Masks quoted text that is part of a secret in the source. A parser quotes a single token or line, often without the key that
+ * marks it as a secret.
+ */
+export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
+  faults: readonly T[],
+  source: string,
+): readonly T[] {
+  const maskExcerpt = faults.length === 0 ? undefined : createExcerptMasker(source);
+  if (!maskExcerpt) return faults;
+  const lineStarts = [0, ...Array.from(source.matchAll(/\n/g), ({ index }) => index + 1)];
+  return faults.map((fault) => {
+    const offset = (lineStarts[(fault.line ?? 1) - 1] ?? 0) + (fault.column ?? 1) - 1;
+    const maskQuoted = (quoted: string) => quoted.replace(/^(.+?)(?=…?$)/s, (excerpt) => maskExcerpt(excerpt, offset));
+    return maskSecretsIn(fault, (text) => withinQuotes(text, maskQuoted) ?? text);
+  });
+}
+
+/** Applies a change to the content of a string that `quote` made. Returns undefined for any other string. */
+function withinQuotes(text: string, change: (content: string) => string): string | undefined {
+  if (!text.startsWith('"')) return undefined;
+  let content: string;
+  try {
+    content = JSON.parse(text) as string;
+  } catch {
+    return undefined;
+  }
+  const changed = change(content);
+  return changed === content ? text : printable(JSON.stringify(changed));
+}

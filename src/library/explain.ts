@@ -1,0 +1,107 @@
+import { argumentsFor } from "../app/input/rerun-arguments.ts";
+import { systemOf } from "../app/protocols/load-protocol.ts";
+import type { Source } from "../app/run/explain.ts";
+import { explain as explainSource, tablesOf } from "../app/run/explain.ts";
+import { formatOf, type TextOptions } from "./options.ts";
+import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { type Run, run } from "./simulate.ts";
+import { styleOf } from "./style.ts";
+
+const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
+const explainFormats = ["text", "markdown", "json", "document"] as const;
+
+/** The options of `zk-elect table`, under the same names. */
+export interface TableOptions extends TextOptions, ScenarioOptions {
+  readonly format?: (typeof tableFormats)[number];
+  readonly messages?: boolean;
+  readonly full?: boolean;
+  readonly step?: number;
+  readonly rounds?: { readonly from: number; readonly to: number };
+  readonly server?: readonly number[];
+  readonly phases?: boolean;
+}
+
+/** The options of `zk-elect explain`, under the same names. */
+export interface ExplainOptions extends TextOptions, ScenarioOptions {
+  readonly format?: (typeof explainFormats)[number];
+  readonly whyNot?: number;
+  readonly whatIf?: string;
+  readonly server?: number | readonly number[];
+  readonly round?: number | { readonly from: number; readonly to: number };
+  readonly brief?: boolean;
+  readonly full?: boolean;
+  readonly step?: number;
+  readonly source?: boolean;
+}
+
+/** A scenario, or a run: of one, or of real servers. */
+export type Subject = Scenario | Run;
+
+/**
+ * The board of an election, as `zk-elect simulate` and `zk-elect table` print it.
+ *
+ * @throws InputError for what is wrong with the scenario or the options
+ */
+export async function table(subject: Subject, options: TableOptions = {}): Promise<string> {
+  const format = formatOf(options.format ?? "text", tableFormats);
+  const style = styleOf(options);
+  const { header, events, result } = isRun(subject) ? subject : await run(subject, options);
+  const system = await systemOf(header.protocol);
+  const { rounds, server, step } = options;
+  const wanted = {
+    format: format === "text" ? ("table" as const) : format,
+    ...{ rounds, server, step },
+    messages: flag(options.messages),
+    full: flag(options.full),
+    phases: flag(options.phases),
+  };
+  const tables = await tablesOf(system, wanted, () => style);
+  for (const line of [header, ...events]) tables.add(line);
+  return tables.add(result) ?? "";
+}
+
+/**
+ * Why an election ended as it did, as `zk-elect explain` prints it.
+ *
+ * @returns with `format: "json"` the facts, as text
+ * @throws InputError for what is wrong with the scenario or the options
+ */
+export async function explain(subject: Subject, options: ExplainOptions = {}): Promise<string> {
+  const format = formatOf(options.format ?? "text", explainFormats);
+  const style = styleOf(options);
+  const { whyNot, whatIf, server, round, step } = options;
+  const wanted = {
+    ...{ format, whyNot, whatIf, step },
+    server: typeof server === "number" ? [server] : server,
+    round: typeof round === "number" ? { from: round, to: round } : round,
+    brief: flag(options.brief),
+    full: flag(options.full),
+    source: flag(options.source),
+  };
+  const { text } = await explainSource(sourceOf(subject, options), wanted, {
+    style: () => style,
+    argumentsFor,
+    runsAgain: () => {},
+  });
+  return text;
+}
+
+function sourceOf(subject: Subject, options: ScenarioOptions): Source {
+  if (!isRun(subject)) return { kind: "cluster", cluster: clusterOf(subject, options) };
+  const { header, events, result } = subject;
+  const lines = [header, ...events, result].map((line, at) => ({ line, place: at + 1 }));
+  return { kind: "trace", name: "trace", protocol: header.protocol, lines: inOne(lines) };
+}
+
+async function* inOne<T>(batch: T): AsyncGenerator<T> {
+  yield batch;
+}
+
+function isRun(subject: Subject): subject is Run {
+  return typeof subject === "object" && subject !== null && "events" in subject && "header" in subject;
+}
+
+/** An option of the command line that says only whether. */
+function flag(wanted: boolean | undefined): true | undefined {
+  return wanted ? true : undefined;
+}

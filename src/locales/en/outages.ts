@@ -1,0 +1,39 @@
+import type { Outage } from "../../trace/trackers/outages.ts";
+import { type PartWords, type Patience, partedOutages, partTexts, type Revived, totalOf } from "../shared/outages.ts";
+import { shortServers } from "./grammar.ts";
+
+const parts: PartWords = {
+  noticed: (ms, patience) => `${ms} until noticed${patience && ` (${patience})`}`,
+  tooFew: (ms) => `${ms} until enough servers were back`,
+  vain: (ms) => `${ms} for a leader that never served`,
+  votes: (ms) => `${ms} for the votes`,
+  wait: (ms) => `${ms} wait`,
+  serving: (ms, leader) => `${ms} until S${leader} serves`,
+};
+
+function timeText(outages: readonly Outage[]): string {
+  const { ms, times, isEach, isMore } = totalOf(outages);
+  const time = `for ${isMore ? "at least " : ""}${ms} ms`;
+  return `${time}${times === 1 ? "" : isEach ? `, ${times} times` : ` in all, in ${times} interruptions`}`;
+}
+
+function revivedText({ sids, isServers, ms, times, isEach }: Revived): string {
+  const who = sids.length > 0 ? shortServers(sids) : "enough servers";
+  const what = isServers ? "came back" : "reached each other again";
+  const after = ms === "0" ? "" : `${isEach ? "" : "up to "}${ms} ms after `;
+  return `until ${after}${who} ${what}${times === 1 ? "" : `, ${times} times`}`;
+}
+
+/** How long there was no service, in English: the same words wherever it is told. */
+export const en = {
+  noService: (outages: readonly Outage[]) => {
+    const { timed, revived } = partedOutages(outages);
+    const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
+    return `clients could not write ${texts.join(", and again ")}`;
+  },
+  /** With what the time was spent on. */
+  outage: (outage: Outage, patience?: Patience) =>
+    `${en.noService([outage])}: ${partTexts(outage, patience, parts).join(", ")}`,
+};
+
+export type ServiceWords = typeof en;

@@ -1,0 +1,35 @@
+import type { Outage } from "../../trace/trackers/outages.ts";
+import type { ServiceWords } from "../en/outages.ts";
+import { type PartWords, partedOutages, partTexts, type Revived, totalOf } from "../shared/outages.ts";
+import { after, servers } from "./grammar.ts";
+
+const parts: PartWords = {
+  noticed: (ms, patience) => `${ms} ms 后才发现${patience && `（${patience}）`}`,
+  tooFew: (ms) => `${ms} ms 等到足够多的服务器恢复`,
+  vain: (ms) => `${ms} ms 用于未能开始服务的 Leader`,
+  votes: (ms) => `投票 ${ms} ms`,
+  wait: (ms) => `等待 ${ms} ms`,
+  serving: (ms, leader) => `再过 ${ms} ms S${leader} 开始服务`,
+};
+
+function timeText(outages: readonly Outage[]): string {
+  const { ms, times, isEach, isMore } = totalOf(outages);
+  const time = `${isMore ? "至少 " : ""}${ms} ms`;
+  return times === 1 ? `中断${after(time)}` : `中断 ${times} 次，${isEach ? "每次" : "共"}${after(time)}`;
+}
+
+function revivedText({ sids, isServers, ms, times, isEach }: Revived): string {
+  const who = sids.length > 0 ? ` ${servers(sids)} ` : "足够多的服务器";
+  const time = ms === "0" ? "" : `后${isEach ? "" : "最多"} ${ms} ms`;
+  return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${isServers ? "" : "连接"}${time}`;
+}
+
+/** How long there was no service, in simplified Chinese. */
+export const zhCN: ServiceWords = {
+  noService: (outages) => {
+    const { timed, revived } = partedOutages(outages);
+    const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
+    return `服务${texts.join("；又")}`;
+  },
+  outage: (outage, patience) => `${zhCN.noService([outage])}：${partTexts(outage, patience, parts).join("，")}`,
+};

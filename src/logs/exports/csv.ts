@@ -1,0 +1,80 @@
+/** Logs that a console exported as a table (CSV, or cells with tabs between them): each row becomes an object in a line of its own. */
+import { parseShallowJson } from "../../text/json-depth.ts";
+
+/** Names of the columns that have the line and its time, in the exports of Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
+const textNames =
+  /^(?:@?message|_raw|line|log|msg|text|content|body|logmessage|logentry|textpayload|event\.original)$/i;
+const timeNames = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
+
+interface Row {
+  readonly cells: readonly string[];
+  /** 1-based, where it begins. */
+  readonly line: number;
+}
+
+/** What stands between the cells of a table whose first row names a time and a text; undefined for anything else. */
+export function separatorIn(head: string): string | undefined {
+  const [first = ""] = head.replace(/^(?:\xef\xbb\xbf|\ufeff)/, "").split("\n", 1);
+  if (first.length > 2000) return undefined;
+  return [",", "\t", ";"].find((separator) => {
+    const names = cellsOf(first, separator);
+    return names.some((name) => textNames.test(name)) && names.some((name) => timeNames.test(name));
+  });
+}
+
+function cellsOf(line: string, separator: string): readonly string[] {
+  const [row] = rowsIn(line.replace(/\r$/, ""), separator);
+  return row?.cells.map((cell) => cell.trim()) ?? [];
+}
+
+/** The rows as lines of JSON, and the numbers of the lines where they stand. */
+export function rowsAsLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
+  const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
+  const names = (head?.cells ?? []).map((cell) => cell.trim());
+  const [said, time] = [textNames, timeNames].map((known) => names.findIndex((name) => known.test(name))) as [
+    number,
+    number,
+  ];
+  const lines = rows.map(({ cells }) => {
+    const others = names.flatMap((name, at) => (at === said || at === time ? [] : [[name, labelsOr(cells[at] ?? "")]]));
+    const record = { ...Object.fromEntries(others), timestamp: cells[time] ?? "", message: cells[said] ?? "" };
+    return `${cells[time] ?? ""} ${JSON.stringify(record)}`;
+  });
+  return { lines, numbers: rows.map(({ line }) => line) };
+}
+
+/** Labels are an object within a cell. */
+function labelsOr(cell: string): unknown {
+  return (cell.startsWith("{") ? parseShallowJson(cell) : undefined) ?? cell;
+}
+
+function rowsIn(text: string, separator: string): Row[] {
+  const rows: Row[] = [];
+  let [cells, line, number]: [string[], number, number] = [[], 1, 1];
+  for (let at = 0; at <= text.length; ) {
+    let cell = "";
+    if (text[at] === '"') {
+      const end = endOfQuote(text, at + 1);
+      cell = text.slice(at + 1, end).replaceAll('""', '"');
+      at = end + 1;
+    }
+    // What stands behind a quote belongs to the cell, too.
+    let end = at;
+    while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
+    cell += text.slice(at, end).replace(/\r$/, "");
+    for (const char of cell) if (char === "\n") number++;
+    cells.push(cell);
+    at = end + 1;
+    if (text[end] === separator) continue;
+    if (cells.length > 1 || cells[0] !== "") rows.push({ cells, line });
+    number++;
+    [cells, line] = [[], number];
+  }
+  return rows;
+}
+
+/** Where a quoted cell ends: at a quote that is not doubled. */
+function endOfQuote(text: string, from: number): number {
+  for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 2)) if (text[at + 1] !== '"') return at;
+  return text.length;
+}

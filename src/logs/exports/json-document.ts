@@ -1,0 +1,131 @@
+/** Logs that a console or an API gave as JSON documents: each record becomes a line of its own. */
+import { parseShallowJson } from "../../text/json-depth.ts";
+import { hasText, jsonTime } from "../layout/json-line.ts";
+
+/** Larger ones are read line by line, as they are. */
+export const maxLength = 64 << 20;
+const deepest = 12;
+
+/** Whether a text begins as a document does, and not with one object a line. */
+export function isDocument(head: string): boolean {
+  const [first = "", second = ""] = head.split("\n", 40).filter((line) => /\S/.test(line));
+  if (!/^(?:\xef\xbb\xbf)?\s*[{[]\s*(?:["[{]|$)/.test(first)) return false;
+  return second === "" || !/^\s*\{.*\}\s*$/.test(first);
+}
+
+/** The records as lines, and for each the number of the line in the text where it stands; undefined where there are none. */
+export interface Records {
+  readonly lines: readonly string[];
+  readonly numbers: readonly number[];
+}
+
+/** All pieces as one text; undefined where that is too long, with what has been taken. */
+export async function wholeOf(
+  pieces: AsyncIterable<Uint8Array>,
+): Promise<{ readonly held: Buffer; readonly isWhole: boolean; readonly rest: AsyncIterator<Uint8Array> }> {
+  const rest = pieces[Symbol.asyncIterator]();
+  const held: Buffer[] = [];
+  let length = 0;
+  while (length <= maxLength) {
+    const { value, done } = await rest.next();
+    if (done) return { held: Buffer.concat(held), isWhole: true, rest };
+    held.push(Buffer.from(value));
+    length += value.length;
+  }
+  return { held: Buffer.concat(held), isWhole: false, rest };
+}
+
+export function recordsIn(text: string): Records | undefined {
+  const found = documentsIn(text.replace(/^\ufeff/, "")).flatMap((document) => [...walk(document, {}, 0)]);
+  if (found.length === 0) return undefined;
+  const numbers: number[] = [];
+  let [at, counted, number] = [0, 0, 1];
+  for (const { text: said } of found) {
+    const next = text.indexOf(JSON.stringify(said).slice(1, 80).replace(/\\?$/, ""), at);
+    if (next >= 0) at = next + 1;
+    for (let end = text.indexOf("\n", counted); end >= 0 && end < at; end = text.indexOf("\n", counted)) {
+      counted = end + 1;
+      number++;
+    }
+    numbers.push(number);
+  }
+  return { lines: found.map(({ record }) => recordLine(record)), numbers };
+}
+
+/** A record as a line: the time first, where lines are put in order by it. */
+export function recordLine(record: Fields): string {
+  const time = jsonTime(record);
+  return `${time === undefined ? "" : `${time} `}${JSON.stringify(record)}`;
+}
+
+/** One, or several that follow each other, as `jq` writes them. */
+function documentsIn(text: string): unknown[] {
+  const whole = parseShallowJson(text);
+  if (whole !== undefined) return [whole];
+  return text.split(/(?<=^[}\]]),?\s*\n(?=[{[])/m).flatMap((one) => parseShallowJson(one) ?? []);
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+interface Found {
+  readonly record: Fields;
+  readonly text: string;
+}
+
+/** @param around what is said of all records within, such as the labels of a stream */
+function* walk(value: unknown, around: Fields, depth: number): Generator<Found> {
+  if (typeof value !== "object" || value === null || depth > deepest) return;
+  if (Array.isArray(value)) {
+    const own = pairOf(value) ?? fieldsOf(value);
+    if (own) yield* walk(own, around, depth + 1);
+    else {
+      for (const each of value) {
+        if (typeof each === "string") yield { record: { ...around, message: each }, text: each };
+        else yield* walk(each, around, depth + 1);
+      }
+    }
+    return;
+  }
+  const fields = value as Fields;
+  const table = rowsOf(fields);
+  const entries = Object.entries(table ? { rows: table } : fields);
+  // What holds several records may have a text of its own, such as "success".
+  const labels = Object.fromEntries(entries.filter(([, each]) => !holdsMany(each)));
+  const within = entries
+    .filter(([, each]) => holdsMany(each))
+    .flatMap(([, each]) => [...walk(each, { ...around, ...labels }, depth + 1)]);
+  if (within.length > 0) yield* within;
+  else {
+    const text = hasText(fields);
+    if (text !== undefined) yield { record: { ...around, ...fields }, text };
+  }
+}
+
+/** Whether a value is, or has in it, a list of objects or lists. */
+function holdsMany(value: unknown): boolean {
+  if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);
+  return typeof value === "object" && value !== null && Object.values(value).some(holdsMany);
+}
+
+/** `["1795341210612000000", "the line"]`, as Loki has them. */
+function pairOf(value: readonly unknown[]): Fields | undefined {
+  const [time, line, ...more] = value;
+  const isTime = /^(?:\d{10,19}|\d{4}-\d\d-\d\dT.*)$/.test(String(time));
+  return isTime && typeof line === "string" && more.every((each) => typeof each === "object")
+    ? { timestamp: String(time), line }
+    : undefined;
+}
+
+/** `[{ field: "@message", value: "…" }, …]`, as CloudWatch answers a query. */
+function fieldsOf(value: readonly unknown[]): Fields | undefined {
+  const all = value as readonly { readonly field?: unknown; readonly value?: unknown }[];
+  const isRow = all.length > 0 && all.every((one) => typeof one?.field === "string" && "value" in one);
+  return isRow ? Object.fromEntries(all.map((one) => [String(one.field), one.value])) : undefined;
+}
+
+/** `{ columns: [{ name: "LogMessage" }, …], rows: [[…], …] }`, as Azure answers one. */
+function rowsOf({ columns, rows }: Fields): Fields[] | undefined {
+  if (!Array.isArray(columns) || !Array.isArray(rows)) return undefined;
+  const names = columns.map((column) => String((column as Fields)?.["name"] ?? column));
+  return rows.map((row) => Object.fromEntries(names.map((name, at) => [name, (row as unknown[])?.[at]])));
+}

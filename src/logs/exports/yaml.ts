@@ -1,0 +1,96 @@
+/** Logs that a console exported as YAML, as `gcloud logging read` and `aws logs --output yaml` do: each record becomes a line of JSON. */
+
+import { hasText } from "../layout/json-line.ts";
+import { type Records, recordLine } from "./json-document.ts";
+
+const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(?: +(.*))?$/;
+const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;
+const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
+
+/** Whether a text begins as such an export does: with a field, or a list of them, and not with a line of a log. */
+export function isYaml(head: string): boolean {
+  const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
+  return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
+}
+
+/** The records, where there are any. */
+export function yamlRecords(text: string): Records | undefined {
+  const lines = text.replace(/^\ufeff/, "").split(/\r?\n/);
+  const records: Record<string, string>[] = [];
+  const numbers: number[] = [];
+  let fields: Record<string, string> = {};
+  let first = 1;
+  const finish = () => {
+    if (hasText(fields) !== undefined) {
+      records.push(fields);
+      numbers.push(first);
+    }
+    fields = {};
+  };
+  // Names that lead to a field, each with its indentation; and that of the items that are records.
+  const path: { readonly indent: number; readonly name: string }[] = [];
+  let item = Number.POSITIVE_INFINITY;
+  for (let at = 0; at < lines.length; ) {
+    const line = lines[at] ?? "";
+    const match = key.exec(line);
+    if (/^---/.test(line)) {
+      finish();
+      item = Number.POSITIVE_INFINITY;
+    }
+    at++;
+    if (!match) continue;
+    const [, blanks = "", dashes = "", single, double, bare, value = ""] = match;
+    if (dashes !== "" && blanks.length <= item) {
+      finish();
+      item = blanks.length;
+    }
+    const indent = blanks.length + dashes.length;
+    while (path.length > 0 && (path.at(-1)?.indent ?? 0) >= indent) path.pop();
+    const name = single ?? double ?? bare ?? "";
+    path.push({ indent, name });
+    if (value === "" && key.test(lines[at] ?? "")) continue;
+    const from = at;
+    const more: string[] = [];
+    // What is further in than the field goes on with its value, and so do empty lines between.
+    while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
+      more.push(lines[at++] ?? "");
+    }
+    while (more.length > 0 && more.at(-1) === "") more.pop();
+    if (textKey.test(line)) first = from;
+    fields[path.map((one) => one.name).join(".")] = scalar(value, more);
+  }
+  finish();
+  return records.length > 0 ? { lines: records.map(recordLine), numbers } : undefined;
+}
+
+function indentOf(line: string): number {
+  return line.search(/\S|$/);
+}
+
+/** A value with the lines in which it goes on. */
+function scalar(begin: string, more: readonly string[]): string {
+  if (/^[|>][-+\d]*$/.test(begin)) {
+    const indent = Math.min(...more.filter((line) => /\S/.test(line)).map(indentOf));
+    const lines = more.map((line) => line.slice(indent));
+    return begin.startsWith("|") ? lines.join("\n") : folded(lines);
+  }
+  const text = folded([begin, ...more.map((line) => line.trim())]);
+  if (text.startsWith("'")) return text.slice(1).replace(/'\s*$/, "").replaceAll("''", "'");
+  if (!text.startsWith('"')) return text;
+  try {
+    return String(JSON.parse(text.replace(/\\ /g, " ").trim()));
+  } catch {
+    return text.slice(1).replace(/"\s*$/, "");
+  }
+}
+
+/** Lines that are one: an empty one stands for a line break, and a backslash at the end for no blank. */
+function folded(lines: readonly string[]): string {
+  let text = lines[0] ?? "";
+  for (const line of lines.slice(1)) {
+    if (line === "") text += "\n";
+    else if (text.endsWith("\\")) text = text.slice(0, -1) + line;
+    else text += text.endsWith("\n") ? line : ` ${line}`;
+  }
+  return text;
+}

@@ -1,0 +1,218 @@
+/** Where in a line what stands, in all the layouts in which servers' logs are found. */
+
+import type { Line } from "../model/line.ts";
+import { inEnglish } from "../os-messages/chinese.ts";
+import { completed, msOfDay, offsetShown, type Stamp } from "../time/timestamp.ts";
+import { daysFromCivil } from "../time/zone.ts";
+import { commonLine } from "./default-layout.ts";
+
+const escapes =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: what must not reach a terminal is just what is sought
+  /\x1b\[[0-?]*[ -/]*[@-~]|\x9b[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?|\x1b[ -/]*[0-~]/g;
+
+/**
+ * The text without escape sequences, control characters, and those that are invisible or reorder text; what the system
+ * says in it is in English.
+ */
+export function plain(text: string): string {
+  if (isPrintableAscii(text)) return text;
+  const shown = text
+    .replace(escapes, "")
+    .replace(/\t/g, " ")
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
+  return /[^\0-\x7f]/.test(shown) ? inEnglish(shown) : shown;
+}
+
+/** What docker compose put before a line that is no JSON; undefined where it put nothing. */
+export function composeNameOf(text: string): string | undefined {
+  const name = matchAt(compose, text, 0)?.[1];
+  return name === undefined || text.includes('{"') ? undefined : name;
+}
+
+/** Whether all of it is printable ASCII; quicker than a regular expression, and asked for every line. */
+function isPrintableAscii(text: string): boolean {
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    if (code < 0x20 || code > 0x7e) return false;
+  }
+  return true;
+}
+
+/** Of docker compose, and of swarm, whose names have an @. */
+const compose = /([\w.@-]+) +\| ?/y;
+const pod = /\[pod\/([\w.-]+)\/[\w.-]+\] ?/y;
+const syslog =
+  /(?:<\d+>)?([A-Z][a-z]{2}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))? (\S+) [^\s:[\]]+(?:\[\d+\])?: ?/y;
+const syslogTag = / (\S+) [\w./-]+\[\d+\]: ?/y;
+const date =
+  /\[?((\d{4})[-/](\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?![\w-]))?)\]? ?/y;
+/** What Kubernetes' containerd and CRI-O put behind the time: the stream, and whether the line is a whole one. */
+const cri = /(?:stdout|stderr) [FP](?::\S*)? /y;
+/** The same without the year. */
+const monthDay = /\[?((\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?)\]? /y;
+
+/** What logback writes without a configuration: the time of day, and then the thread. */
+const timeOnly = /((\d\d):(\d\d):(\d\d)\.(\d{3})) (?=\[)/y;
+
+const levels = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)";
+/** "[myid:1] - INFO  [thread:Class@line] - message", Apache's; Debian's has no id. */
+const apache = new RegExp(
+  ` *(?:\\[myid[:=](\\d*)\\] )?- ${levels} +\\[(.*?)(?::[\\w.$]+@[\\d?]+)?\\](?:\\[[^\\]]*\\])? - `,
+  "y",
+);
+/** "INFO message (class) [thread]", Confluent's and Strimzi's; "[thread] INFO class - message", logback's own. */
+const other = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
+const threadFirst = /\[(.*?)\] +/y;
+/** A class as layouts shorten it, told from the beginning of a message ("Notification: ") by its dots or capitals. */
+const classFirst =
+  /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
+const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
+/** Class and thread together are no longer; so that hostile lines cost no more than others. */
+const maxPlace = 1000;
+const threadId = /\[myid=(\d+)\]/;
+
+/**
+ * Takes a line apart. What no layout is known for is a message all of it: lines of an exception, of a configuration
+ * that a start script prints.
+ *
+ * @param text fit for a terminal
+ */
+export function takeApart(text: string): Line {
+  return commonLine(text) ?? takeAnyApart(text);
+}
+
+function takeAnyApart(text: string): Line {
+  const { at, prefix, isPod, stamp } = takeFront(text);
+  const head = stamp ? takeHead(text, at) : undefined;
+  const { thread, message } = head ?? { thread: "", message: text.slice(at).trimEnd() };
+  const myid = head?.myid ? sidOf(head.myid) : sidOfThread(thread);
+  return {
+    prefix,
+    pod: isPod,
+    stamp,
+    myid,
+    thread,
+    message,
+    headed: head !== undefined,
+    certain: head?.certain === true,
+  };
+}
+
+/** The id in the name of a thread, such as "QuorumPeer[myid=1]". */
+export function sidOfThread(thread: string): number | undefined {
+  const id = threadId.exec(thread)?.[1];
+  return id === undefined ? undefined : sidOf(id);
+}
+
+/** A sid as a log writes it, undefined when it is none. */
+export function sidOf(digits: string): number | undefined {
+  const sid = Number(digits);
+  return Number.isSafeInteger(sid) ? sid : undefined;
+}
+
+/** What stands before the message's own layout, and the time: ZooKeeper's own goes before that of who forwarded it. */
+function takeFront(text: string): { at: number; prefix: string; isPod: boolean; stamp: Stamp | undefined } {
+  let [at, prefix, isPod] = [0, "", false];
+  let stamp: Stamp | undefined;
+  for (;;) {
+    const own = matchAt(date, text, at);
+    if (own) {
+      at += own[0].length;
+      stamp = completed(stampOf(own), stamp);
+      at += matchAt(cri, text, at)?.[0].length ?? 0;
+      const tag = prefix === "" && stamp.offset !== undefined ? matchAt(syslogTag, text, at - 1) : undefined;
+      if (tag) [at, prefix] = [at - 1 + tag[0].length, tag[1] as string];
+      continue;
+    }
+    const short = stamp ? undefined : matchAt(monthDay, text, at);
+    if (short) {
+      at += short[0].length;
+      stamp = monthDayStamp(short);
+      continue;
+    }
+    const time = matchAt(timeOnly, text, at);
+    if (time) {
+      at += time[0].length;
+      const ofDay = { local: msOfDay(...time.slice(2)), offset: undefined, yearless: "time", tickMs: 1 } as const;
+      stamp = completed({ at: time[1] as string, ...ofDay }, stamp);
+      return { at, prefix, isPod, stamp };
+    }
+    if (prefix !== "") return { at, prefix, isPod, stamp };
+    const forwarded = matchAt(syslog, text, at);
+    const named = forwarded ?? matchAt(pod, text, at) ?? (at === 0 ? matchAt(compose, text, at) : undefined);
+    if (!named) return { at, prefix, isPod, stamp };
+    at += named[0].length;
+    if (forwarded) {
+      stamp = yearlessStamp(forwarded);
+      prefix = forwarded[7] as string;
+    } else {
+      prefix = named[1] as string;
+      isPod = named[0].startsWith("[pod/");
+    }
+  }
+}
+
+/** Level, thread and class, wherever they stand; undefined where there are none. */
+function takeHead(
+  text: string,
+  from: number,
+): { thread: string; myid: string | undefined; message: string; certain: boolean } | undefined {
+  const standard = matchAt(apache, text, from);
+  if (standard) {
+    return {
+      myid: standard[1],
+      thread: standard[2] as string,
+      message: text.slice(from + standard[0].length).trimEnd(),
+      certain: true,
+    };
+  }
+  const head = matchAt(other, text, from);
+  if (!head) return undefined;
+  let at = from + head[0].length;
+  let thread = head[2];
+  const before = matchAt(threadFirst, text, at);
+  if (before) {
+    at += before[0].length;
+    thread = before[1];
+  }
+  const named = matchAt(classFirst, text, at);
+  const message = text.slice(at + (named?.[0].length ?? 0)).trimEnd();
+  const after = named ? undefined : classLast.exec(message.slice(-maxPlace));
+  return {
+    myid: head[1],
+    thread: after?.[2] ?? thread ?? named?.[1] ?? after?.[1] ?? "",
+    message: after ? message.slice(0, -after[0].length) : message,
+    certain: named !== undefined || after != null,
+  };
+}
+
+function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | undefined {
+  pattern.lastIndex = at;
+  return pattern.exec(text) ?? undefined;
+}
+
+function stampOf(match: RegExpExecArray): Stamp {
+  const [, at, year, month, day, hour, minute, second, fraction, zone] = match;
+  const days = daysFromCivil(Number(year), Number(month), Number(day));
+  const local = days * 86_400_000 + msOfDay(hour, minute, second, fraction);
+  const offset = zone === undefined ? undefined : offsetShown(zone);
+  return { at: at as string, local, offset, yearless: undefined, tickMs: fraction === undefined ? 1000 : 1 };
+}
+
+const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+function yearlessStamp([, name, day, ...time]: RegExpExecArray): Stamp {
+  const [hour, minute, second] = time;
+  const month = months.indexOf(name as string) + 1 || 1;
+  return withoutYear(`${name} ${day} ${hour}:${minute}:${second}`, month, Number(day), time);
+}
+
+function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Stamp {
+  return withoutYear(at as string, Number(month), Number(day), time);
+}
+
+/** @param time hour, minute, second, and fraction of a second */
+function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Stamp {
+  const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
+  return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };
+}

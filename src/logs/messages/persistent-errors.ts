@@ -1,0 +1,27 @@
+/** Errors that have no cure of their own, and after which something is amiss until the next start: they are told wherever they stand. */
+
+import type { Pattern } from "../model/record.ts";
+import { failure } from "./define-message.ts";
+
+// In this order: SecretUtils, X509Util, ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory;
+// ZooKeeperServer; FileTxnSnapLog; CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
+const texts = [
+  ...[
+    "Exception occurred when reading secret from file",
+    "Error parsing config property",
+    "Error while configuration from",
+  ],
+  "Cannot boot MetricsProvider",
+  ...[
+    "Selector failed to open",
+    "Error reconfiguring client port",
+    "X509 Auth provider not found",
+    "Auth provider not found",
+  ],
+  ...["Error updating DB", "Unable to truncate Txn log"],
+  ...["Unexpected exception causing CommitProcessor to exit", "Exception thrown by downstream processor"],
+  ...["Failed to set name based on Kerberos", "server principal name/hostname determination error"],
+  "Fatal error, JVM should exit with code",
+];
+
+export const lastingError: Pattern = failure("lasting-error", texts, new RegExp(`^(?:${texts.join("|")})`));

@@ -1,0 +1,34 @@
+import { headingWords, idWords } from "../identity/writers.ts";
+import type { Pattern } from "../model/record.ts";
+import { WordPatterns } from "../scan/keyword-index.ts";
+import type { FoundLine } from "../scan/line-scanner.ts";
+import { KnownLines } from "./line-cache.ts";
+import { LineReader } from "./line-parser.ts";
+
+/** The tables and caches that parse lines. They depend only on the patterns, so all logs can share them. */
+export interface LineParser {
+  readonly lines: LineReader;
+  readonly patterns: WordPatterns;
+  /** Parses a single line of printable ASCII, from the cache if possible; returns undefined for any other line. */
+  readonly known: KnownLines;
+}
+
+const parsers = new WeakMap<readonly Pattern[], LineParser>();
+
+/** Returns the parser for a list of patterns, and builds it on first use. */
+export function lineParserFor(all: readonly Pattern[]): LineParser {
+  const parser = parsers.get(all) ?? buildParser(all);
+  parsers.set(all, parser);
+  return parser;
+}
+
+function buildParser(all: readonly Pattern[]): LineParser {
+  const lines = new LineReader(all, idWords);
+  const patterns = new WordPatterns(all, [...idWords, ...headingWords]);
+  const readPlain = (found: FoundLine) => {
+    if (!found.isPlain()) return undefined;
+    const text = found.text();
+    return lines.linesIn(text).length > 1 ? undefined : lines.read(text, patterns.of(found.words));
+  };
+  return { lines, patterns, known: new KnownLines(readPlain) };
+}

@@ -1,0 +1,228 @@
+/** Lines that do not stand as most servers write them: broken at the width of a terminal, the newest first, or two for an entry. */
+
+import { typedIn } from "../../text/shell-prompt.ts";
+import { rowsAsLines, separatorIn } from "../exports/csv.ts";
+import { isDocument, type Records, recordsIn, wholeOf } from "../exports/json-document.ts";
+import { isYaml, yamlRecords } from "../exports/yaml.ts";
+import { shortenLongRuns } from "../model/long-runs.ts";
+import { stampsIn } from "../time/timestamp.ts";
+import { isBroken, rejoined, type Says } from "./broken-lines.ts";
+import { doubledIn, undoubled } from "./duplicated-lines.ts";
+import { isFolded, unfolded } from "./folded-headers.ts";
+import { isExcerpt, withOneName } from "./grep-context.ts";
+import { isTwoLined, oneLined } from "./java-util-logging.ts";
+import { isTitled, withTitles } from "./server-headings.ts";
+import { isParted, joinedParts } from "./split-headers.ts";
+import { cutDatesIn, withWholeDates } from "./truncated-dates.ts";
+import { unwrapped, wrapOf } from "./word-wrapped.ts";
+
+/** Lines at the beginning of a log that show how it is arranged. */
+const maxLines = 400;
+/** No terminal is narrower. */
+const leastWidth = 40;
+/** A log with the newest line first is held as a whole, up to so many bytes. */
+export const maxReversed = 256 << 20;
+
+/** The bytes of a log with its lines as they were written. */
+export interface Arranged {
+  readonly pieces: AsyncIterable<Uint8Array>;
+  /** The number that a line has in the log, by the one that it has in `pieces`. */
+  readonly numberOf: (line: number) => number;
+  /** Whether lines were left out between others. */
+  readonly isExcerpt?: true;
+}
+
+/**
+ * @param pieces each is used before the next is asked for
+ */
+export async function arranged(pieces: AsyncIterable<Uint8Array>, says: Says): Promise<Arranged> {
+  const rest = pieces[Symbol.asyncIterator]();
+  const first = await rest.next();
+  const all = first.done ? none() : joined(first.value, rest);
+  if (first.done) return linesIn(all, says);
+  const head = latin1(first.value);
+  const separator = separatorIn(head);
+  if (separator !== undefined) return records(all, says, (text) => rowsAsLines(text, separator));
+  if (isYaml(head)) return records(all, says, yamlRecords);
+  return isDocument(head) ? records(all, says, recordsIn) : linesIn(all, says);
+}
+
+/** The same of what has a record in each line. */
+async function linesIn(pieces: AsyncIterable<Uint8Array>, says: Says): Promise<Arranged> {
+  const rest = pieces[Symbol.asyncIterator]();
+  const first = await rest.next();
+  const all = first.done ? none() : joined(first.value, rest);
+  const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
+  if (isExcerpt(head)) return { ...(await linesIn(withOneName(all), says)), isExcerpt: true };
+  const cutDates = cutDatesIn(head);
+  if (cutDates.size > 0) return linesIn(withWholeDates(all, cutDates), says);
+  const doubled = doubledIn(head, isBegin);
+  if (doubled) return linesIn(undoubled(all, doubled, isBegin), says);
+  if (isNewestFirst(head)) return reversed(all);
+  if (isTwoLined(head)) return { pieces: oneLined(all), numberOf: (line) => line };
+  const whole = wholeLines(all, head, says);
+  return { pieces: isTitled(head) ? withTitles(whole) : whole, numberOf: (line) => line };
+}
+
+/** The same with the lines that were broken made whole; all keep their numbers. */
+function wholeLines(all: AsyncGenerator<Uint8Array>, head: readonly string[], says: Says): AsyncGenerator<Uint8Array> {
+  const isWhole = (line: string) => says(line) !== undefined;
+  const width = widthOf(head, isWhole);
+  if (width !== undefined) return unbroken(all, width);
+  const wrap = wrapOf(head, isOwn);
+  if (wrap !== undefined) return unwrapped(all, wrap, isOwn);
+  if (isFolded(head)) return unfolded(all);
+  if (isParted(head, isBegin, isWhole)) return joinedParts(all, isBegin);
+  return isBroken(head, { isOwn, says }) ? rejoined(all, { isOwn, says }) : all;
+}
+
+/** A document or a table with each of its records in a line. */
+async function records(
+  pieces: AsyncIterable<Uint8Array>,
+  says: Says,
+  read: (text: string) => Records | undefined,
+): Promise<Arranged> {
+  const { held, isWhole: isAll, rest } = await wholeOf(pieces);
+  const found = isAll ? read(held.toString("utf8")) : undefined;
+  if (!found) return linesIn(joined(held, rest), says);
+  const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
+  const { pieces: arrangedLines, numberOf } = await linesIn(inBuffers(lines), says);
+  return { pieces: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
+}
+
+async function* inBuffers(lines: readonly Buffer[]): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < lines.length; at += 10_000) yield Buffer.concat(lines.slice(at, at + 10_000));
+}
+
+async function* none(): AsyncGenerator<Uint8Array> {}
+
+async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield first;
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+}
+
+/** A character a byte: what is looked at is ASCII in every encoding. */
+function latin1(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
+}
+
+function linesOf(text: string): string[] {
+  const lines = text.split("\n");
+  // The last one goes on in the next piece, or is empty.
+  if (lines.length > 1) lines.pop();
+  return lines.map((line) => line.replace(/\r$/, ""));
+}
+
+/** Where in a line the time can stand that it was written at. */
+const frontLength = 120;
+const below = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
+
+function isBegin(line: string): boolean {
+  return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
+}
+
+/** What docker compose and kubectl put before each line, or say themselves, so that none of them is the rest of another. */
+const named = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
+
+/** What is typed at a terminal between logs, where its prompt was not copied. */
+const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
+
+function isOwn(line: string): boolean {
+  return isBegin(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(typedIn(line));
+}
+
+/**
+ * The width at which lines were broken; undefined where they were not. None of the log is longer then, though what people write
+ * above it may be, and those that are as long go on in the next line, which does not begin as others do.
+ */
+function widthOf(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
+  const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(isBegin))).map((line) => line.length));
+  const full = [...lines.keys()].filter((at) => lines[at]?.length === width && at + 1 < lines.length);
+  if (width < leastWidth || full.length < Math.max(2, lines.length / 20) || !lines.some(isBegin)) return undefined;
+  const goOn = full.filter((at) => !isOwn(lines[at + 1] as string));
+  const halves = goOn.filter((at) => !isWhole(lines[at] as string));
+  return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
+}
+
+/** Lines that were broken in one again, followed by as many empty lines as they had breaks: so all keep their numbers. */
+async function* unbroken(pieces: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
+  let rest = "";
+  let [line, breaks, isOpen] = ["", 0, false];
+  const take = (next: string): string => {
+    const bare = next.replace(/\r$/, "");
+    const goesOn = isOpen && !isOwn(bare);
+    const done = goesOn ? "" : `${line}${"\n".repeat(breaks)}`;
+    line = goesOn ? line + bare : bare;
+    breaks = goesOn ? breaks + 1 : 1;
+    isOpen = bare.length === width;
+    return done;
+  };
+  for await (const piece of pieces) {
+    const lines = (rest + latin1(piece)).split("\n");
+    rest = lines.pop() ?? "";
+    yield Buffer.from(lines.map(take).join(""), "latin1");
+  }
+  const last = rest === "" ? "" : take(rest);
+  yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
+}
+
+/** A clock that was put back shows earlier times less often. */
+const fewestBack = 4;
+
+/** Whether times go back from line to line. */
+function isNewestFirst(lines: readonly string[]): boolean {
+  let [back, forth, last] = [0, 0, Number.NaN];
+  for (const [at, line] of lines.entries()) {
+    // The remaining lines cannot change the answer.
+    if (forth * 10 > back + lines.length - at) return false;
+    const stamp = stampsIn(line.slice(0, frontLength))[0]?.stamp;
+    if (!stamp) continue;
+    if (stamp.local < last) back++;
+    if (stamp.local > last) forth++;
+    last = stamp.local;
+  }
+  return back >= fewestBack && forth * 10 <= back;
+}
+
+async function reversed(pieces: AsyncIterable<Uint8Array>): Promise<Arranged> {
+  const held: Buffer[] = [];
+  let length = 0;
+  for await (const piece of pieces) {
+    held.push(Buffer.from(piece));
+    length += piece.length;
+    if (length > maxReversed) break;
+  }
+  const lines = linesOf(`${Buffer.concat(held).toString("latin1")}`);
+  const order = orderOf(lines);
+  const text = order.map((at) => `${lines[at]}\n`);
+  return { pieces: inPieces(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
+}
+
+async function* inPieces(lines: readonly string[]): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < lines.length; at += 10_000) yield Buffer.from(lines.slice(at, at + 10_000).join(""), "latin1");
+}
+
+const thrown = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
+const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
+
+/** The lines from the last to the first; those of an exception stay below the line that they belong to. */
+function orderOf(lines: readonly string[]): number[] {
+  const begins = lines.map(isBegin);
+  const all = [...lines.keys()].reverse();
+  if (isWholeReversed(lines, begins)) return all;
+  const order: number[] = [];
+  for (const at of all) {
+    if (!begins[at]) continue;
+    for (let line = at; line === at || (line < lines.length && !begins[line]); line++) order.push(line);
+  }
+  return order;
+}
+
+/** Whether every line was turned round, so that an exception stands above what it belongs to, and not only every entry. */
+function isWholeReversed(lines: readonly string[], begins: readonly boolean[]): boolean {
+  if (!begins[0]) return true;
+  if (!begins.at(-1)) return false;
+  // The frames of an exception stand below its name, or above it then.
+  const name = lines.findIndex((line, at) => begins[at] === false && thrown.test(line));
+  return name >= 0 && !frame.test(lines[name + 1] ?? "");
+}

@@ -1,0 +1,50 @@
+import { wideEncodingOf, withHead } from "../../text/encoding.ts";
+
+/** Blanks of web pages, word processors and Chinese input, as UTF-8 in one character a byte. */
+const blanks = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
+const firstBytes = [0xc2, 0xe2, 0xe3];
+/** The beginning of one at the end of a piece. */
+const halfBlank = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
+
+/**
+ * The bytes of a log as UTF-8 with plain blanks, so that texts can be sought in them. Those of GBK and Big5 stay as they are:
+ * what is sought is ASCII there too.
+ */
+export async function* searchable(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let isFirst = true;
+  let half = "";
+  const encoder = new TextEncoder();
+  for await (const bytes of withHead(splitLarge(chunks), 2)) {
+    const wide = isFirst ? wideEncodingOf(bytes) : undefined;
+    if (wide) decoder = new TextDecoder(wide);
+    isFirst = false;
+    const narrow = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;
+    const piece = Buffer.from(narrow.buffer, narrow.byteOffset, narrow.length);
+    const last = piece.at(-1) ?? 0;
+    if (half === "" && last < 0x80 && !hasBlank(piece)) {
+      yield piece;
+      continue;
+    }
+    const text = half + piece.toString("latin1");
+    half = halfBlank.exec(text)?.[0] ?? "";
+    yield Buffer.from(text.slice(0, text.length - half.length).replace(blanks, " "), "latin1");
+  }
+  if (half !== "") yield Buffer.from(half, "latin1");
+}
+
+/** Maximum size of a piece. Readers split the first piece into lines, and an archive may deliver a whole file at once. */
+const maxPiece = 1 << 20;
+
+async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    // An empty piece signals a pause, and must be passed on.
+    for (let at = 0; at === 0 || at < chunk.length; at += maxPiece) yield chunk.subarray(at, at + maxPiece);
+  }
+}
+
+/** Quicker than to replace what is not there; most pieces have not even the first byte of one. */
+function hasBlank(piece: Buffer): boolean {
+  if (!firstBytes.some((byte) => piece.includes(byte))) return false;
+  return piece.includes("\u00a0") || piece.includes("\u3000") || piece.includes("\u202f") || piece.includes("\u2009");
+}

@@ -1,0 +1,71 @@
+/** Times in the bytes of a log, as most layouts write them: `2026-11-22 09:54:13,058`, also with a T and a point. */
+import { daysFromCivil } from "../time/zone.ts";
+
+export const timeLength = 23;
+/** Up to its ms. */
+const secondLength = 20;
+const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
+/** No time that begins later in a line is its own. */
+const maxFront = 120;
+
+const colon = 58;
+const hyphen = 45;
+
+/** The time of one line after another; most are of the same second as the line before. */
+export class ByteTime {
+  /** The last second that was found, as it is written, and in ms since 1970. */
+  readonly #bytes = new DataView(new ArrayBuffer(secondLength));
+  #second = "";
+  #secondMs = 0;
+  #ms = 0;
+
+  /** Of the time that was found last, as `Stamp.at`. */
+  get at(): string {
+    return this.#second + threeDigits(this.#ms);
+  }
+
+  /** The same as `Stamp.local`. */
+  get local(): number {
+    return this.#secondMs + this.#ms;
+  }
+
+  /** Finds the first time in a line, and tells where it begins; `end` where there is none. */
+  find(view: DataView, start: number, end: number): number {
+    const last = Math.min(end - timeLength, start + maxFront);
+    for (let at = start; at <= last; at++) {
+      if (view.getUint8(at + 13) !== colon || view.getUint8(at + 4) !== hyphen) continue;
+      this.#ms = 100 * digitAt(view, at + 20) + 10 * digitAt(view, at + 21) + digitAt(view, at + 22);
+      if (this.#ms >= 0 && (this.#isLast(view, at) || this.#take(view, at))) return at;
+    }
+    return end;
+  }
+
+  #isLast(view: DataView, from: number): boolean {
+    for (let at = 0; at < secondLength; at += 4) {
+      if (view.getInt32(from + at, true) !== this.#bytes.getInt32(at, true)) return false;
+    }
+    return true;
+  }
+
+  /** Whether a second stands there that a clock can show; it is the last one then. */
+  #take(view: DataView, from: number): boolean {
+    const written = Buffer.from(view.buffer, view.byteOffset + from, secondLength).toString("latin1");
+    const match = toTheSecond.exec(written);
+    if (!match) return false;
+    const days = daysFromCivil(Number(match[1]), Number(match[2]), Number(match[3]));
+    this.#secondMs = (((days * 24 + Number(match[4])) * 60 + Number(match[5])) * 60 + Number(match[6])) * 1000;
+    this.#second = written;
+    for (let at = 0; at < secondLength; at += 4) this.#bytes.setInt32(at, view.getInt32(from + at, true), true);
+    return true;
+  }
+}
+
+/** Far below 0 where it is none. */
+function digitAt(view: DataView, at: number): number {
+  const digit = view.getUint8(at) - 48;
+  return digit >= 0 && digit <= 9 ? digit : -1000;
+}
+
+function threeDigits(number: number): string {
+  return String.fromCharCode(48 + Math.floor(number / 100), 48 + (Math.floor(number / 10) % 10), 48 + (number % 10));
+}

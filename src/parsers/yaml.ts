@@ -1,0 +1,147 @@
+/** Reads YAML and finds where everything stands. The parser costs more to load than all the rest: only when needed. */
+import type { Document } from "yaml";
+import { quote } from "../errors/quote.ts";
+import type { Path } from "../scenario/model/description.ts";
+import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
+import { aliasSlip, type Slip, slipOf } from "./yaml-errors.ts";
+
+export interface YamlText {
+  /** Undefined when there are errors. Integers beyond 2^53 are bigints. */
+  data: unknown;
+  errors: readonly Slip[];
+  /** Whether the text does not follow the grammar of YAML: it may not be meant as such. */
+  isBroken?: true;
+  /** Offset of a value, or of the field name `key` in it, or of the nearest thing around them. */
+  offset(path: Path, key?: string): number;
+}
+
+type Yaml = typeof import("./yaml-parser.ts");
+
+/** An alias that stands for aliases for aliases can make gigabytes out of a line. */
+export const maxAliases = 1000;
+
+export async function readYaml(text: string): Promise<YamlText> {
+  const deep = tooDeep(text);
+  if (deep !== undefined) return failed({ offset: deep, fault: ["deepYaml", maxDepth] });
+  const yaml = await import("./yaml-parser.ts");
+  const document = yaml.parseDocument(text, {
+    intAsBigInt: true,
+    merge: true,
+    stringKeys: true,
+    // The parser compares each field with all before it, which takes seconds for some thousands.
+    uniqueKeys: false,
+    prettyErrors: false,
+    logLevel: "error",
+  });
+  const [first] = document.errors;
+  const slips = first ? [slipOf(first, text)] : repeatedFields(yaml, document.contents);
+  if (slips.length > 0) return { ...failed(...slips), isBroken: true };
+  try {
+    const data = plain(document.toJS({ maxAliasCount: maxAliases }));
+    // Aliases, and brackets in quotes, can hide levels from the check of the text.
+    if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
+    return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
+  } catch (error) {
+    const [, name] = /^Unresolved alias .*: (.*)$/s.exec((error as Error).message) ?? [];
+    if (name !== undefined) return failed(aliasSlip(text, name));
+    return failed({ offset: 0, fault: error instanceof AliasInItself ? ["aliasInItself"] : ["aliasesForTooMuch"] });
+  }
+}
+
+function failed(...errors: Slip[]): YamlText {
+  return { data: undefined, errors, offset: () => 0 };
+}
+
+/** Every field that is given twice in an object; `<<` may be. */
+function repeatedFields(yaml: Yaml, node: unknown): Slip[] {
+  if (yaml.isSeq(node)) return node.items.flatMap((item) => repeatedFields(yaml, item));
+  if (!yaml.isMap(node)) return [];
+  const names = new Set<string>();
+  return node.items.flatMap(({ key, value }) => {
+    const within = repeatedFields(yaml, value);
+    const name = yaml.isScalar(key) ? String(key.value) : "";
+    if (!names.has(name) || name === "<<") {
+      names.add(name);
+      return within;
+    }
+    return [{ offset: start(yaml, key) ?? 0, fault: ["givenTwice", quote(name)] }, ...within];
+  });
+}
+
+/** Where brackets, `- - -` or indented lines nest deeper than `maxDepth`, whether or not they stand in quotes. */
+function tooDeep(text: string): number | undefined {
+  const dashes = text.search(new RegExp(`(?:[-?:][ \\t]+){${maxDepth + 1}}`));
+  if (dashes !== -1) return dashes;
+  const indented = tooIndented(text);
+  if (indented !== undefined) return indented;
+  let depth = 0;
+  for (let offset = 0; offset < text.length; offset++) {
+    const char = text[offset];
+    if (char === "[" || char === "{") depth += 1;
+    else if ((char === "]" || char === "}") && depth > 0) depth -= 1;
+    if (depth > maxDepth) return offset;
+  }
+  return undefined;
+}
+
+/** Where a line is indented below more than `maxDepth` others, each further than the one above it. */
+function tooIndented(text: string): number | undefined {
+  const above: number[] = [];
+  for (const { 0: line, index } of text.matchAll(/^ *(?=\S)/gm)) {
+    while ((above.at(-1) ?? -1) >= line.length) above.pop();
+    above.push(line.length);
+    if (above.length > maxDepth) return index + line.length;
+  }
+  return undefined;
+}
+
+class AliasInItself extends Error {}
+
+/** Numbers for the integers that a number holds exactly. What aliases share is shared in the copy. */
+function plain(value: unknown, copies = new Map<object, unknown>()): unknown {
+  if (typeof value === "bigint") {
+    const number = Number(value);
+    return Number.isSafeInteger(number) ? number : value;
+  }
+  if (typeof value !== "object" || value === null) return value;
+  if (copies.has(value)) {
+    const copy = copies.get(value);
+    if (copy === undefined) throw new AliasInItself();
+    return copy;
+  }
+  copies.set(value, undefined);
+  const copy = Array.isArray(value)
+    ? value.map((item) => plain(item, copies))
+    : Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item, copies)]));
+  copies.set(value, copy);
+  return copy;
+}
+
+function nearestOffset(yaml: Yaml, document: Document, path: Path, key?: string): number {
+  let node: unknown = document.contents;
+  let offset = start(yaml, node) ?? 0;
+  for (const part of path) {
+    node = child(yaml, document, node, part)?.value;
+    const found = start(yaml, node);
+    if (found === undefined) return offset;
+    offset = found;
+  }
+  return (key === undefined ? undefined : start(yaml, child(yaml, document, node, key)?.key)) ?? offset;
+}
+
+function start(yaml: Yaml, node: unknown): number | undefined {
+  return yaml.isNode(node) ? node.range?.[0] : undefined;
+}
+
+/** The item of a list, or the field of a map, with its name; what an alias stands for is where its anchor is. */
+function child(
+  yaml: Yaml,
+  document: Document,
+  parent: unknown,
+  part: string | number,
+): { key?: unknown; value: unknown } | undefined {
+  const node = yaml.isAlias(parent) ? parent.resolve(document) : parent;
+  if (yaml.isSeq(node)) return typeof part === "number" ? { value: node.items[part] } : undefined;
+  if (!yaml.isMap(node)) return undefined;
+  return node.items.find(({ key }) => yaml.isScalar(key) && String(key.value) === part);
+}

@@ -1,0 +1,56 @@
+import * as v from "valibot";
+import { InputError } from "../../../errors/input-error.ts";
+import type { Cluster } from "../../../scenario/model/cluster.ts";
+import { maxServers } from "../../../scenario/model/limits.ts";
+import type { DescriptionPart } from "../../../scenario/model/protocol-extension.ts";
+import { commandsAmong, unknownSids } from "../../../scenario/normalize/steps.ts";
+import { expected, fields, integer, list, optional, sid } from "../../../scenario/schema/builders.ts";
+import { ofServersAlone } from "../../znodes/formats/ignored-settings.ts";
+import { type CuratorOptions, defaultSessionTimeoutMs } from "../rules/types.ts";
+
+const recipe = v.picklist(["LeaderLatch", "LeaderSelector"], expected(["either", "LeaderLatch", "LeaderSelector"]));
+
+const shape = fields(["objectSuchAs", "{ recipe: LeaderSelector }"], {
+  recipe: optional(
+    recipe,
+    "As in Curator 5.9. LeaderLatch, the default: one leads until it closes; LeaderSelector: they lead in turns",
+  ),
+  sessionTimeout: optional(
+    integer(300, 600_000, "milliseconds"),
+    "After how many ms of silence ZooKeeper ends a session; default 40000: Curator asks for 60000, and a ZooKeeper server with tickTime 2000 grants 4000 to 40000 (2 to 20 ticks)",
+  ),
+  turnMs: optional(
+    integer(1, 600_000, "milliseconds"),
+    "LeaderSelector: how long takeLeadership lasts, in ms; default 1000",
+  ),
+  autoRequeue: optional(
+    v.boolean(expected(["either", "true", "false"])),
+    "LeaderSelector: whether it queues again after its turn; default true (in Curator false)",
+  ),
+});
+
+/** What a description says to curator. Any cluster will do: whoever comes queues, whatever it has logged. */
+export const curatorPart: DescriptionPart<CuratorOptions> = {
+  schema: shape,
+  options: (data, cluster) => {
+    checkClosed(cluster);
+    const given = data as v.InferOutput<typeof shape> | undefined;
+    return {
+      recipe: "LeaderLatch",
+      sessionTimeout: defaultSessionTimeoutMs,
+      turnMs: 1000,
+      autoRequeue: true,
+      ...given,
+    };
+  },
+  commands: { close: { argument: list(sid, ["sidList", "[3]"], maxServers) } },
+  ignores: ofServersAlone,
+};
+
+/** @throws InputError for each sid in a `close` that no server has */
+function checkClosed({ steps, servers }: Cluster): void {
+  const faults = commandsAmong(steps, "close").flatMap(({ argument, path }) =>
+    unknownSids(path, argument as number[], servers),
+  );
+  if (faults.length > 0) throw new InputError(faults);
+}

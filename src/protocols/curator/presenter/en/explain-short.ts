@@ -1,0 +1,87 @@
+import { form, inOrder, servers } from "../../../../locales/en/grammar.ts";
+import { grouped } from "../../../../locales/shared/numbers.ts";
+import type { OfServers, ShortWords } from "../../../api/presenter.ts";
+import type { Absence } from "../../../znodes/explain/absence.ts";
+import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
+import type { CuratorFact } from "../../explain/facts.ts";
+
+/** Why a server does not lead: `behind` others in line; `gone`: it stands no longer. */
+export type Why = Absence | "behind" | "back" | "waits" | "gone" | "outside";
+
+/** What a language must provide. */
+export interface ShortCuratorWords {
+  readonly facts: ShortWords<CuratorFact>;
+  readonly why: (why: Why) => OfServers["text"];
+  /** What a command does, as a clause; undefined: there is none. */
+  readonly command: (command: unknown) => string | undefined;
+}
+
+/** What a short explanation says of Curator's recipes, in English. */
+export const en: ShortCuratorWords = {
+  command: closes,
+  facts: {
+    ...sessions.facts,
+    step: ({ action }) => sessions.step(action, closes(action.command)),
+    leads: ({ leader, inTurns }) =>
+      inTurns
+        ? `S${leader} leads: it is its turn. Who stands first in line leads, and ${inTurns === "again" ? "queues again at the end" : "leaves the line"} after its turn.`
+        : `S${leader} leads: it is first in line. Who came first leads; nobody votes, and neither sid nor zxid counts.`,
+    line: ({ sids }, isNew) =>
+      isNew("line")
+        ? `The line was ${inOrder(sids)}${form(sids, "", ": the first leads, and every other watches only the one before it")}.`
+        : undefined,
+    woken({ gone, woken, asleep }, isNew) {
+      if (woken.length === 0) return `Nobody stood behind S${gone}, so nobody is woken.`;
+      const rest =
+        asleep === 0 || !isNew("herd")
+          ? ""
+          : `, and not the ${asleep === 1 ? "other one" : `${asleep} others`}: no herd`;
+      return `S${gone}'s znode is gone: that wakes ${servers(woken)}, next in line${rest}.`;
+    },
+    first: ({ sid }) => `S${sid} is first in line now, and leads.`,
+    behind: ({ sid, behind }) => `S${sid} watches S${behind} from now on.`,
+    stopped: ({ sid, silence }) =>
+      `S${sid} stops leading by itself when it has heard nothing of ZooKeeper for ${grouped(silence)} ms, two thirds of the session timeout (SUSPENDED).`,
+    "led-on": ({ sid }) =>
+      `S${sid} still takes itself for the leader, until Curator tells it that the connection is SUSPENDED; how soon depends on the machine.`,
+    closed: ({ sid, led }) =>
+      led
+        ? `S${sid}'s znode goes at once: no session has to expire.`
+        : `S${sid}'s znode goes at once, and it leaves the line.`,
+    turns: ({ order, ms, inTurns }, isNew) =>
+      isNew("turns")
+        ? `Turns of ${grouped(ms)} ms: ${inOrder(order)}; who is done ${inTurns === "again" ? "queues again at the end" : "leaves the line"}.`
+        : `Turns: ${inOrder(order)}.`,
+    keeps: () => undefined,
+    policy: () => undefined,
+    listener: ({ interrupted }) =>
+      interrupted
+        ? "A selector stops so only if its listener throws CancelLeadershipException, as LeaderSelectorListenerAdapter does, and takeLeadership heeds the interrupt; else it leads on beside the next one."
+        : undefined,
+    timeout: () => undefined,
+    names: () => undefined,
+    container: () => undefined,
+    rounds: () => undefined,
+  },
+  why: (why) => {
+    switch (why) {
+      case "behind":
+        return "further back in line";
+      case "back":
+        return "led before; its session ended, and it queued again at the end";
+      case "waits":
+        return "in line for another turn";
+      case "gone":
+        return "left the line";
+      case "outside":
+        return "not in line";
+      default:
+        return sessions.away(why);
+    }
+  },
+};
+
+function closes(command: unknown): string | undefined {
+  const { close } = (command ?? {}) as { readonly close?: readonly number[] };
+  return close && `${servers(close)} ${form(close, "closes its latch", "close their latches")}`;
+}

@@ -1,0 +1,38 @@
+import { en as board } from "../../../../locales/en/board.ts";
+import { form, plural, sentence, shortServers } from "../../../../locales/en/grammar.ts";
+import { sidsIn } from "../../../../trace/trackers/leadership-tracker.ts";
+import type { ShortWords } from "../../../api/presenter.ts";
+import type { ZenFact } from "../../explain/facts.ts";
+import { en as onBoard } from "./board.ts";
+
+/** What a short explanation says of Elasticsearch, in English. */
+export const en: ShortWords<ZenFact> = {
+  ...onBoard.reasons,
+  master({ sid, sees, newest, alike, need, eligible }) {
+    if (sees.length === 1) return `S${sid} is the master: it sees no other master-eligible node, and needs none.`;
+    const rule = newest === undefined ? "the lowest id" : `the newest cluster state, version ${newest},`;
+    return `S${sid} is the master: it has ${rule} of ${shortServers(sees)}, which see each other${alike ? " and have equally new cluster states" : ""}. Of ${eligible} master-eligible nodes ${need} ${form(need, "is", "are")} needed.`;
+  },
+  stays: ({ sid }) => `S${sid} is still the master: while there is one, nobody is elected.`,
+  two: ({ sides, need }) =>
+    `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the ${plural(need, "node")} that ${form(need, "is", "are")} needed.`,
+  nobody: ({ most, need, eligible }) =>
+    most >= need
+      ? "Nobody is master: enough nodes see each other, but they had not agreed on one at the end."
+      : need === 1
+        ? "Nobody is master: no master-eligible node is up."
+        : `Nobody is master: ${need} of ${eligible} master-eligible nodes must see each other, and no more than ${most} do.`,
+  step: ({ action }) =>
+    sentence(
+      Array.isArray(action["partition"]) ? board.sides(action["partition"].map(sidsIn)) : board.step(action, undefined),
+    ),
+  started: () => undefined,
+  removed: () => undefined,
+  elected: ({ sid, have }) =>
+    have === 1 ? `S${sid} is the master.` : `${have} join S${sid}, itself counted, and it is the master.`,
+  joined: () => undefined,
+  sides: () => undefined,
+  today: () => "Elasticsearch 7 has replaced this: a vote a term, and more than half must vote for the master.",
+  default: () => undefined,
+  "left-out": () => undefined,
+};

@@ -1,0 +1,183 @@
+/** What a cluster description says to Kafka. Its brokers are the description's servers. */
+
+import * as v from "valibot";
+import type { Fault } from "../../../errors/error-codes.ts";
+import { InputError, type PlacedFault } from "../../../errors/input-error.ts";
+import { quote, show, summary } from "../../../errors/quote.ts";
+import type { Cluster } from "../../../scenario/model/cluster.ts";
+import { maxMs, maxServers, maxSid } from "../../../scenario/model/limits.ts";
+import type { DescriptionPart } from "../../../scenario/model/protocol-extension.ts";
+import {
+  either,
+  expected,
+  fields,
+  integer,
+  isMapping,
+  list,
+  optional,
+  reject,
+  required,
+} from "../../../scenario/schema/builders.ts";
+import { ascending } from "../../../trace/cluster/sids.ts";
+import { counterOf } from "../../../zxid.ts";
+import type { Options, Partition } from "../rules/model/options.ts";
+import { commandFaults } from "./commands.ts";
+
+/** More would take long, and tell no more. */
+export const maxPartitions = 10_000;
+export const maxName = 249;
+
+const sid = integer(0, maxSid, "sid");
+const sids = list(sid, ["sidList", "[1, 2, 3]"], maxServers);
+const maybeSids = v.pipe(v.array(sid, expected(["sidList", "[1, 2]"])), v.maxLength(maxServers));
+const positiveMs = integer(1, maxMs, "milliseconds");
+const flag = v.boolean(expected(["either", "true", "false"]));
+// What Kafka takes as the name of a topic (Topic.validate).
+const legalName = new RegExp(`^[A-Za-z0-9._-]{1,${maxName}}$`);
+const name = v.pipe(
+  v.string(expected(["partitionName", "orders-0"])),
+  v.regex(legalName, expected(["partitionName", "orders-0"])),
+);
+
+const partition = fields(
+  ["objectSuchAs", "{ name: orders-0, replicas: [1, 2, 3] }"],
+  {
+    name: required(name, "Its name, unique"),
+    replicas: required(sids, "Brokers that hold it, the preferred leader first"),
+    isr: optional(
+      maybeSids,
+      "Replicas in sync before the first step; default: those with as many records as the leader",
+    ),
+  },
+  { name: ["partitionName", "orders-0"], replicas: ["sidList", "[1, 2, 3]"] },
+);
+const count = integer(1, maxPartitions);
+const partitionList = list(partition, ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"], maxPartitions);
+const partitions = either(v.union([count, partitionList]), (input) => {
+  if (typeof input === "number") return count;
+  return Array.isArray(input) ? partitionList : noPartitions;
+});
+const noPartitions = reject((input) => [
+  "expected",
+  ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"],
+  show(input),
+]);
+
+const schema = fields(["objectSuchAs", "{ partitions: 3 }"], {
+  partitions: optional(
+    partitions,
+    "Partitions, or a number of them, spread over the brokers; default 1, on all brokers",
+  ),
+  replicationFactor: optional(
+    integer(1, maxServers),
+    "With a number of partitions: brokers that hold each; default 3, or all when there are fewer",
+  ),
+  uncleanElection: optional(
+    flag,
+    "unclean.leader.election.enable: a replica out of sync may lead; default false, as since Kafka 0.11",
+  ),
+  sessionTimeout: optional(
+    positiveMs,
+    "zookeeper.session.timeout.ms as granted; default 18000, as since Kafka 2.5 (6000 before). A ZooKeeper server with tickTime 2000 grants 4000 to 40000 (2 to 20 ticks)",
+  ),
+  replicaLagMs: optional(positiveMs, "replica.lag.time.max.ms; default 30000, as since Kafka 2.5 (10000 before)"),
+});
+
+type Data = v.InferOutput<typeof schema>;
+type PartitionData = v.InferOutput<typeof partition>;
+
+const names = list(name, ["partitionNames", "[orders-0]"], maxPartitions);
+const every = v.literal(true, expected(["written", "true"]));
+const preferred = either(v.union([every, names]), (input) => (Array.isArray(input) ? names : every));
+const moves = v.record(name, sids, expected(["objectSuchAs", "{ orders-0: [3, 4, 5] }"]));
+const moved = either(moves, (input) =>
+  isMapping(input) ? moves : reject(() => ["expected", ["objectSuchAs", "{ orders-0: [3, 4, 5] }"], show(input)]),
+);
+
+export const kafkaControllerPart: DescriptionPart<Options> = {
+  schema,
+  options,
+  commands: {
+    "preferred-election": { argument: preferred },
+    reassign: { argument: moved },
+    "shut-down": { argument: sids, stopsServers: true },
+  },
+  ignores: [
+    "acceptedEpoch",
+    "at",
+    "commitLogCount",
+    "committed",
+    "electionEpoch",
+    "epoch",
+    "group",
+    "log",
+    "observer",
+    "release",
+    "snapshot",
+    "timing",
+    "until",
+    "weight",
+  ],
+};
+
+function options(data: unknown, cluster: Cluster): Options {
+  const { partitions: given = 1, replicationFactor, ...rest } = (data ?? {}) as Data;
+  const faults: PlacedFault[] = [];
+  const report = (path: string, fault: Fault) => faults.push({ path: `kafka-controller.${path}`, fault });
+  const brokers = cluster.servers.map((server) => server.sid);
+  if (replicationFactor !== undefined && replicationFactor > brokers.length) {
+    report("replicationFactor", ["tooFewBrokers", replicationFactor, brokers.length]);
+  }
+  const one = typeof given === "number" && (data as Data | undefined)?.partitions === undefined;
+  const factor = replicationFactor ?? (one ? brokers.length : Math.min(3, brokers.length));
+  const list = typeof given === "number" ? spread(given, factor, brokers, cluster.leader) : given;
+  check(list, brokers, report);
+  const known = list.map(({ name }) => name);
+  faults.push(...commandFaults(cluster, known));
+  if (faults.length > 0) throw new InputError(faults);
+  return {
+    ...{ uncleanElection: false, sessionTimeout: 18_000, replicaLagMs: 30_000, ...rest },
+    partitions: list.map((each) => asPartition(each, cluster)),
+  };
+}
+
+/** Round robin, as Kafka spreads them; the first begins with the controller (AdminUtils begins anywhere). */
+function spread(count: number, factor: number, brokers: readonly number[], leader: number | null): PartitionData[] {
+  const first = leader === null ? 0 : brokers.indexOf(leader);
+  return Array.from({ length: count }, (_, index) => ({
+    name: `topic-${index}`,
+    replicas: Array.from({ length: factor }, (_, at) => brokers[(first + index + at) % brokers.length] ?? 0),
+  }));
+}
+
+function check(
+  list: readonly PartitionData[],
+  brokers: readonly number[],
+  report: (path: string, fault: Fault) => void,
+) {
+  const taken = new Map<string, number>();
+  list.forEach(({ name, replicas, isr }, index) => {
+    const at = `partitions[${index}]`;
+    const first = taken.get(name);
+    if (first !== undefined) report(`${at}.name`, ["partitionTaken", quote(name), first]);
+    else taken.set(name, index);
+    replicas.forEach((sid, place) => {
+      if (!brokers.includes(sid)) report(`${at}.replicas[${place}]`, ["noServer", sid, summary(brokers)]);
+      else if (replicas.indexOf(sid) < place) report(`${at}.replicas[${place}]`, ["listedTwice", sid]);
+    });
+    if (isr?.length === 0) report(`${at}.isr`, ["noInSync", summary(ascending(replicas))]);
+    isr?.forEach((sid, place) => {
+      if (!replicas.includes(sid)) report(`${at}.isr[${place}]`, ["notReplica", sid, summary(ascending(replicas))]);
+      else if (isr.indexOf(sid) < place) report(`${at}.isr[${place}]`, ["listedTwice", sid]);
+    });
+  });
+}
+
+/** The leader is the first in-sync replica of those with the most records. Who has fewer is out of sync by default. */
+function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
+  const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
+  const candidates = given ? replicas.filter((sid) => given.includes(sid)) : replicas;
+  const most = Math.max(...candidates.map((sid) => records.get(sid) ?? 0));
+  const full = candidates.filter((sid) => records.get(sid) === most);
+  return { name, replicas, isr: given ? candidates : full, leader: full[0] ?? candidates[0] ?? 0 };
+}

@@ -1,0 +1,189 @@
+import { form, inOrder, list, plural, servers } from "../../../../locales/en/grammar.ts";
+import { orderedLabel } from "../../../../locales/shared/lists.ts";
+import { grouped } from "../../../../locales/shared/numbers.ts";
+import type { StepAction } from "../../../../trace/format/events.ts";
+import type { ShortWords } from "../../../api/presenter.ts";
+import type { Absence as Away } from "../../../znodes/explain/absence.ts";
+import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
+import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
+import { words } from "./explain-full.ts";
+
+/** Why a broker is not the controller: it asked `late`, or when /controller was `taken`; it was the controller `before`. */
+export type Why = Away | "late" | "taken" | "before" | "back";
+
+/** What a language must provide. */
+export interface ShortKafkaWords {
+  readonly facts: ShortWords<KafkaFact>;
+  readonly why: (why: Why) => string;
+  /** What a command does, as a clause; undefined for a step without one. */
+  readonly command: (action: StepAction) => string | undefined;
+  /** The same as the label of a row. */
+  readonly label: (action: StepAction) => string | undefined;
+  /** Above the board: how they elect. */
+  readonly above: (withEpochs: boolean) => readonly string[];
+  /** Above who leads each partition, or how many each broker leads. */
+  readonly partitionLeaders: string;
+  readonly partitionsLed: (count: number) => string;
+  /** In a cell: a partition's leader, and its replicas in sync. */
+  readonly partition: (leader: number | null, inSync: readonly number[]) => string;
+}
+
+const partitions = ({ count, names }: Alike) =>
+  count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
+
+function standing({ partitions: all, offline, lost }: ReplicaState): string {
+  const led =
+    offline > 0
+      ? ` ${offline} of ${plural(all, "partition")} ${form(offline, "has", "have")} no leader.`
+      : all === 1
+        ? " The partition has a leader."
+        : ` ${all === 2 ? "Both" : `All ${all}`} partitions have a leader.`;
+  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${form(lost, "is", "are")} lost.`;
+}
+
+type Changed = Extract<KafkaFact, { kind: "changed" }>;
+
+/** Who leads now, and by which rule; a rule is told once. */
+function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
+  const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
+  const instead = was === null ? "" : ` instead of S${was}`;
+  const led =
+    leader === null
+      ? "nobody leads any more"
+      : was === leader
+        ? `S${leader} ${fromBefore ? "leads, as ZooKeeper has it from before" : "still leads"}`
+        : `S${leader} leads${instead}`;
+  const change = `${partitions(which)}: ${led}`;
+  if (!isNew(`changed ${reason}`)) return `${change}.`;
+  const of = replicas === null ? "the replicas" : `its replicas ${inOrder(replicas)}`;
+  const rules: Record<Changed["reason"], string> = {
+    "in-sync": `, the first of ${of} that is live and in sync`,
+    unclean: `, the first of ${of} that is live: none in sync is, and unclean election is allowed`,
+    "no-isr-live": ": no replica in sync is live, and others may not lead",
+    "no-replica-live": `: none of ${of} is live`,
+    "replica-gone": "; the replica that is gone is no longer in sync",
+    preferred: `, the preferred one: the first of ${of}`,
+    reassigning: " until the new replicas are in sync",
+    reassigned: was === leader ? "; the old replicas leave" : ": the new replicas are in sync, and the old ones leave",
+    "shutting-down":
+      was === leader
+        ? "; the broker that shuts down is no longer in sync"
+        : `, the first of ${of} that is in sync and stays`,
+  };
+  return `${change}${rules[reason]}.`;
+}
+
+function commandText({ command }: StepAction): string | undefined {
+  const given = (command ?? {}) as Readonly<Record<string, unknown>>;
+  if (Array.isArray(given["shut-down"])) {
+    const sids = given["shut-down"] as number[];
+    return `${servers(sids)} ${form(sids, "shuts", "shut")} down in order`;
+  }
+  if (given["preferred-election"]) return "each partition is to go back to its preferred replica, the first one";
+  if (!given["reassign"]) return undefined;
+  const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
+  return list(moves.map(([name, sids]) => `partition ${name} is to move to ${list(sids.map((sid) => `S${sid}`))}`));
+}
+
+/** What a short explanation says of Kafka, in English. */
+export const en: ShortKafkaWords = {
+  command: commandText,
+  label: (action) => {
+    const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
+    if (preferred) return "preferred election";
+    return reassign ? `${Object.keys(reassign).join(", ")} to move` : commandText(action);
+  },
+  above: (withEpochs) => [
+    "The controller is the broker whose znode is in ZooKeeper; all others watch it.",
+    "It makes the first replica that is live and in sync the leader of a partition.",
+    ...(withEpochs ? ["Each new controller has a higher epoch, and brokers refuse those of a lower one."] : []),
+  ],
+  partitionLeaders: "Who leads the partitions",
+  partitionsLed: (count) => `How many of the ${count} partitions each broker leads`,
+  partition: (leader, inSync) =>
+    `${leader === null ? "nobody" : `S${leader}`}${inSync.length === 0 ? "" : ` (in sync: ${orderedLabel(inSync)})`}`,
+  facts: {
+    step: ({ action }) => sessions.step(action, commandText(action)),
+    wonRace: ({ sid, tried, ...end }) =>
+      `S${sid} is the controller: of ${servers(tried)} it was the first to create /controller.${standing(end)}`,
+    alone: ({ sid, ...end }) =>
+      `S${sid} is the controller: it created /controller before anybody else tried.${standing(end)}`,
+    stayed: ({ sid, ...end }) =>
+      `S${sid} stays the controller: its session lasts, and with it its znode /controller.${standing(end)}`,
+    before: () =>
+      "The controller is the broker that has the znode /controller in ZooKeeper; it alone picks a leader for each partition.",
+    ended({ sid, how, ms, controller }, isNew) {
+      const gone = controller ? `, and /controller goes with it` : "";
+      if (how === "closed") return `S${sid} closes its session${gone}.`;
+      return isNew("session")
+        ? `ZooKeeper does not see a failure: only after ${grouped(ms)} ms S${sid}'s session expires${gone}.`
+        : `After ${grouped(ms)} ms S${sid}'s session expires${gone}.`;
+    },
+    woken: ({ woken, followers, partitions: count }, isNew) =>
+      isNew("woken") && count > 100
+        ? `${woken === 1 ? "1 watch fires" : `${woken} watches fire`}, one a broker. If each replica watched the leader of its partition, it would be ${grouped(followers)}: the controller is there to avoid that herd.`
+        : undefined,
+    race: ({ tried, winner, epoch }) =>
+      `${servers(tried)} try to create it; S${winner} is first, and is the controller of epoch ${epoch}.`,
+    unopposed: ({ sid, epoch }) => `S${sid} creates /controller, and is the controller of epoch ${epoch}.`,
+    vacant: ({ ms }) => `There was no controller for ${grouped(ms)} ms.`,
+    stale: ({ sid, ms, step }) =>
+      `S${sid} does not know, and takes itself for the controller ${ms !== null ? `for ${grouped(ms)} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
+    resigned: ({ sid, reason }) =>
+      reason === "session-expired"
+        ? `S${sid} learns that its session has expired: it is no longer the controller.`
+        : reason === "shut-down"
+          ? undefined
+          : `S${sid} has /controller, but another has raised the epoch since: it gives up.`,
+    changed: changedText,
+    kept: () => undefined,
+    told: ({ by, underway }) =>
+      underway ? `What S${by} tells the brokers about it is still on its way when the next step begins.` : undefined,
+    fenced: ({ from, by, rpcs, epoch, current }) =>
+      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${form(rpcs, "comes", "come")} only now. ${servers(by)} ${form(by, "knows", "know")} epoch ${current}, and ${form(by, "refuses", "refuse")} ${form(rpcs, "it", "them")}.`,
+    inSync: ({ joined, fell }) => {
+      const parts = [
+        ...(joined.length > 0 ? [`${servers(joined)} ${form(joined, "is", "are")} in sync now`] : []),
+        ...(fell.length > 0 ? [`${servers(fell)} ${form(fell, "is", "are")} no longer in sync`] : []),
+      ];
+      return `${parts.join(", and ")}.`;
+    },
+    notWritten: words.notWritten,
+    written: (fact) =>
+      fact.committed === fact.records && fact.twoLeaders === 0
+        ? `${plural(fact.records, "record")} ${form(fact.records, "is", "are")} committed: every in-sync replica has ${form(fact.records, "it", "them")}.`
+        : words.written(fact),
+    dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
+      `${partitions(which)}: S${sid} lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} not committed` : ""}${which.count > 1 ? " each" : ""}. They are lost, though clients were told that they were safe.`,
+    truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
+    registered: () => undefined,
+    "not-started": ({ sid }) =>
+      `S${sid} starts too soon: its earlier session still holds its znode, so it cannot register, and its process ends. It has to be started again after that session has expired.`,
+    left: ({ remaining }) =>
+      remaining === 0
+        ? undefined
+        : `It has asked three times, and still leads ${plural(remaining, "partition")} that nobody else can lead.`,
+    kraft: () => "Kafka 4.0 has no ZooKeeper any more: its controllers elect their leader by Raft (KRaft).",
+    defaults: () => undefined,
+    rebalance: ({ asked }, isNew) =>
+      asked && isNew("rebalance")
+        ? "Kafka also holds such elections by itself: it looks every 300 s (auto.leader.rebalance.enable). The simulation does not."
+        : undefined,
+    epochs: () => undefined,
+    model: () => undefined,
+  },
+  why: (why) => {
+    switch (why) {
+      case "late":
+        return "asked later";
+      case "taken":
+        return "came when /controller was taken";
+      case "before":
+        return "was the controller until its session ended";
+      case "back":
+        return "down when /controller was free; back since";
+      default:
+        return sessions.away(why);
+    }
+  },
+};

@@ -1,0 +1,153 @@
+import { orderedLabel } from "../../../../locales/shared/lists.ts";
+import { grouped } from "../../../../locales/shared/numbers.ts";
+import { inOrder, list, servers } from "../../../../locales/zh-CN/grammar.ts";
+import type { StepAction } from "../../../../trace/format/events.ts";
+import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
+import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
+import type { ShortKafkaWords } from "../en/explain-short.ts";
+import { words } from "./explain-full.ts";
+
+const partitions = ({ count, names }: Alike) =>
+  count <= names.length ? list(names) : `${count} 个分区（${list(names)} 等）`;
+
+function standing({ partitions: all, offline, lost }: ReplicaState): string {
+  const led =
+    offline > 0
+      ? `${all} 个分区中有 ${offline} 个没有 Leader。`
+      : all === 1
+        ? "这个分区有 Leader。"
+        : `${all} 个分区都有 Leader。`;
+  return lost === 0 ? led : `${led}丢失了 ${lost} 条已提交的记录。`;
+}
+
+type Changed = Extract<KafkaFact, { kind: "changed" }>;
+
+function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
+  const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
+  const led =
+    leader === null
+      ? "没有 Leader"
+      : was === leader
+        ? `Leader ${fromBefore ? "沿用 ZooKeeper 的记录，" : "仍"}是 S${leader}`
+        : `Leader ${was === null ? "" : `由 S${was} `}换成 S${leader}`;
+  const change = `${partitions(which)}：${led}`;
+  if (!isNew(`changed ${reason}`)) return `${change}。`;
+  const of = replicas === null ? "副本" : `副本 ${inOrder(replicas)} `;
+  const rules: Record<Changed["reason"], string> = {
+    "in-sync": `，它是${of}中第一个在线且在 ISR 里的`,
+    unclean: `，它是${of}中第一个在线的：ISR 里没有副本在线，而 unclean 选举是允许的`,
+    "no-isr-live": "：ISR 里没有副本在线，其他副本不得担任",
+    "no-replica-live": `：${of}没有一个在线`,
+    "replica-gone": "；已离线的副本退出 ISR",
+    preferred: `，即首选副本：${of}中的第一个`,
+    reassigning: "，直到新副本全部进入 ISR",
+    reassigned: "；新副本已进入 ISR，旧副本退出",
+    "shutting-down": was === leader ? "；正在关闭的 broker 退出 ISR" : `，它是${of}中第一个在 ISR 里且不关闭的`,
+  };
+  return `${change}${rules[reason]}。`;
+}
+
+function commandText({ command }: StepAction): string | undefined {
+  const given = (command ?? {}) as Readonly<Record<string, unknown>>;
+  if (Array.isArray(given["shut-down"])) return `${servers(given["shut-down"] as number[])} 有序关闭`;
+  if (given["preferred-election"]) return "要求各分区换回首选副本，即第一个副本";
+  if (!given["reassign"]) return undefined;
+  const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
+  return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${inOrder(sids)}`).join("，");
+}
+
+/** What a short explanation says of Kafka, in simplified Chinese. */
+export const zhCN: ShortKafkaWords = {
+  command: commandText,
+  label: (action) => {
+    const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
+    if (preferred) return "首选副本选举";
+    return reassign ? `迁移 ${list(Object.keys(reassign))}` : commandText(action);
+  },
+  above: (withEpochs) => [
+    "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；其他 broker 都 watch 它。",
+    "控制器为每个分区挑选 Leader：副本中第一个在线且在 ISR 里的。",
+    ...(withEpochs ? ["每个新控制器的 epoch 都更高；broker 拒绝 epoch 较低的控制器。"] : []),
+  ],
+  partitionLeaders: "各分区的 Leader",
+  partitionsLed: (count) => `${count} 个分区中，各 broker 担任 Leader 的个数`,
+  partition: (leader, inSync) =>
+    `${leader === null ? "无" : `S${leader}`}${inSync.length === 0 ? "" : `（ISR：${orderedLabel(inSync)}）`}`,
+  facts: {
+    step: ({ action }) => sessions.step(action, commandText(action)),
+    wonRace: ({ sid, tried, ...end }) =>
+      `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它最先。${standing(end)}`,
+    alone: ({ sid, ...end }) => `S${sid} 是控制器：它创建 /controller 时，没有别的 broker 来争。${standing(end)}`,
+    stayed: ({ sid, ...end }) => `S${sid} 仍是控制器：它的会话没有过期，znode /controller 也就还在。${standing(end)}`,
+    before: () => "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；只有它为各分区挑选 Leader。",
+    ended({ sid, how, ms, controller }, isNew) {
+      const gone = controller ? "，/controller 随之消失" : "";
+      if (how === "closed") return `S${sid} 关闭会话${gone}。`;
+      return isNew("session")
+        ? `ZooKeeper 看不到宕机：${grouped(ms)} ms 后 S${sid} 的会话才过期${gone}。`
+        : `${grouped(ms)} ms 后 S${sid} 的会话过期${gone}。`;
+    },
+    woken: ({ woken, followers, partitions: count }, isNew) =>
+      isNew("woken") && count > 100
+        ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个副本都 watch 自己分区的 Leader，就是 ${grouped(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
+        : undefined,
+    race: ({ tried, winner, epoch }) => `${servers(tried)} 争抢创建它；S${winner} 最先，成为 epoch ${epoch} 的控制器。`,
+    unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
+    vacant: ({ ms }) => `有 ${grouped(ms)} ms 没有控制器。`,
+    stale: ({ sid, ms, step }) =>
+      `S${sid} 并不知道，仍自认为是控制器，${ms !== null ? `持续 ${grouped(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
+    resigned: ({ sid, reason }) =>
+      reason === "session-expired"
+        ? `S${sid} 得知会话已过期，不再是控制器。`
+        : reason === "shut-down"
+          ? undefined
+          : `S${sid} 拥有 /controller，但 epoch 已被别人增加：它放弃。`,
+    changed: changedText,
+    kept: () => undefined,
+    told: ({ by, underway }) => (underway ? `S${by} 发给各 broker 的通知，到下一步开始时还在途中。` : undefined),
+    fenced: ({ from, by, rpcs, epoch, current }) =>
+      `S${from} 以 epoch ${epoch} 的控制器身份发出的 ${rpcs} 条消息现在才到。${servers(by)} 已知 epoch ${current}，予以拒绝。`,
+    inSync: ({ joined, fell }) => {
+      const parts = [
+        ...(joined.length > 0 ? [`${servers(joined)} 进入 ISR`] : []),
+        ...(fell.length > 0 ? [`${servers(fell)} 退出 ISR`] : []),
+      ];
+      return `${parts.join("，")}。`;
+    },
+    notWritten: words.notWritten,
+    written: (fact) =>
+      fact.committed === fact.records && fact.twoLeaders === 0
+        ? `${fact.records} 条记录已提交：ISR 里的副本都有。`
+        : words.written(fact),
+    dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
+      `${partitions(which)}：S${sid} ${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。这些记录早已向客户端确认过，却丢失了。`,
+    truncated: ({ sid, records }) => `S${sid} 删除新 Leader 没有的 ${records} 条记录。`,
+    registered: () => undefined,
+    "not-started": ({ sid }) =>
+      `S${sid} 启动得太早：先前的会话还占着它的 znode，它无法注册，进程退出。要等那个会话过期之后再启动一次。`,
+    left: ({ remaining }) =>
+      remaining === 0 ? undefined : `它请求了三次，仍是 ${remaining} 个分区的 Leader，没有别的副本可选。`,
+    kraft: () => "Kafka 4.0 已经不用 ZooKeeper：控制器之间用 Raft 选主（KRaft）。",
+    defaults: () => undefined,
+    rebalance: ({ asked }, isNew) =>
+      asked && isNew("rebalance")
+        ? "Kafka 也会自动进行首选副本选举：每 300 s 检查一次（auto.leader.rebalance.enable）。模拟中不会。"
+        : undefined,
+    epochs: () => undefined,
+    model: () => undefined,
+  },
+  why: (why) => {
+    switch (why) {
+      case "late":
+        return "请求到得晚";
+      case "taken":
+        return "来时 /controller 已属于别人";
+      case "before":
+        return "曾是控制器，直到会话过期";
+      case "back":
+        return "/controller 空缺时已宕机；此后恢复";
+      default:
+        return sessions.away(why);
+    }
+  },
+};

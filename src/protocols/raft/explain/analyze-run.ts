@@ -1,0 +1,199 @@
+/** What a trace tells, put together: who asked for votes and what came of it, and what every server's log was when. */
+import type { ServerState } from "../../../trace/format/events.ts";
+import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
+import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import type { Leadership, Overlap } from "../../../trace/view/leaderships.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
+import type { RaftEvent } from "../rules/events.ts";
+import { begin, committedBefore, initialTerm } from "../rules/initial-state.ts";
+import { append, type End, emptyLog, type Log, sharedBy, upTo } from "../rules/log.ts";
+import type { Config, RaftOptions } from "../rules/server.ts";
+
+/** Raft's events in a trace. */
+export type TimedRaftEvent = RaftEvent & { readonly t: number };
+export type RaftTrace = ProtocolTrace<TimedRaftEvent>;
+type Event = ProtocolEvent<TimedRaftEvent>;
+export type Of<T extends RaftEvent["type"]> = Extract<RaftEvent, { type: T }> & { readonly t: number };
+
+export interface Member {
+  readonly state: ServerState;
+  readonly term: number;
+  readonly log: Log;
+  readonly commit: number;
+}
+
+/** A server asks for votes once. */
+export interface Candidacy {
+  readonly line: number;
+  readonly event: Of<"candidate">;
+  readonly end: End;
+  readonly ballots: Occurrence<Of<"ballot">>[];
+  won?: Occurrence<Of<"won">>;
+}
+
+/** One step of the description, and what followed from it. */
+export interface Step {
+  readonly from: number;
+  readonly to: number;
+  readonly t: number;
+  readonly events: readonly Occurrence<Event>[];
+  readonly candidacies: readonly Candidacy[];
+  readonly before: ReadonlyMap<number, Member>;
+  readonly after: ReadonlyMap<number, Member>;
+  /** Who leads at its end, in which term, as far as they know; the highest term first. */
+  readonly leaders: readonly { readonly sid: number; readonly term: number }[];
+}
+
+export interface Story {
+  readonly voters: readonly number[];
+  readonly learners: readonly number[];
+  readonly majority: number;
+  readonly steps: readonly Step[];
+  readonly overlaps: readonly Overlap[];
+}
+
+/** Made once a trace, for it is asked for each of its steps. */
+export const storyOf = oncePerTrace(tell);
+
+function tell(trace: RaftTrace): Story {
+  const { header } = trace;
+  const config = configOf(header);
+  const members = membersBefore(trace);
+  const view = viewOf(trace);
+  const steps = view.segments.map(({ from, to, start, events }): Step => {
+    const before = new Map(members);
+    const placed = events.map((_, at) => view.occurrence(from + at));
+    // What comes in a later step is told there, if at all.
+    const candidacies: Candidacy[] = [];
+    for (const one of placed) {
+      takeIn(one, candidacies);
+      apply(one.event, members);
+    }
+    return {
+      from,
+      to,
+      t: start,
+      events: placed,
+      candidacies,
+      before,
+      after: new Map(members),
+      leaders: leadersIn(members, view.leadersAt(to)),
+    };
+  });
+  const { voters, learners, majority } = config;
+  return { voters, learners, majority, steps, overlaps: view.overlaps };
+}
+
+/** The cluster as all servers know it; timeouts say nothing here. */
+export function configOf({ cluster }: RaftTrace["header"]): Config {
+  const { servers, leader = null } = cluster;
+  const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
+  const [first] = begin({ servers, leader, timing: { tickTime: 1 }, options }).values();
+  if (!first) throw new Error("a trace without servers");
+  return first.config;
+}
+
+/** Everybody before the first event. */
+export function membersBefore({ header, events }: RaftTrace): Map<number, Member> {
+  const { servers, leader = null } = header.cluster;
+  const config = configOf(header);
+  const up = leader === null ? [] : upAtFirst(servers, events);
+  const leadersTerm = leader === null ? 0 : firstTerm(events, initialTerm(config, leader, up), up);
+  const members = new Map<number, Member>();
+  for (const [sid, { log, term }] of config.disks) {
+    if (leader === null || !up.includes(sid)) members.set(sid, { state: "DOWN", term, log, commit: 0 });
+    else {
+      const own = config.disks.get(leader)?.log ?? [];
+      const commit = Math.min(committedBefore(config, leader), sharedBy(log, own));
+      const follows = config.voters.includes(sid) ? "FOLLOWING" : "OBSERVING";
+      members.set(sid, { state: sid === leader ? "LEADING" : follows, term: leadersTerm, log, commit });
+    }
+  }
+  return members;
+}
+
+/** The term of the first leader. Version 0.1 let it lead in term 0, which only what follows shows. */
+export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
+  const first = events.find((event) => {
+    const tells = event.type === "append" || event.type === "commit" || (event.type === "candidate" && !event.pre);
+    return (tells && up.includes(event.sid)) || (event.type === "step" && event.action["wipe"] !== undefined);
+  });
+  if (first?.type === "candidate") return Math.min(term, first.term - 1);
+  return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
+}
+
+/** Everybody but those that a step starts. */
+export function upAtFirst(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
+  const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
+  return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));
+}
+
+/** Takes in what a candidate asks, and what is said to it. */
+function takeIn({ index, line, event }: Occurrence<Event>, all: Candidacy[]): void {
+  const find = (sid: number, term: number, pre: boolean) =>
+    all.findLast(({ event: one }) => one.sid === sid && one.term === term && one.pre === pre);
+  switch (event.type) {
+    case "candidate": {
+      const { lastLogTerm, lastLogIndex } = event;
+      const end = { term: lastLogTerm, index: lastLogIndex };
+      all.push({ line, event, end, ballots: [] });
+      break;
+    }
+    case "ballot":
+      find(event.candidate, event.term, event.pre)?.ballots.push({ index, line, event });
+      break;
+    case "won": {
+      const candidacy = find(event.sid, event.term, false);
+      if (candidacy) candidacy.won = { index, line, event };
+    }
+  }
+}
+
+/** Empties the logs of those whose disks a step replaces. */
+export function wipe(event: Event, members: Map<number, Member>): void {
+  for (const sid of event.type === "step" ? sidsIn(event.action["wipe"]) : []) {
+    const member = members.get(sid);
+    if (member) members.set(sid, { ...member, term: 0, log: emptyLog, commit: 0 });
+  }
+}
+
+function apply(event: Event, members: Map<number, Member>): void {
+  wipe(event, members);
+  if (!("sid" in event)) return;
+  const member = members.get(event.sid);
+  if (!member) return;
+  const change = changeOf(event, member);
+  if (change) members.set(event.sid, { ...member, ...change });
+}
+
+/** What an event of a server changes about it, as far as that is kept. */
+export function changeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Member): Partial<Member> | undefined {
+  switch (event.type) {
+    case "state":
+      return { state: event.to, term: event.term ?? term, ...(event.to === "DOWN" && { commit: 0 }) };
+    case "term":
+      return { term: event.term };
+    case "candidate":
+      return event.pre ? undefined : { term: event.term };
+    case "append":
+      return { log: append(log, event.entries) };
+    case "discard":
+      return { log: upTo(log, event.first - 1) };
+    case "commit":
+      return { commit: event.index };
+    default:
+      return undefined;
+  }
+}
+
+/** Those events of a step that are of a type. */
+export function ofType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<Of<T>>[] {
+  return step.events.filter((one): one is Occurrence<Of<T>> => one.event.type === type);
+}
+
+/** The term of a leader is that of its member: no event names it. */
+function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
+  const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));
+  return leaders.sort((a, b) => b.term - a.term || a.sid - b.sid);
+}

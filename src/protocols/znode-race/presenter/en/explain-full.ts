@@ -1,0 +1,131 @@
+import { form, inOrder, list, plural, servers } from "../../../../locales/en/grammar.ts";
+import type { Words } from "../../../api/presenter.ts";
+import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
+import type { RaceFact } from "../../explain/facts.ts";
+
+/** What happens to the first partition, in order, each counted from the beginning of the step; servers to which the same happens in the same ms share a row. */
+export type Row =
+  | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
+  | { readonly kind: "late" | "reads"; readonly leader: number | null }
+  | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
+  /** `znodes`: how many went with it. */
+  | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
+
+/** What a language must provide. */
+export interface RaceWords {
+  readonly facts: Words<RaceFact>;
+  readonly decides: string;
+  /** Above the board: how they elect. */
+  readonly above: (partitions: number) => readonly string[];
+  readonly table: {
+    readonly head: readonly string[];
+    readonly row: (row: Row) => string;
+    readonly nothing: string;
+    readonly firstPartition: (path: string) => string;
+    readonly allPartitions: (partitions: number) => string;
+    readonly numbersHead: readonly string[];
+    readonly numbers: Readonly<Record<"fired" | "held" | "tried" | "refused" | "messages" | "won" | "views", string>>;
+  };
+}
+
+const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
+
+/** What is said of a race, in English. */
+export const en: RaceWords = {
+  facts: {
+    ...sessions,
+    leads({ leader, tried, partitions, led }) {
+      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in all`;
+      if (tried === 0) return `S${leader} ${what}: its znode was never lost.`;
+      if (tried === 1) return `S${leader} ${what}: it alone tried to create the znode.`;
+      return `S${leader} ${what}: of ${tried} servers that raced for the znode its request was the first to reach ZooKeeper. That is chance; another seed may have another winner.`;
+    },
+    nobody: ({ down }) =>
+      down
+        ? "Nobody leads: every server is down."
+        : "Nobody leads: no server that is up and reaches ZooKeeper has the znode.",
+    herd({ fired, partitions, woken, before, after }) {
+      const product =
+        partitions === 1 ? "" : `, ${plural(partitions, "partition")} times ${plural(woken.length, "replica")}`;
+      const again =
+        before === after
+          ? `; ${after} are held again`
+          : `; of ${before} watches held before, ${after} are held at the end`;
+      return `The herd: ${watches(fired)} fired${product}, and woke ${servers(woken)}${again}.`;
+    },
+    race({ order, winner }) {
+      if (order.length === 1)
+        return `${inOrder(order)} alone tried to create /partition-1/leader${winner === null ? ", in vain" : ", and did"}.`;
+      const won =
+        winner === null
+          ? "it was there already: all got NodeExists"
+          : `S${winner} was first, every other got NodeExists and set a watch`;
+      return `The race for /partition-1/leader: requests arrived in the order ${inOrder(order)}; ${won}.`;
+    },
+    "own-znode": ({ sid }) =>
+      `S${sid} reads its own name in the znode, left over from its earlier session, and takes itself for the leader.`,
+    spread({ won, tried, refused }) {
+      if (won.length === 0) return `All partitions together: ${tried} creates were tried, all in vain.`;
+      const shares = won.map(([sid, partitions]) => `S${sid} won ${partitions}`);
+      return `All partitions together: ${tried} creates were tried, ${refused} of them in vain; ${list(shares)}.`;
+    },
+    views({ first, last, ms, worst, partitions }) {
+      const most = partitions === 1 || worst === ms ? "" : ` (up to ${worst} ms for other partitions)`;
+      return `Views differed for ${ms} ms${most}: from when S${first} knew that it leads until S${last} had read it.`;
+    },
+    load: ({ messages, held, replicas, partitions }) =>
+      `What that cost: ${messages} messages, and ${watches(held)} held, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
+    choice: () =>
+      "ZooKeeper's own recipe for leader election avoids the herd: each watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
+    kafka: () =>
+      "An early design of Kafka's replication let the replicas of each partition race like this. What was released has one controller choose the leaders of all partitions (--protocol kafka-controller); today that is KRaft, without ZooKeeper.",
+  },
+  above: (partitions) => [
+    "Who creates the znode in ZooKeeper leads, while its session lasts; all others watch it.",
+    ...(partitions === 1 ? [] : [`Each of ${partitions} partitions has such a znode; shown is the first one's.`]),
+  ],
+  decides: "the first to create the znode",
+  table: {
+    head: ["after", "server", "what happens"],
+    row(row) {
+      switch (row.kind) {
+        case "crash":
+          return "crashes";
+        case "connects":
+          return "opens a session";
+        case "breaks":
+          return `connection of S${row.of} breaks: ${watches(row.dropped)} gone, session stays`;
+        case "expires":
+          if (row.znodes === 0) return `session of S${row.of} expires`;
+          return `session of S${row.of} expires, its ${form(row.znodes, "znode goes", "znodes go")}`;
+        case "fires":
+          return "watch fires";
+        case "first":
+          return "creates the znode";
+        case "late":
+          return row.leader === null ? "too late: NodeExists" : `too late: NodeExists, S${row.leader} has it`;
+        case "leads":
+          return "leads";
+        case "reads":
+          return row.leader === null ? "reads that nobody leads" : `reads that S${row.leader} leads`;
+        case "learns":
+          return "learns that its session is over";
+        case "watches":
+          return "sets a watch";
+      }
+    },
+    nothing: "Nothing changed.",
+    firstPartition: (path) => `Partition 1: ${path}`,
+    allPartitions: (partitions) => `All ${partitions} partitions`,
+    numbersHead: ["count", ""],
+    numbers: {
+      fired: "watches fired",
+      held: "watches held",
+      tried: "creates tried",
+      refused: "of them NodeExists",
+      messages: "messages",
+      won: "won by server",
+      views: "views differed for up to",
+    },
+  },
+};

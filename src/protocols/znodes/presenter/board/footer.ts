@@ -1,0 +1,24 @@
+/** Why it came so, below a board: some sentences of the short explanation. */
+import type { Block } from "../../../../render/blocks.ts";
+import type { Fact, ProtocolExplanation, ShortWords } from "../../../api/presenter.ts";
+
+/**
+ * Sentences for some of the facts, a line each.
+ *
+ * @param steps the numbers of the steps that are told of
+ */
+export function sentencesBelow<F extends Fact>(
+  { parts }: ProtocolExplanation<F>,
+  words: ShortWords<F>,
+  isTold: (fact: F) => boolean,
+  steps: readonly number[],
+): Block[] {
+  const told = new Set<string>();
+  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const say = words as Readonly<
+    Record<string, ((fact: F, isNew: (rule: string) => boolean) => string | undefined) | undefined>
+  >;
+  const facts = parts.flatMap((part, at) => (steps.includes(at + 1) ? part.told.map(({ fact }) => fact) : []));
+  const texts = facts.filter(isTold).map((fact) => say[fact.kind]?.(fact, isNew));
+  return [...new Set(texts)].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }]));
+}

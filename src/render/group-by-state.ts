@@ -1,0 +1,11 @@
+import type { ByState } from "../locales/en/tables.ts";
+import type { ServerState } from "../trace/format/events.ts";
+
+/** Sids by state, leaders first. */
+export function byState(states: ReadonlyMap<number, ServerState>): ByState {
+  const order: readonly ServerState[] = ["LEADING", "FOLLOWING", "OBSERVING", "LOOKING", "DOWN"];
+  const sidsIn = (state: ServerState) => [...states].filter(([, is]) => is === state).map(([sid]) => sid);
+  return order
+    .map((state) => ({ state, sids: sidsIn(state).sort((a, b) => a - b) }))
+    .filter(({ sids }) => sids.length > 0);
+}

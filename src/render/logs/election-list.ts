@@ -1,0 +1,172 @@
+import { safeJson } from "../../errors/quote.ts";
+import type { LogMessages } from "../../locales/en/logs.ts";
+import type { Messages } from "../../locales/index.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import { clean } from "../../text/sanitize.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { Cell } from "../blocks.ts";
+import { csvLine } from "../csv.ts";
+import { blocksToMarkdown } from "../markdown.ts";
+import { widthOf, wrapCell } from "../width.ts";
+
+/** Widths of the columns where not all rows are known yet. */
+const usual = [3, 23, 45, 36, 8];
+
+/**
+ * The elections of some logs, a line each, below the names of the columns.
+ *
+ * @param width of the terminal, where cells are broken that do not fit
+ */
+export function electionList(
+  elections: readonly ElectionSummary[],
+  words: LogMessages,
+  messages: Messages,
+  width?: number,
+): string {
+  return table([namesOf(words), ...summedRows(elections, words, messages)], width);
+}
+
+/** The same to paste into a page. */
+export function electionListMarkdown(
+  elections: readonly ElectionSummary[],
+  words: LogMessages,
+  messages: Messages,
+): string {
+  const rows = summedRows(elections, words, messages).map((row) => row.map((text): Cell => [{ text }]));
+  return blocksToMarkdown([{ kind: "table", table: { head: namesOf(words), rows, flexible: undefined } }]);
+}
+
+/** The same for a spreadsheet: every election, and columns that are called the same in every language. */
+export function electionListCsv(elections: readonly ElectionSummary[], words: LogMessages, messages: Messages): string {
+  const rows = elections.map((election) => cellsOf(election, words, messages));
+  const names: (keyof LogMessages["columns"])[] = ["number", "when", "looking", "outcome", "took"];
+  return [names, ...rows].map((row) => `${csvLine(row)}\r\n`).join("");
+}
+
+function namesOf({ columns: { number, when, looking, outcome, took } }: LogMessages): string[] {
+  return [number, when, looking, outcome, took];
+}
+
+function summedRows(elections: readonly ElectionSummary[], words: LogMessages, messages: Messages): string[][] {
+  return summedUp(
+    elections.map((election) => cellsOf(election, words, messages)),
+    words,
+  );
+}
+
+/** So many rows in a row that tell the same are told one by one. */
+const mostAlike = 10;
+
+/** Of many rows that differ in nothing but when it was, the first, how many more there are, and the last. */
+function summedUp(rows: readonly string[][], words: LogMessages): string[][] {
+  const runs: string[][][] = [];
+  for (const row of rows) {
+    const run = runs.at(-1);
+    const [, , looking, outcome] = run?.[0] ?? [];
+    if (run && looking === row[2] && outcome === row[3]) run.push(row);
+    else runs.push([row]);
+  }
+  return runs.flatMap((run) => {
+    if (run.length <= mostAlike) return run;
+    return [run[0] ?? [], ["…", "", words.alike(run.length - 2), "", ""], run.at(-1) ?? []];
+  });
+}
+
+/** The row of one election, while others may follow; the first below the names of the columns. */
+export function electionRow(
+  election: ElectionSummary,
+  isFirst: boolean,
+  words: LogMessages,
+  messages: Messages,
+  width?: number,
+): string {
+  const row = cellsOf(election, words, messages);
+  return table(isFirst ? [namesOf(words), row] : [row], width, usual);
+}
+
+function cellsOf(election: ElectionSummary, words: LogMessages, messages: Messages): string[] {
+  return [
+    String(election.number),
+    clean(election.start.at),
+    lookingText(election, words, messages),
+    outcomeText(election, words),
+    tookText(election, words),
+  ];
+}
+
+/** @param fixed widths of the columns; without them as wide as their cells */
+function table(rows: readonly (readonly string[])[], width?: number, fixed?: readonly number[]): string {
+  const natural =
+    fixed ?? (rows[0] ?? []).map((_, at) => rows.reduce((most, row) => Math.max(most, widthOf(row[at] ?? "")), 0));
+  const widths = width === undefined ? natural : fitted(natural, width);
+  const padded = (text: string, column: number) =>
+    text + " ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(text)));
+  return rows
+    .flatMap((row) => {
+      const cells = row.map((text, at) => (width === undefined ? [text] : wrapCell(text, widths[at] ?? 0)));
+      const lines = Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) => line);
+      return lines.map((line) => cells.map((cell) => cell[line] ?? ""));
+    })
+    .map((row) => `${row.map(padded).join("  ").trimEnd()}\n`)
+    .join("");
+}
+
+/** Who looked and what came of it share what the other columns leave. */
+function fitted(
+  [number = 0, when = 0, looking = 0, outcome = 0, took = 0]: readonly number[],
+  width: number,
+): number[] {
+  const room = Math.max(width - number - when - took - 8, 20);
+  const half = Math.floor(room / 2);
+  const least = Math.min(looking, Math.max(half, room - outcome));
+  return [number, when, least, Math.min(outcome, room - least), took];
+}
+
+function lookingText({ looking }: ElectionSummary, words: LogMessages, messages: Messages): string {
+  const said = ({ reason, detail = "" }: (typeof looking)[number]) => (reason === "left" ? clean(detail) : "");
+  const groups = groupBy(looking, (one) => `${one.reason} ${said(one)}`);
+  return groups
+    .map((group) => {
+      const sids = group.map(({ sid }) => sid);
+      return words.why(sids, messages.because(group[0].reason, [0, 0], said(group[0])));
+    })
+    .join(words.between);
+}
+
+function outcomeText({ outcome, end }: ElectionSummary, words: LogMessages): string {
+  switch (outcome.kind) {
+    case "elected":
+      if (outcome.rivals) return words.severalLead([outcome.leader, ...outcome.rivals]);
+      return words.elected(outcome.leader, outcome.supporters);
+    case "handed-over":
+      return words.handedOver(outcome.leader);
+    case "joined":
+      return words.joined(outcome.sids, outcome.leader);
+    case "unknown":
+      return words.unknownLeader(outcome.sids);
+    case "none":
+      return end ? words.none : words.goesOn;
+  }
+}
+
+function tookText({ start, decided, end: last }: ElectionSummary, words: LogMessages): string {
+  const end = decided ?? last;
+  return end ? words.seconds(((end.ms - start.ms) / 1000).toFixed(3)) : "";
+}
+
+/** The elections of some logs as one document. */
+export interface ElectionsDocument {
+  readonly type: "elections";
+  readonly version: 1;
+  readonly elections: readonly ElectionSummary[];
+}
+
+/**
+ * The same as data; times in ms are since 1970 in UTC.
+ *
+ * @param isBare the list alone, to which nothing can be added
+ */
+export function electionListJson(elections: readonly ElectionSummary[], isBare: boolean): string {
+  const document: ElectionsDocument = { type: "elections", version: 1, elections };
+  return `${safeJson(JSON.stringify(isBare ? elections : document, undefined, 2))}\n`;
+}

@@ -1,0 +1,286 @@
+/** The command line's flags that make a cluster description, or change one. */
+import { InputError, type Place, type PlacedFault } from "../../errors/input-error.ts";
+import { summary } from "../../errors/quote.ts";
+import { epochOf, parseZxid } from "../../zxid.ts";
+import type { Description, Path, PodOrder } from "../model/description.ts";
+import { maxServers } from "../model/limits.ts";
+import { letteredAmong } from "../model/server-names.ts";
+import { isMapping } from "../schema/builders.ts";
+import { startsIn } from "../values/pod-start-order.ts";
+import { withoutPairs } from "../values/zxid-pairs.ts";
+import {
+  type FlagValues,
+  parseFlags,
+  type ScenarioFlags,
+  type StepFlag,
+  type StepValue,
+  stepFlags,
+  withPlainSigns,
+} from "./parse-flags.ts";
+
+export { type ScenarioFlags, type StepFlag, stepFlags };
+
+type Data = Record<string, unknown>;
+
+/** A server, and its index in the servers of the file that it comes from. */
+interface Entry {
+  server: unknown;
+  from?: number;
+}
+
+/**
+ * `base` changed by the flags, or a description made of the flags alone. What the flags did not give keeps its place
+ * in the file. A flag that changes who can win drops the file's `expect`, `title` and `source`: they speak of
+ * another scenario.
+ *
+ * @throws {InputError} for a malformed flag, or when nothing says which servers there are
+ */
+export function applyFlags(base: Description | undefined, flags: ScenarioFlags): Description {
+  const parsed = parseFlags(flags);
+  const servers = base ? parsed.servers : (parsed.servers ?? serversIn(parsed));
+  if (!base && !servers) throw new InputError([{ fault: ["noServers"] }]);
+  const values = { ...parsed, ...(servers && { servers }) };
+  if (base && !isMapping(base.data)) return base;
+
+  const written: Data = isMapping(base?.data) ? base.data : {};
+  const data: Data = { ...written };
+  // Other zxids are another history, of which the file does not say what is committed.
+  if (values.zxid) delete data.committed;
+  if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
+  const entries = chooseServers(written.servers, values.servers);
+  const faults: PlacedFault[] = [...(base?.faults ?? [])];
+  if (entries) data.servers = setFields(entries, values, written.epoch, faults);
+  else if (values.servers) data.servers = values.servers[0];
+  const isOrdered = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
+  const pods = isOrdered ? base?.pods : undefined;
+  const standing = base?.implied?.includes("steps") ? written.steps : undefined;
+  const steps = setInitialLeader(data, values, base?.pods ? setPods(data, pods, base.off) : standing);
+  setNetwork(data, values);
+  return {
+    data,
+    faults,
+    ...(base?.implied && { implied: base.implied }),
+    ...(base?.toldAs && { toldAs: base.toldAs }),
+    ...(base?.votesAs && { votesAs: base.votesAs }),
+    ...(base?.unread && { unread: base.unread }),
+    ...(base?.lettered && { lettered: base.lettered }),
+    ...(flags.servers !== undefined && letteredAmong(withPlainSigns(flags.servers).split(/\s*,\s*/))),
+    ...(base?.isTable && !values.servers && { isTable: true }),
+    ...(pods && { pods }),
+    ...(isOrdered &&
+      !values.servers && {
+        ...(base?.off && { off: base.off }),
+        ...(base?.elsewhere && { elsewhere: base.elsewhere }),
+      }),
+    ...(base?.unsimulated && { unsimulated: base.unsimulated }),
+    place: (path, key) => flagPlace(values, steps, path, entries) ?? basePlace(base, path, key, entries),
+  };
+}
+
+/** The servers that flags name all the same where nothing says which there are: one a value, all that start, or all sides. */
+function serversIn({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
+  const count = Math.max(zxid.length, epoch.length);
+  if (count > 1) return [count];
+  const named = steps.filter(({ flag }) => flag === "start" || flag === "partition").flatMap(({ given }) => given);
+  const sids = new Set((named as (number | number[])[][]).flat(2));
+  // Of others, as S1 beside 2 and 3, it is not known whether they belong to it.
+  return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
+}
+
+/** Has the servers that there are now start as pods do; where flags say how they start, as nothing was said. */
+function setPods(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
+  delete data.leader;
+  delete data.steps;
+  const { leader, steps } = pods
+    ? startsIn(
+        pods,
+        sidsIn(data.servers).filter((sid) => !off.includes(sid)),
+      )
+    : {};
+  if (leader !== undefined) data.leader = leader;
+  return steps;
+}
+
+function changesOutcome({ servers, zxid, epoch, observers, leader, steps, loss }: FlagValues): boolean {
+  return [servers, zxid, epoch, observers, leader, steps, loss].some((value) => value !== undefined);
+}
+
+/** The servers that the flag names, as the file has them or new; those of the file when there is no flag. */
+function chooseServers(written: unknown, flag: number[] | undefined): Entry[] | undefined {
+  const inFile: Entry[] | undefined = Array.isArray(written)
+    ? written.map((server, from) => ({ server, from }))
+    : count(written)?.map((sid) => ({ server: { sid } }));
+  if (!flag) return inFile;
+  const sids = flag.length === 1 ? count(flag[0]) : flag;
+  const bySid = new Map(inFile?.map((entry) => [isMapping(entry.server) ? entry.server.sid : undefined, entry]));
+  return sids?.map((sid) => bySid.get(sid) ?? { server: { sid } });
+}
+
+/** Sids 1 to n, when n is a number of servers. */
+function count(n: unknown): number[] | undefined {
+  const valid = typeof n === "number" && Number.isInteger(n) && n >= 1 && n <= maxServers;
+  return valid ? Array.from({ length: n }, (_, index) => index + 1) : undefined;
+}
+
+/** The servers with the zxids and epochs of the flags; `epoch` is that of servers which have none of their own. */
+function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown, faults: PlacedFault[]): unknown[] {
+  let servers = withObservers(entries, values.observers, faults);
+  for (const field of ["zxid", "epoch"] as const) {
+    const given: unknown[] | undefined = values[field];
+    if (!given) continue;
+    if (given.length !== 1 && given.length !== servers.length) {
+      const sids = servers.map((server) => (isMapping(server) ? Number(server.sid) : Number.NaN));
+      faults.push({ path: `--${field}`, fault: ["valueCount", given.length, servers.length, summary(sids)] });
+      continue;
+    }
+    servers = servers.map((server, index) =>
+      isMapping(server) ? withField(server, field, given.length === 1 ? given[0] : given[index]) : server,
+    );
+  }
+  if (!values.zxid && !values.epoch) return servers;
+  const known = servers.every(isMapping) ? withoutPairs(servers) : servers;
+  return known.map((server) => (isMapping(server) ? withoutOldPromise(server, epoch) : server));
+}
+
+/** The servers as they are written, those of the flag as observers: these count in no group. */
+function withObservers(entries: readonly Entry[], sids: readonly number[] = [], faults: PlacedFault[]): unknown[] {
+  const known = entries.flatMap(({ server }) => (isMapping(server) ? Number(server.sid) : []));
+  for (const sid of sids) {
+    if (!known.includes(sid)) faults.push({ path: "--observers", fault: ["noServer", sid, summary(known)] });
+  }
+  return entries.map(({ server }) => {
+    if (!isMapping(server) || !sids.some((sid) => sid === server.sid)) return server;
+    const { weight, group, ...others } = server;
+    return { ...others, role: "observer" };
+  });
+}
+
+/** Another zxid is another history: what the file says of the one before is left out. */
+function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
+  if (field === "epoch") return { ...server, epoch: value };
+  const { log, snapshot, ...others } = server;
+  return { ...others, zxid: value };
+}
+
+/** The server, without an accepted epoch that its epoch has left behind. */
+function withoutOldPromise(server: Data, defaultEpoch: unknown): Data {
+  const { acceptedEpoch, ...others } = server;
+  const zxid = parseZxid(server.zxid ?? 0);
+  const epoch = server.epoch ?? defaultEpoch ?? (typeof zxid === "bigint" ? epochOf(zxid) : 0);
+  return typeof acceptedEpoch === "number" && acceptedEpoch < Number(epoch) ? others : server;
+}
+
+/**
+ * Sets leader and steps, and returns the steps that flags make: they take the place of the file's.
+ *
+ * @param standing steps that stand for who is down in the file, which goes on holding
+ * @returns undefined in place of these
+ */
+function setInitialLeader(
+  data: Data,
+  { leader, steps: values = [] }: FlagValues,
+  standing: unknown,
+): readonly (MadeStep | undefined)[] {
+  const steps = stepsOf(values);
+  const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
+  const hadLeader = typeof data.leader === "number";
+  if (leader !== undefined) data.leader = leader;
+  // Who is started cannot have led: the flag, being the later word, wins over the file.
+  else if (isStarted(data.leader)) delete data.leader;
+  const down = downUnder(data, standing, hadLeader);
+  // Where the network is split before anything else happens, the servers start cut off from each other.
+  const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
+  if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
+    const starts = down.length > 0 ? down : [{ start: sidsIn(data.servers) }];
+    steps.splice(1, 0, ...starts.map((step) => ({ flag: "partition", step }) as const));
+  }
+  const before = steps.some(({ step }) => "start" in step) ? [] : down;
+  if (steps.length + before.length > 0) data.steps = [...before, ...steps.map(({ step }) => step)];
+  else if (standing) delete data.steps;
+  return [...before.map(() => undefined), ...steps];
+}
+
+/**
+ * The steps by which those servers are down, or look for the leader; under one that only a flag names, who has not started
+ * has failed.
+ */
+function downUnder({ leader, servers }: Data, standing: unknown, hadLeader: boolean): readonly Data[] {
+  const steps = Array.isArray(standing) ? standing.filter(isMapping) : [];
+  const start = steps.find((step) => Array.isArray(step.start))?.start;
+  if (typeof leader !== "number" || !Array.isArray(start)) return steps;
+  // Who looks beside a leader does not when it leads itself.
+  if (hadLeader) {
+    const others = start.filter((sid) => sid !== leader);
+    return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));
+  }
+  return [{ fail: sidsIn(servers).filter((sid) => !start.includes(sid)) }];
+}
+
+function sidsIn(servers: unknown): unknown[] {
+  return Array.isArray(servers) ? servers.map((server) => (isMapping(server) ? server.sid : undefined)) : [];
+}
+
+/** A step, and the flag that makes it. */
+interface MadeStep {
+  readonly flag: StepFlag["flag"];
+  readonly step: Data;
+}
+
+/** The steps that the flags make: in the order of the flags, but who fails has started before. */
+function stepsOf(values: readonly StepValue[]): MadeStep[] {
+  const firstFailure = values.findIndex(({ flag }) => flag === "fail");
+  const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
+  const others = values.filter((value) => !late.includes(value));
+  const ordered = late.length === 0 ? values : others.toSpliced(firstFailure, 0, ...late);
+  return ordered.flatMap(({ flag, given }) => given.map((argument) => ({ flag, step: { [flag]: argument } })));
+}
+
+function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
+  const given = Object.entries({ latency, loss, seed }).filter(([, value]) => value !== undefined);
+  const written = data.network ?? {};
+  if (given.length > 0 && isMapping(written)) data.network = { ...written, ...Object.fromEntries(given) };
+}
+
+/** The flag that gave what is at `path`, if one did. */
+function flagPlace(
+  values: FlagValues,
+  steps: readonly (MadeStep | undefined)[],
+  path: Path,
+  entries: readonly Entry[] | undefined,
+): Place | undefined {
+  const flag = (name: keyof FlagValues) => (values[name] === undefined ? undefined : { path: `--${name}` });
+  const [field, index, part] = path;
+  switch (field) {
+    case "servers": {
+      if (part === "role") return flag("observers") ?? serverPlace();
+      if (part === "zxid" || part === "epoch") return flag(part) ?? serverPlace();
+      return serverPlace();
+    }
+    case "steps": {
+      const { flag: name } = steps[typeof index === "number" ? index : 0] ?? {};
+      return name && { path: `--${name}` };
+    }
+    case "network":
+      return index === "latency" || index === "loss" || index === "seed" ? flag(index) : undefined;
+    default:
+      return field === "leader" ? flag(field) : undefined;
+  }
+
+  function serverPlace(): Place | undefined {
+    const fromFile = typeof index === "number" && entries?.[index]?.from !== undefined;
+    return fromFile ? undefined : flag("servers");
+  }
+}
+
+/** Where the file has what is at `path`, its servers counted as they stand there. */
+function basePlace(
+  base: Description | undefined,
+  path: Path,
+  key: string | undefined,
+  entries: readonly Entry[] | undefined,
+): Place {
+  if (!base) return {};
+  const [field, index, ...rest] = path;
+  const from = field === "servers" && typeof index === "number" ? entries?.[index]?.from : undefined;
+  return base.place(from === undefined ? path : ["servers", from, ...rest], key);
+}

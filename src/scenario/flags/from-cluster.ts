@@ -1,0 +1,68 @@
+/** The way back from a cluster to the flags of the command line. */
+import { epochOf, shortZxid } from "../../zxid.ts";
+import type { Cluster, Step } from "../model/cluster.ts";
+import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
+
+/**
+ * Flags that say of the cluster what flags can say: its servers with their zxids, epochs and roles, the leader at the start, and
+ * who starts, fails and is cut off. What else it has they leave out. Undefined where a step, or a single link, has no flag.
+ */
+export function flagsFor({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
+  const sids = servers.map(({ sid }) => sid);
+  const isCounted = sids.every((sid, index) => sid === index + 1);
+  const hasOwnEpochs = servers.some(({ zxid, epoch }) => epoch !== epochOf(zxid));
+  const observers = servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : []));
+  const made = stepFlags(leader === null ? withoutFullStart(steps, sids) : steps);
+  const { latency, loss, seed, slow, cut } = network;
+  if (slow || cut) return undefined;
+  return (
+    made && {
+      servers: isCounted ? String(sids.length) : sids.join(","),
+      ...(servers.some(({ zxid }) => zxid !== 0n) && { zxid: oneOrAll(servers.map(({ zxid }) => shortZxid(zxid))) }),
+      ...(hasOwnEpochs && { epoch: oneOrAll(servers.map(({ epoch }) => String(epoch))) }),
+      ...(observers.length > 0 && { observers: observers.join(",") }),
+      ...(leader !== null && { leader: String(leader) }),
+      ...((latency.min !== 1 || latency.max !== 1) && { latency: `${latency.min}-${latency.max}` }),
+      ...(loss > 0 && { loss: String(loss) }),
+      ...(seed !== 1 && { seed: String(seed) }),
+      ...(made.length > 0 && { steps: made }),
+    }
+  );
+}
+
+/** Servers that all start at once need no flag. */
+function withoutFullStart(steps: readonly Step[], sids: readonly number[]): readonly Step[] {
+  const [first, ...others] = steps;
+  const isFull = first?.action.kind === "start" && sids.every((sid) => startsNow(first, sid));
+  return isFull ? others : steps;
+}
+
+function startsNow({ action }: Step, sid: number): boolean {
+  return action.kind === "start" && action.sids.includes(sid);
+}
+
+/** A flag for each step; starts one after another share one. */
+function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
+  const flags: StepFlag[] = [];
+  for (const { action, forMs } of steps) {
+    const last = flags.at(-1);
+    if (forMs !== undefined || (action.kind === "fail" && action.at)) return undefined;
+    if (action.kind === "start") {
+      const text = action.sids.join("+");
+      if (last?.flag === "start") flags.splice(-1, 1, { flag: "start", text: `${last.text},${text}` });
+      else flags.push({ flag: "start", text });
+    } else if (action.kind === "partition") {
+      flags.push({ flag: "partition", text: action.groups.map((group) => group.join(",")).join("/") });
+    } else if (action.kind === "heal") flags.push({ flag: "heal", text: "" });
+    else if (action.kind === "write" && !action.reach) flags.push({ flag: "write", text: String(action.count) });
+    else if ("sids" in action) flags.push({ flag: action.kind, text: action.sids.join(",") });
+    else return undefined;
+  }
+  const isOnce = (flag: StepFlag["flag"]) => flags.filter((one) => one.flag === flag).length <= 1;
+  return isOnce("start") && isOnce("partition") ? flags : undefined;
+}
+
+function oneOrAll(values: readonly string[]): string {
+  const [first = ""] = values;
+  return values.every((value) => value === first) ? first : values.join(",");
+}

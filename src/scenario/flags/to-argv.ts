@@ -1,0 +1,18 @@
+import type { ScenarioFlags } from "./parse-flags.ts";
+
+/** What `--protocol` and `--set` say. */
+interface ProtocolFlags {
+  readonly protocol?: string | undefined;
+  readonly set?: readonly string[] | undefined;
+}
+
+/** Flags as the words of a command line that give them again. */
+export function argumentsOf(flags: ScenarioFlags, { protocol, set = [] }: ProtocolFlags): string[] {
+  const { steps = [], ...others } = flags;
+  return [
+    ...Object.entries(others).flatMap(([name, text]) => (text === undefined ? [] : [`--${name}`, text])),
+    ...steps.flatMap(({ flag, text }) => (flag === "heal" ? ["--heal"] : [`--${flag}`, text])),
+    ...(protocol === undefined ? [] : ["--protocol", protocol]),
+    ...set.flatMap((text) => ["--set", text]),
+  ];
+}

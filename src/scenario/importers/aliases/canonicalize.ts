@@ -1,0 +1,60 @@
+/** Descriptions as people write them, brought into the form that the schema has. */
+
+import type { Description, Path } from "../../model/description.ts";
+import { sameRelease } from "../../model/release.ts";
+import { isMapping } from "../../schema/builders.ts";
+import { cellValue } from "../../values/field-names.ts";
+import { withNumbers } from "../../values/units.ts";
+import { withNames } from "./chinese-fields.ts";
+import { isServer, serversIn } from "./server-aliases.ts";
+import { stepAlone, stepsBefore, usualSteps } from "./step-aliases.ts";
+
+type Data = Record<string, unknown>;
+
+/**
+ * The same description with its servers as a list of objects: they may be all there is, sids alone, or stand each under its
+ * sid, and their fields may have the names of columns. Numbers may be texts that name a server or a unit. What is in no such form
+ * stays as it is, for the schema to turn away.
+ */
+export function inOneForm(as: Description): Description {
+  const description = withNames(as);
+  const { data: written } = description;
+  const isBare = Array.isArray(written) && written.some(isServer);
+  const all = isBare ? { servers: written } : written;
+  if (!isMapping(all)) return description;
+  const alone = stepAlone(all);
+  const data = alone === undefined ? all : withStep(all, alone);
+  const { pathOf, unread, lettered, steps: standing, ...said } = serversIn(data);
+  const steps = usualSteps(data["steps"]);
+  const made: Data = { ...data, ...("steps" in data ? { steps } : standing && { steps: standing }), ...said };
+  for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
+    if (field in made) made[field] = withNumbers(field, made[field]);
+  }
+  const before = "steps" in data ? stepsBefore(made["steps"], standing) : [];
+  if (before.length > 0) made["steps"] = [...before, ...(made["steps"] as readonly unknown[])];
+  if (typeof made["epoch"] === "string") made["epoch"] = cellValue("epoch", made["epoch"]);
+  if ("release" in made) made["release"] = sameRelease(made["release"]);
+  return {
+    ...description,
+    data: made,
+    ...(unread && { unread }),
+    ...(lettered && { lettered }),
+    ...(standing && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    place: (path, key) => {
+      const [first, index, ...rest] = path;
+      if (first === "steps" && typeof index === "number" && before.length > 0) {
+        const at = index - before.length;
+        return description.place(at < 0 ? ["servers"] : alone === undefined ? ["steps", at, ...rest] : rest, key);
+      }
+      if (alone !== undefined && first === "steps") return description.place(rest, key);
+      const inList: Path =
+        first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
+      return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);
+    },
+  };
+}
+
+function withStep(all: Data, name: string): Data {
+  const { [name]: given, ...data } = all;
+  return { ...data, steps: [{ [name]: given }] };
+}

@@ -1,0 +1,85 @@
+/** Fields and steps of a description by their Chinese names; those of a server are called as in tables. */
+import type { Description } from "../../model/description.ts";
+import { isMapping } from "../../schema/builders.ts";
+
+type Data = Readonly<Record<string, unknown>>;
+
+/** What may be meant by two is not here, as 恢复. */
+const names: Readonly<Record<string, string>> = {
+  title: "标题 標題",
+  servers: "服务器 伺服器 服务器列表 节点 節點 节点列表",
+  epoch: "纪元 紀元",
+  leader: "领导者 領導者 主节点 主節點",
+  steps: "步骤 步驟",
+  start: "启动 啟動",
+  fail: "宕机 当机 當機 故障 崩溃 崩潰 挂掉",
+  restart: "重启 重啟 重新启动",
+  pause: "暂停 暫停",
+  partition: "分区 分區 网络分区",
+  heal: "网络恢复 網路恢復",
+  write: "写入 寫入",
+  wait: "等待",
+  network: "网络 網路",
+  latency: "延迟 延遲",
+  loss: "丢包率 丟包率",
+  expect: "预期 預期",
+};
+const meant = new Map(
+  Object.entries(names).flatMap(([name, all]) => all.split(" ").map((one) => [one, name] as const)),
+);
+
+/** All of them, by which a text is known to be a description. */
+export const chineseNames: readonly string[] = [...meant.keys()];
+
+/** The name of the schema; any other name as it is. */
+function nameMeant(name: string): string {
+  return meant.get(name) ?? name;
+}
+
+/** The same description with the names of the schema; the places in it stay those that were written. */
+export function withNames(description: Description): Description {
+  const { data: written } = description;
+  if (!isMapping(written)) return description;
+  const data = renamed(written);
+  const { steps } = data;
+  const list = isMapping(steps) ? [steps] : steps;
+  if (Array.isArray(list)) data["steps"] = list.map((step) => (isMapping(step) ? renamed(step) : inWords(step)));
+  for (const field of ["expect", "network"]) {
+    const value = data[field];
+    if (isMapping(value)) data[field] = renamed(value);
+  }
+  return {
+    ...description,
+    data,
+    place: (path, key) => {
+      let at: unknown = written;
+      const nameIn = (part: string | number) =>
+        isMapping(at) && typeof part === "string" ? writtenIn(at, part) : part;
+      const parts = path.map((part) => {
+        const name = nameIn(part);
+        at = isMapping(at) || Array.isArray(at) ? (at as Record<string | number, unknown>)[name] : undefined;
+        return name;
+      });
+      return description.place(parts, key === undefined ? undefined : String(nameIn(key)));
+    },
+  };
+}
+
+/** `宕机 3,5`, as a flag with what it is given. */
+function inWords(step: unknown): unknown {
+  return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => nameMeant(word.trim())) : step;
+}
+
+function renamed(object: Data): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(object).map(([name, value]) => {
+      const other = nameMeant(name);
+      // Beside the name itself it is one too many.
+      return [other !== name && Object.hasOwn(object, other) ? name : other, value];
+    }),
+  );
+}
+
+function writtenIn(object: Data, name: string): string {
+  return Object.hasOwn(object, name) ? name : (Object.keys(object).find((one) => nameMeant(one) === name) ?? name);
+}

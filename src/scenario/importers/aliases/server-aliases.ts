@@ -1,0 +1,159 @@
+/** Servers as people write them: by their sids or names, and with fields that are called as in tables. */
+import type { Path } from "../../model/description.ts";
+import { letteredAmong, type NamedServer } from "../../model/server-names.ts";
+import { answerOf } from "../../model/server-states.ts";
+import { isMapping } from "../../schema/builders.ts";
+import { cellValue, columnOf, remarks } from "../../values/field-names.ts";
+import { describeTold, isQuestion, type Said, tellServer } from "../../values/server-fields.ts";
+
+type Data = Readonly<Record<string, unknown>>;
+
+interface Servers {
+  readonly servers?: unknown;
+  /** Where the servers say who leads, and the description does not. */
+  readonly leader?: unknown;
+  /** Where the servers say who is down, or looks for the leader. */
+  readonly steps?: readonly object[];
+  /** Fields that name a server beside its sid, or remark on it: nothing is taken from them. */
+  readonly unread?: readonly string[];
+  readonly lettered?: readonly NamedServer[];
+  /** The path, within what is written as `servers`, of what is at `rest` of one of them. */
+  readonly pathOf: (index: number, rest: Path) => Path;
+}
+
+/** The servers of a description as a list of objects, where they are in a usual form. */
+export function serversIn(data: Data): Servers {
+  const written = data["servers"];
+  const asWritten = (index: number, rest: Path) => [index, ...rest];
+  if (written === undefined) return { pathOf: asWritten };
+  const listed = Array.isArray(written)
+    ? listOf(written)
+    : isMapping(written)
+      ? bySid(Object.entries(written), [])
+      : undefined;
+  if (!listed)
+    return { servers: typeof written === "string" ? cellValue("epoch", written) : written, pathOf: asWritten };
+  const named = listed.servers.map((server) => (isMapping(server) ? usual(server, data) : undefined));
+  const told = named.flatMap((one) => (one ? [one.told] : []));
+  const { servers, ...others } = describeTold(told, typeof sidOf(data["leader"]) === "number");
+  const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
+  return {
+    ...others,
+    ...(unread.length > 0 && { unread }),
+    ...letteredAmong([
+      ...(Array.isArray(written) ? written : Object.keys(written as Data)),
+      ...named.map((one) => one?.name),
+    ]),
+    servers: listed.servers.map((server, at) => (named[at] ? servers[told.indexOf(named[at].told)] : server)),
+    pathOf: (index, [field, ...rest]) => {
+      const name = named[index]?.names.get(String(field)) ?? field;
+      return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
+    },
+  };
+}
+
+/** Whether it has a sid; where that is called otherwise, something else of a server as well. */
+export function isServer(value: unknown): boolean {
+  if (!isMapping(value)) return false;
+  const known = Object.keys(value).flatMap((name) => columnOf(name)?.column ?? []);
+  return "sid" in value || (known.includes("sid") && known.length > 1);
+}
+
+interface Listed extends Pick<Servers, "pathOf"> {
+  readonly servers: readonly unknown[];
+}
+
+function listOf(written: readonly unknown[]): Listed {
+  const sids = written.map(sidOf);
+  // A single number may be meant as how many.
+  const isBare = sids.length > 1 && !sids.includes(undefined);
+  if (isBare) return { servers: sids.map((sid) => ({ sid })), pathOf: (index) => [index] };
+  // `- zk1: { zxid: 8 }`
+  const entries = written.flatMap((one) =>
+    isMapping(one) && Object.keys(one).length === 1 ? Object.entries(one) : [],
+  );
+  const named =
+    entries.length === written.length
+      ? bySid(
+          entries,
+          written.map((_, index) => index),
+        )
+      : undefined;
+  if (named) return named;
+  if (!written.some(isMapping)) return { servers: written, pathOf: (index, rest) => [index, ...rest] };
+  // `[1, { sid: 2, zxid: 9 }, 3]`
+  return {
+    servers: written.map((server, index) => (sids[index] === undefined ? server : { sid: sids[index] })),
+    pathOf: (index, rest) => (sids[index] === undefined ? [index, ...rest] : [index]),
+  };
+}
+
+/**
+ * Each under its sid, with nothing, with its zxid, or with all that there is to say.
+ *
+ * @param places of the objects that hold one of them each; none where one object holds all
+ */
+function bySid(entries: readonly [string, unknown][], places: readonly number[]): Listed | undefined {
+  const isBySid = entries.every(
+    ([key, server]) => sidOf(key) !== undefined && !Array.isArray(server) && !(isMapping(server) && "sid" in server),
+  );
+  // `{5}` may be meant as how many.
+  const isCount = entries.length === 1 && entries[0]?.[1] === null;
+  // `{zk1: 1, zk2: 2}` may name their ids.
+  const isIds = entries.every(([key, server]) => sidOf(key) === server);
+  if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
+  // Beside zxids, nothing is one that is missing.
+  const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
+  const isAlone = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
+  return {
+    servers: entries.map(([key, server]) => ({
+      sid: sidOf(key),
+      ...(isAlone(server) ? { zxid: server } : (server as Data | null)),
+    })),
+    pathOf: (index, rest) => {
+      const [key, server] = entries[index] ?? [index];
+      return [...places.slice(index, index + 1), key, ...(isAlone(server) ? [] : rest)];
+    },
+  };
+}
+
+/** The sid that a number, or a name, stands for. */
+function sidOf(written: unknown): number | undefined {
+  const sid = typeof written === "string" ? cellValue("sid", written) : written;
+  return typeof sid === "number" ? sid : undefined;
+}
+
+/** By these an answer to ZooKeeper's `zabstate` is known. What else it has differs by version, and says nothing that the zxid does not. */
+const ofZabState = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
+
+/** A server with the names of the schema for its fields, and under each of these the name that was written. */
+function usual(server: Data, { leader }: Data) {
+  const names = new Map<string, string>();
+  const said: Said[] = [];
+  const others: Record<string, unknown> = {};
+  const unread: string[] = [];
+  const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...columnOf(name) }));
+  const isAnswer = fields.some(({ name }) => ofZabState.test(name)) && fields.some(({ column }) => column === "zxid");
+  for (const { name, value, column, rank = 0 } of fields) {
+    const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
+    const isNone =
+      (column === "counter" && (!("epoch" in server) || fields.some((one) => one.column === "zxid"))) ||
+      (isQuestion(column) && !answerOf(column, String(value ?? "?")));
+    if (column && isBest && !isNone) {
+      names.set(column, name);
+      said.push({ column, name, value });
+    } else if (isAnswer) {
+      // Nothing is lost.
+    } else if (remarks.test(name) || (column === "sid" && !isBest && typeof value === "string")) unread.push(name);
+    else others[name] = value;
+  }
+  const { server: plain, standing } = tellServer(said);
+  const isSaidElsewhere = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
+  const name = said.find(({ column }) => column === "sid")?.value;
+  if (!isSaidElsewhere) return { told: { server: { ...others, ...plain }, standing }, names, unread, name };
+  // What the description says itself cannot be said otherwise here.
+  const standings = said.filter(({ column }) => column === "role" || isQuestion(column));
+  const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
+  const told = { server: { ...others, ...plain, ...asWritten }, standing: {} };
+  return { told, names, unread, name };
+}

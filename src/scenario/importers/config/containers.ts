@@ -1,0 +1,126 @@
+/** The ensemble that containers are set up as: by a docker-compose file, or by Kubernetes manifests. */
+
+import { looksLikeCompose, readCompose } from "../../../deployment/compose.ts";
+import { serverOf } from "../../../deployment/image-entrypoints.ts";
+import { containersIn, type KubernetesObject, objectsIn } from "../../../deployment/kubernetes-objects.ts";
+import { hasKnownId, serversIn } from "../../../deployment/kubernetes-servers.ts";
+import { InputError, type PlacedFault } from "../../../errors/input-error.ts";
+import { fieldsOf } from "../../../parsers/plain-data.ts";
+import type { Property } from "../../../parsers/properties.ts";
+import { readYaml } from "../../../parsers/yaml.ts";
+import { positionAt } from "../../../text/lines.ts";
+import { type Description, type PodOrder, placeOfPath } from "../../model/description.ts";
+import { podOrderOf, startedIn } from "../../values/pod-start-order.ts";
+import { type ContainerEnsemble, ensembleOf, isNamed, type Told } from "./match-containers.ts";
+import { describedBy, looksLikeZooCfg } from "./zoo-cfg.ts";
+
+/** Undefined where the text is neither, or has no ZooKeeper in it. */
+export async function readContainers(text: string, file: string): Promise<Description | undefined> {
+  if (looksLikeCompose(text)) {
+    const servers = await readCompose(text);
+    if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
+    const settings = servers.map((server) => server.settings);
+    // One that names no servers stands alone.
+    const described = settings.find(isNamed) ?? settings[0] ?? [];
+    return servers.length > 0 ? startedAs(ensembleOf(servers, file), describedBy(described, file)) : undefined;
+  }
+  return looksLikeManifest(text) ? readManifests(text, file) : undefined;
+}
+
+/** Reports the syntax errors of a compose file, which would otherwise be read as sentences. */
+async function refuseBrokenYaml(text: string, file: string): Promise<void> {
+  const { errors } = await readYaml(text);
+  if (errors.length === 0) return;
+  throw new InputError(errors.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault })));
+}
+
+function looksLikeManifest(text: string): boolean {
+  return (
+    /^[ \t{]*["']?apiVersion["']?\s*:/m.test(text) && /["']?\bkind["']?\s*:/.test(text) && /zookeeper|ZOO_/i.test(text)
+  );
+}
+
+async function readManifests(text: string, file: string): Promise<Description | undefined> {
+  const objects = await objectsIn(text);
+  // The pods of a set get their ids and each other's names from their number.
+  const sets = objects.flatMap((object) => podsOf(object) ?? []);
+  // That of Kafka has ZooKeeper's name in its settings.
+  const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
+  const listed = objects
+    .flatMap((object) => {
+      const name = String(fieldsOf(object.fields["metadata"])["name"] ?? "");
+      return containersIn(object).map((one) => ({
+        ...serverOf(name, one.image, one.variables),
+        isKnown: hasKnownId(one),
+      }));
+    })
+    .filter(({ settings }) => isNamed(settings));
+  const [first] = listed;
+  if (first) {
+    const servers = serversIn(objects);
+    const unknown = listed.filter(({ isKnown }) => !isKnown);
+    const others: Told[] = unknown.map((one) => ({ ...one, copies: 1, myid: undefined }));
+    const ensemble = ensembleOf([...servers, ...others], file);
+    const isNumbered = set !== undefined && servers.length === 0;
+    const told = isNumbered ? podsAgainst(set, first.settings, file) : ensemble;
+    return startedAs(told, describedBy(first.settings, file), set?.order);
+  }
+  if (typeof set?.replicas !== "number") return undefined;
+  const place = { file, line: set.line, column: 1 };
+  const data = { servers: set.replicas };
+  return startedIn(set.order, { data, faults: [], place: (path) => ({ ...place, ...placeOfPath(path) }) });
+}
+
+/** The same ensemble, with what its containers say of who is up. */
+function startedAs(
+  { faults, off, elsewhere }: ContainerEnsemble,
+  description: Description,
+  order?: PodOrder,
+): Description {
+  const { servers } = fieldsOf(description.data);
+  const isOff = Array.isArray(servers) && servers.length <= off.length;
+  const nobody: PlacedFault[] = isOff ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }] : [];
+  const told = { ...description, faults: [...description.faults, ...faults, ...nobody] };
+  return startedIn(order, { ...told, ...(off.length > 0 && { off }), ...(elsewhere.length > 0 && { elsewhere }) });
+}
+
+/** How many servers an object starts, and in which order; undefined for one that starts none. */
+function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
+  const { kind, metadata } = fields;
+  const spec = fieldsOf(fields["spec"]);
+  const own = { name: String(fieldsOf(metadata)["name"] ?? ""), line: lineOf(["spec"], "replicas") };
+  if (kind === "StatefulSet" && /zookeeper/i.test(JSON.stringify(spec))) {
+    const order = podOrderOf(spec);
+    return { ...own, replicas: spec["replicas"], ...(order && { order }) };
+  }
+  // The operators of Strimzi and of Pravega make sets of these; the latter has each server added by those that run.
+  if (kind === "Kafka" && "zookeeper" in spec) {
+    const line = lineOf(["spec", "zookeeper"], "replicas");
+    return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };
+  }
+  return kind === "ZookeeperCluster" ? { ...own, replicas: spec["replicas"] ?? 3, order: "joining" } : undefined;
+}
+
+interface Pods {
+  readonly name: string;
+  readonly replicas: unknown;
+  readonly line: number;
+  readonly order?: PodOrder;
+}
+
+/** The servers of a list that are pods of a set, which numbers them from 0, against those that it has. */
+function podsAgainst({ name, replicas, line }: Pods, settings: readonly Property[], file: string): ContainerEnsemble {
+  const count = typeof replicas === "number" ? replicas : 1;
+  const pods = settings.flatMap(({ key, value }) => {
+    const [, set, number] = /^([\w-]+)-(\d+)[.:]/.exec(value) ?? [];
+    return key.startsWith("server.") && set === name
+      ? [{ sid: Number(key.slice("server.".length)), number: Number(number) }]
+      : [];
+  });
+  const isShort = pods.length > 0 && pods.length < count;
+  return {
+    faults: isShort ? [{ file, line, fault: ["podsUnlisted", count, pods.length] }] : [],
+    off: pods.filter(({ number }) => number >= count).map(({ sid }) => sid),
+    elsewhere: [],
+  };
+}

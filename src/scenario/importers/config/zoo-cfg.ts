@@ -1,0 +1,252 @@
+/**
+ * Reads the ensemble out of a zoo.cfg, or the file that its dynamicConfigFile names (QuorumPeerConfig.parseProperties,
+ * QuorumHierarchical.parse). Whatever says nothing about the ensemble is passed over.
+ */
+
+import { readServerAddress, serverAddressForm } from "../../../deployment/server-address.ts";
+import type { Fault } from "../../../errors/error-codes.ts";
+import { InputError, type Place, type PlacedFault } from "../../../errors/input-error.ts";
+import { printable, quote, summary } from "../../../errors/quote.ts";
+import { type Property, readProperties } from "../../../parsers/properties.ts";
+import { type Description, formatPath, type Path } from "../../model/description.ts";
+import { maxSid } from "../../model/limits.ts";
+
+type ServerField = "sid" | "role" | "group" | "weight";
+type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };
+
+/** What a server takes where its zoo.cfg says nothing, in ms (ZooKeeperServer.DEFAULT_TICK_TIME). */
+const defaultTickTime = 3000;
+
+const timings: readonly string[] = ["tickTime", "initLimit", "syncLimit"];
+
+/** What changes who can lead, or who is asked, and is not simulated. */
+const unsimulated = ["oraclePath", "reconfigEnabled", "observerMasterPort"];
+
+/** Fields of a description that may have come to stand in a zoo.cfg. */
+const ofDescriptions = ["leader", "epoch", "zxid", "steps", "network", "expect", "protocol", "committed"];
+
+/** Whether the text is one, by its `server.N` lines or, failing those, by the file's name. */
+export function looksLikeZooCfg(text: string, file: string): boolean {
+  if (/^[^\S\n]*servers["']?\s*[:=]/m.test(text)) return false;
+  return (
+    /^[ \t]*server\.\w+[ \t]*[=:]/m.test(text) ||
+    isWhole(file) ||
+    /^[ \t]*group\.\d+[ \t]*=[ \t]*\d+(?::\d+)+/m.test(text)
+  );
+}
+
+/** Whether a file is one by its name, and no part of one that somebody has copied. */
+function isWhole(file: string): boolean {
+  return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
+}
+
+export function readZooCfg(text: string, file: string): Description {
+  return describedBy(readProperties(text), file);
+}
+
+/** The ensemble that the lines of a zoo.cfg mean, wherever they come from. */
+export function describedBy(written: readonly Property[], file: string): Description {
+  const grouped = isWhole(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
+  const hasServers = written.some(({ key }) => key.startsWith("server."));
+  if (!hasServers && grouped.length === 0) throw new InputError([noServers(written, file)]);
+  const reader = new Reader(file);
+  // Documents print the groups alone.
+  if (!hasServers) for (const property of grouped) reader.members(property);
+  const properties = written.map((property) => reader.withoutComment(property));
+  for (const prefix of ["server", "group", "weight"] as const) {
+    for (const property of properties) {
+      if (property.key.startsWith(`${prefix}.`)) reader[prefix](property, property.key.slice(prefix.length + 1));
+    }
+  }
+  for (const property of properties) {
+    reader.timing(property);
+    reader.others(property);
+  }
+  return { ...reader.description(), unsimulated: unsimulated.filter((name) => isOn(name, properties)) };
+}
+
+/** Whether the property is given, and not as `false`: that is what a server takes without it. */
+function isOn(name: string, properties: readonly Property[]): boolean {
+  const value = properties.findLast(({ key }) => key === name)?.value.trim() ?? "";
+  return value !== "" && value.toLowerCase() !== "false";
+}
+
+/** What a server is called where its line is misspelt, which real servers pass over; undefined for any other property. */
+function misspelt({ key, value }: Property): string | undefined {
+  const [, id] = /^(?!(?:server|group|weight)\.)\w+\.(\d+)$/.exec(key) ?? [];
+  if (id !== undefined && readServerAddress(value)) return `server.${id}`;
+  return timings.find((name) => name !== key && name.toLowerCase() === key.toLowerCase());
+}
+
+function noServers(properties: readonly Property[], file: string): PlacedFault {
+  const [almost] = properties.filter((property) => misspelt(property)?.startsWith("server."));
+  if (almost) {
+    const { line, column, key } = almost;
+    return { file, line, column, fault: ["unknownNear", "field", quote(key), [misspelt(almost) ?? ""]] };
+  }
+  const elsewhere = properties.find(({ key }) => key === "dynamicConfigFile");
+  if (!elsewhere) return { file, fault: ["noServerLine"] };
+  const { line, column, key: path, value } = elsewhere;
+  return { file, line, column, path, fault: ["serversElsewhere", quote(value)] };
+}
+
+/** Gathers servers and timing, and which property said what. */
+class Reader {
+  private readonly file: string;
+  private readonly servers = new Map<number, ServerData>();
+  private readonly timings: Record<string, number | string> = {};
+  private readonly faults: PlacedFault[] = [];
+  private readonly written = new Map<string, Property>();
+  private readonly groups = new Set<number>();
+
+  constructor(file: string) {
+    this.file = file;
+  }
+
+  /** The property as it is meant; that a server reads the comment, too, is reported where the value matters here. */
+  withoutComment(property: Property): Property {
+    const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
+    const matters = /^(?:(?:server|group|weight)\..*|tickTime|initLimit|syncLimit)$/.test(property.key);
+    if (comment === undefined || !matters) return property;
+    this.report(property, ["commentBehind"]);
+    return { ...property, value: property.value.slice(0, -comment.length) };
+  }
+
+  server(property: Property, id: string): void {
+    // A server takes them for parts of a name.
+    const [sign] = /[＝：；．]/.exec(id + property.value) ?? [];
+    if (sign !== undefined) {
+      this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
+      const meant = Number.parseInt(id, 10);
+      // Others may speak of it.
+      if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
+      return;
+    }
+    const sid = readId(id);
+    if (sid === undefined) {
+      this.report(property, ["sidAfterDot", maxSid]);
+      return;
+    }
+    const first = this.written.get(`server ${sid} sid`);
+    if (first) {
+      this.report(property, ["sidOnLine", sid, first.line]);
+      return;
+    }
+    const role = readServerAddress(property.value);
+    if (!role) this.report(property, ["expected", ["written", serverAddressForm], ["written", quote(property.value)]]);
+    this.servers.set(sid, { sid, role: role ?? "participant" });
+    this.remember(sid, "sid", property);
+    this.remember(sid, "role", property);
+  }
+
+  /** Takes for servers who is in a group. */
+  members(property: Property): void {
+    for (const id of property.value.split(":")) {
+      const sid = readId(id.trim());
+      if (sid === undefined || this.servers.has(sid)) continue;
+      this.servers.set(sid, { sid, role: "participant" });
+      this.remember(sid, "sid", property);
+    }
+  }
+
+  group(property: Property, id: string): void {
+    const group = readId(id);
+    if (group === undefined) {
+      this.report(property, ["groupAfterDot", maxSid]);
+      return;
+    }
+    if (this.groups.has(group)) {
+      this.report(property, ["groupAgain", group]);
+      return;
+    }
+    this.groups.add(group);
+    for (const member of property.value.split(":").map((part) => part.trim())) {
+      const server = this.known(property, member);
+      if (!server) continue;
+      if (server.group !== undefined) {
+        const again = server.group === group;
+        this.report(property, again ? ["twiceInGroup", server.sid] : ["inOtherGroup", server.sid, server.group]);
+      } else {
+        server.group = group;
+        this.remember(server.sid, "group", property);
+      }
+    }
+  }
+
+  weight(property: Property, id: string): void {
+    const server = this.known(property, id);
+    if (!server) return;
+    if (server.weight !== undefined) {
+      this.report(property, ["weightAgain", server.sid]);
+      return;
+    }
+    server.weight = readNumber(property.value);
+    this.remember(server.sid, "weight", property);
+  }
+
+  timing(property: Property): void {
+    if (!timings.includes(property.key)) return;
+    // As in Java, where the last one counts.
+    this.timings[property.key] = readNumber(property.value);
+    this.written.set(formatPath(["timing", property.key]), property);
+  }
+
+  /** What is for a description to say would be passed over, as a server does. */
+  others(property: Property): void {
+    if (ofDescriptions.includes(property.key)) this.report(property, ["notInZooCfg"]);
+    const meant = misspelt(property);
+    if (meant !== undefined) {
+      const { line, column, key } = property;
+      this.faults.push({ file: this.file, line, column, fault: ["unknownNear", "field", quote(key), [meant]] });
+    }
+  }
+
+  description(): Description {
+    const servers = [...this.servers.values()];
+    const place = (path: Path): Place => {
+      const [part, index, field] = path;
+      const sid = typeof index === "number" ? servers[index]?.sid : servers[0]?.sid;
+      const property =
+        part === "servers"
+          ? (this.written.get(`server ${sid} ${field ?? "sid"}`) ?? this.written.get(`server ${sid} sid`))
+          : this.written.get(formatPath(path));
+      return property ? this.at(property) : { file: this.file };
+    };
+    const timing = { tickTime: defaultTickTime, ...this.timings };
+    const implied = "tickTime" in this.timings ? [] : ["tickTime"];
+    return { data: { servers, timing }, faults: this.faults, place, implied };
+  }
+
+  /** The server whose sid this is; a sid that is malformed or of no server is reported. */
+  private known(property: Property, id: string): ServerData | undefined {
+    const sid = readId(id);
+    const server = sid === undefined ? undefined : this.servers.get(sid);
+    if (server) return server;
+    const sids = [...this.servers.keys()].sort((a, b) => a - b);
+    const unknown: Fault = ["expected", ["anySid"], ["written", quote(id)]];
+    this.report(property, sid === undefined ? unknown : ["noServer", sid, summary(sids)]);
+    return undefined;
+  }
+
+  private remember(sid: number, field: ServerField, property: Property): void {
+    this.written.set(`server ${sid} ${field}`, property);
+  }
+
+  private report(property: Property, fault: Fault): void {
+    this.faults.push({ ...this.at(property), fault });
+  }
+
+  private at({ line, column, key }: Property): Place {
+    return { file: this.file, line, column, path: printable(key) };
+  }
+}
+
+function readId(text: string): number | undefined {
+  const id = /^\d+$/.test(text) ? Number(text) : Number.NaN;
+  return Number.isSafeInteger(id) ? id : undefined;
+}
+
+/** A number where the text is one; other text is left for the schema to turn away. */
+function readNumber(text: string): number | string {
+  return /^-?\d+$/.test(text) ? Number(text) : text;
+}

@@ -1,0 +1,131 @@
+/** Servers told in words, each in a line of its own or all in one: `S1 (1, 8), S2 (2, 8) leader`, `myid=1 zxid=8; myid=2 zxid=8 down`. */
+import type { Fault } from "../../../errors/error-codes.ts";
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote.ts";
+import { rowAt } from "../../../parsers/table-rows.ts";
+import { positionAt } from "../../../text/lines.ts";
+import type { Description } from "../../model/description.ts";
+import { sidNamed } from "../../model/server-names.ts";
+import { standingWords } from "../../model/server-states.ts";
+import { orderFault, orderOf, votesAs } from "../../values/vote-tuples.ts";
+import { describeTable } from "../table/rows-to-servers.ts";
+import { readPhrase, type ServerPhrase } from "./server-entry.ts";
+
+/** What is a description already, or longer than such texts are. */
+const described = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
+export const maxLength = 100_000;
+
+/** What may stand between two servers, the surest first. */
+const signs = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
+
+interface Part {
+  readonly text: string;
+  readonly at: number;
+}
+
+interface Told extends Part {
+  readonly phrase: ServerPhrase;
+}
+
+/**
+ * The servers of a text that has nothing else, but for a title; undefined for any other.
+ *
+ * @throws {InputError} where it is such a text, and something in it is not understood
+ */
+export function readServerLines(text: string, file: string): Description | undefined {
+  if (text.length > maxLength) return undefined;
+  const plain = text.normalize("NFKC");
+  if (described.test(plain)) return undefined;
+  const ways = [...signs.map((sign) => partsOf(plain, sign)), partsByName(plain)]
+    .map(toldBy)
+    .filter((way) => way !== undefined);
+  const told = ways.find((way) => way.every(({ phrase }) => !phrase.unknown)) ?? ways[0];
+  const [first] = told ?? [];
+  if (!told || !first) return undefined;
+  const refusal = (at: number, fault: Fault) => new InputError([{ file, ...positionAt(plain, at), fault }]);
+  const odd = told.find(({ phrase }) => phrase.unknown);
+  if (odd?.phrase.unknown) {
+    const { text: found, at } = odd.phrase.unknown;
+    throw refusal(odd.at + at, ["expected", ["oneOf", standingWords], ["written", quote(found)]]);
+  }
+  const voting = told.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
+  const sids = voting.map(({ said }) => sidNamed(said.get("sid") ?? "") ?? "");
+  const order = orderOf(
+    voting.map(({ numbers }) => numbers),
+    sids,
+  );
+  if (!order) throw refusal(first.at, orderFault(first.text));
+  const lines = told.map(({ phrase: { said, numbers } }) => {
+    const voted = numbers.flatMap((one, at) => (order[at] && order[at] !== "sid" ? [[order[at], one] as const] : []));
+    return new Map<string, string>([...said, ...voted]);
+  });
+  const names = [...new Set(lines.flatMap((line) => [...line.keys()]))];
+  const rows = lines.map((line, index) => {
+    const cells = names.map((name) => line.get(name) ?? "");
+    return rowAt(plain, told[index]?.at ?? first.at, cells);
+  });
+  return {
+    ...describeTable({ header: rowAt(plain, first.at, names), rows }, file),
+    ...votesAs(voting[0]?.numbers ?? [], order),
+  };
+}
+
+/** What stands between such signs, those in brackets left alone. */
+function partsOf(text: string, sign: RegExp): readonly Part[] {
+  const parts: Part[] = [];
+  let begin = 0;
+  for (const { 0: found, index } of text.matchAll(new RegExp(String.raw`\([^()\n]*\)|${sign.source}`, "giu"))) {
+    if (found.startsWith("(")) continue;
+    parts.push({ text: text.slice(begin, index), at: begin });
+    begin = index + found.length;
+  }
+  return [...parts, { text: text.slice(begin), at: begin }];
+}
+
+/** What names the first server, up to its number or letter: `sid=`, `服务器 `, or nothing. */
+const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
+
+/** From each server to the next, where the signs between them stand within them as well: `sid=1, zxid=8, sid=2, zxid=8`. */
+function partsByName(text: string): readonly Part[] {
+  const [first, word] = firstName.exec(text) ?? [];
+  if (first === undefined) return [];
+  const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
+  // Behind a sign, a word before a name may be said of either.
+  const isSigned = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
+  const before = isSigned ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
+  // Looking back from every blank takes long where there are many.
+  const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
+  const ends = [0, ...begins.slice(1), text.length];
+  return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
+}
+
+/** The servers of these parts; undefined where they are none, or not seen to be: what is said of most of them must be understood. */
+function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
+  const all = parts.flatMap(({ text, at }): readonly Part[] => {
+    const blanks = text.length - text.trimStart().length;
+    return text.trim() === "" ? [] : [{ text: text.trim(), at: at + blanks }];
+  });
+  const [first] = all;
+  const told: (Part & { readonly phrase: ServerPhrase | undefined })[] = [];
+  for (const part of all) {
+    const phrase = readPhrase(part.text);
+    // Only the first can be a title.
+    if (!phrase && told.length > 0) return undefined;
+    told.push({ ...part, phrase });
+  }
+  if (first && (!told[0]?.phrase || told[0].phrase.unknown)) told.splice(0, 1, ...withoutTitle(first));
+  const servers = told.flatMap(({ phrase, ...part }) => (phrase ? [{ ...part, phrase }] : []));
+  const clear = servers.filter(
+    ({ phrase }) => !phrase.unknown && (phrase.said.has("zxid") || phrase.numbers.length > 0),
+  );
+  const isList = servers.length > 1 && servers.length === told.length && clear.length * 2 >= servers.length;
+  return isList ? servers : undefined;
+}
+
+/** The first part without the title before it, which may be all of it. */
+function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerPhrase | undefined })[] {
+  if (!/\d/.test(part.text)) return [];
+  const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];
+  const text = part.text.slice(title.length);
+  return [{ text, at: part.at + title.length, phrase: readPhrase(text) }];
+}

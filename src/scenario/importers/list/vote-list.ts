@@ -1,0 +1,85 @@
+/** A text whose servers are told by their votes alone, whatever stands between these: `(1,8,1) (1,8,2)`, or a row of them in a table. */
+import { InputError } from "../../../errors/input-error.ts";
+import { rowAt } from "../../../parsers/table-rows.ts";
+import { positionAt } from "../../../text/lines.ts";
+import type { Description } from "../../model/description.ts";
+import { letteredAmong } from "../../model/server-names.ts";
+import {
+  headingIn,
+  headingPattern,
+  numbersOf,
+  orderFault,
+  orderOf,
+  votePattern,
+  votesAs,
+} from "../../values/vote-tuples.ts";
+import { describeTable } from "../table/rows-to-servers.ts";
+import { hasWeight, withDigits } from "./significant-words.ts";
+
+/** Articles have no more to say in one place. */
+export const maxLength = 10_000;
+
+/**
+ * The servers that the votes propose; undefined where there are none, or where the words around them say more than who they are.
+ *
+ * @throws {InputError} where the text has votes alone, and nothing says which of their numbers are the sids
+ */
+export function readVotes(text: string, file: string): Description | undefined {
+  if (text.length > maxLength) return undefined;
+  const plain = text.normalize("NFKC");
+  const written = [...plain.matchAll(votePattern)].map(({ 0: vote, index }) => ({
+    numbers: numbersOf(vote) ?? [],
+    at: index,
+  }));
+  // Later rounds repeat them.
+  const votes = written.filter(
+    ({ numbers }, at) => written.findIndex((other) => other.numbers.join() === numbers.join()) === at,
+  );
+  const [first] = votes;
+  if (!first || votes.length < 2) return undefined;
+  const around = plain.replace(votePattern, "\0").replace(headingPattern, " ").replace(outcome, " ");
+  const heading = headingIn(plain);
+  const order = orderOf(
+    votes.map(({ numbers }) => numbers),
+    undefined,
+    heading,
+  );
+  if (!order) {
+    if (/[\p{L}\d]/u.test(around)) return undefined;
+    const fault = orderFault(`(${first.numbers.join(", ")})`);
+    throw new InputError([{ file, ...positionAt(plain, first.at), fault }]);
+  }
+  const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
+  if (saysMore(around, sids)) return undefined;
+  const rows = votes.map(({ numbers, at }) => rowAt(plain, at, numbers));
+  return {
+    ...describeTable({ header: rowAt(plain, first.at, order), rows }, file),
+    ...(!heading && votesAs(first.numbers, order)),
+  };
+}
+
+/** How the election ended, as figures mark it. */
+const outcome =
+  /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
+
+/** What may stand between votes beside names of servers: what stands behind one may say more of its server. */
+const between =
+  /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
+
+const voter =
+  /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
+
+/** Whether there is anything but a title, names of these servers, and how many they are. */
+function saysMore(around: string, sids: readonly string[]): boolean {
+  const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
+  // `Server 1 votes (1, 8)`
+  const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
+  const others = withDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
+    (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
+  );
+  const behind = others.slice(others.indexOf("\0")).replace(between, " ");
+  // `A (7, 1)` may be a server and its epoch.
+  return (
+    hasWeight(others) || /\p{L}{2}/u.test(behind) || letteredAmong(around.split(/[^\p{L}\d]+/u)).lettered !== undefined
+  );
+}

@@ -1,0 +1,132 @@
+/**
+ * Checks a parsed sentence for words that could change the election and that no fact accounts for: events, numbers, negations and
+ * words of order. These checks add no meaning to a sentence. They can only cause it to be refused.
+ */
+import type { Kind, Word } from "./tokenize.ts";
+
+/** What the parser did with the words of a sentence. All numbers are indexes into `words`. */
+export interface Ledger {
+  readonly words: readonly Word[];
+  /** Words that became part of a fact, or that the parser knows to have no effect. */
+  readonly consumed: ReadonlySet<number>;
+  /** Words that produced a step: a start, crash, restart, pause or partition. */
+  readonly actions: readonly number[];
+  /** Words that produced a fact about particular servers. Includes `actions`. */
+  readonly claims: readonly number[];
+}
+
+/** A word that is not accounted for. */
+export interface Gap {
+  readonly word: Word;
+  /** True if its clause contains no event and no zxid or epoch value. In a step-by-step story, such a clause only comments on the votes. */
+  readonly isComment: boolean;
+}
+
+const events: ReadonlySet<Kind> = new Set<Kind>([
+  ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "cut", "split", "heal"] as const),
+  ...(["start", "observer", "except", "inTurn"] as const),
+]);
+
+/** Words outside the lexicon that are known not to change a clause. Any other unknown word might: "rarely", "neighbour", "以外". */
+const neutral = new RegExp(
+  [
+    String.raw`\b(?:process|admin|administrator|operator|somebody|someone|you|our|your|my|taken|gets?|got|becomes?|became|only|currently`,
+    "current|initially|originally|respectively|unexpectedly|accidentally|abruptly|immediately|soon|shortly|eventually|completely",
+    "permanently|successfully|normally|unfortunately|however|(?:some )?(?:moment|time|point)|day|today|here|happens?|happened|role|value",
+    String.raw`values|holds?|ends?|empty|fresh|data|directory|history|configured|set|made|consists?|contains?|brand|yet|serving|responding|maintenance|due|hardware)\b`,
+    "进程|运维|管理员|人员|我们|意外|不幸|忽然|突发|相继|起初|最初|一开始|原来|原本|本来|目前|当前|现有|现任|担当|正在|正常|成功|完成|完毕|彻底",
+    "直接|立即|马上|一直|始终|配置|部署|角色|对应|全新|初始|结果|发生|出现|某天|已知|一段|一会儿?|原因|维护|因|成|过|它|则|并|而|却|仅|刚|正|现|会|其|掉|来|起|着|各|自|按|照|设|于",
+  ].join("|"),
+  "g",
+);
+
+/** Words that place an event earlier than the text mentions it, or that repeat it. The parser has no rule for any of them. */
+const reordering = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
+
+/** Words that leave open which servers are meant. The parser would take all of them. */
+const choosing = /^(?:or|one of)$/;
+
+const isPause = ({ kind, text }: Word) => kind === "sign" && /[,:;()]/.test(text);
+const isBoundary = (word: Word) =>
+  isPause(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
+
+/** Returns the index range, end exclusive, of the words around `index` that no boundary separates from it. */
+function rangeAround(words: readonly Word[], index: number, isEnd: (word: Word) => boolean): readonly [number, number] {
+  const end = words.findIndex((word, at) => at > index && isEnd(word));
+  return [words.findLastIndex((word, at) => at < index && isEnd(word)) + 1, end === -1 ? words.length : end];
+}
+
+/** Returns the words of the clause that contains the word at `index`. */
+export function clauseAround(words: readonly Word[], index: number): readonly Word[] {
+  return words.slice(...rangeAround(words, index, isBoundary));
+}
+
+/** Returns whether the word at `index` is in a question or a remark about votes. These name servers without changing anything. */
+export function isInRemark(words: readonly Word[], index: number): boolean {
+  // A vote in brackets: "they vote (1, 8) and (2, 9)".
+  if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
+  const phrase = words.slice(...rangeAround(words, index, isPause));
+  return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
+}
+
+/** Steps run in the order of the text. Returns whether the word at `index` asks for a different order. */
+function contradictsTextOrder({ words, actions }: Ledger, index: number): boolean {
+  const { text = "" } = words[index] ?? {};
+  const isEarlier = actions.some((at) => at < index);
+  const isLater = actions.some((at) => at > index);
+  // 当前 and 目前 mean "current", and 前 Leader is the former leader.
+  if (text === "前")
+    return isLater && !/^[当目]$/.test(words[index - 1]?.text ?? "") && words[index + 1]?.kind !== "leader";
+  if (reordering.test(text)) return isEarlier || isLater;
+  if (text === "before") {
+    const [, end] = rangeAround(words, index, isPause);
+    const isInside = actions.some((at) => at > index && at < end);
+    return actions.some((at) => at >= end) || (isEarlier && !isInside);
+  }
+  if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
+  if (text === "while" && words[index - 1]?.text === "a") return false;
+  // In "A after B", B happens first. In "A, and after B, C", the order of the text is right.
+  const [start] = rangeAround(words, index, isBoundary);
+  const previous = words[index - 1];
+  const [, end] = rangeAround(words, index, isPause);
+  const isTrailing = start < index || (previous !== undefined && isPause(previous) && end === words.length);
+  return isTrailing && isEarlier && isLater;
+}
+
+/** Returns a test for the words of `text` that are neither in the lexicon nor neutral. */
+function unknownWordTest(text: string): (word: Word) => boolean {
+  const withoutNeutral = text.toLowerCase().replace(neutral, (found) => " ".repeat(found.length));
+  return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
+}
+
+/** Returns whether a sentence has unknown words and nothing that shows what it is about: "The power goes out". */
+export function isOpaque(text: string, words: readonly Word[]): boolean {
+  const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
+  return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));
+}
+
+/**
+ * Returns the words of a sentence that are not accounted for, in the order of the text.
+ *
+ * @param text the sentence from which the words were made
+ */
+export function findGaps(text: string, ledger: Ledger): readonly Gap[] {
+  const { words, consumed, claims, actions } = ledger;
+  const isUnknown = unknownWordTest(text);
+  return words.flatMap((word, index) => {
+    const { kind, value } = word;
+    const [from, to] = rangeAround(words, index, isBoundary);
+    const isInClause = (at: number) => at >= from && at < to;
+    const isSignificant = events.has(kind) || kind === "not" || value !== undefined;
+    const isGap =
+      (isSignificant && !consumed.has(index)) ||
+      (isUnknown(word) && claims.some(isInClause)) ||
+      (choosing.test(word.text) && actions.some(isInClause)) ||
+      contradictsTextOrder(ledger, index);
+    if (!isGap) return [];
+    const isOfState = (other: Word) =>
+      events.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
+    const isComment = kind !== "joint" && !words.slice(from, to).some(isOfState);
+    return [{ word, isComment }];
+  });
+}

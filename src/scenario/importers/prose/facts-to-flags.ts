@@ -1,0 +1,443 @@
+/** What sentences say of an ensemble, as flags that make it or change it. */
+import { InputError } from "../../../errors/input-error.ts";
+import { positionAt } from "../../../text/lines.ts";
+import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
+import { unknownZxid } from "../../schema/cluster-schema.ts";
+import type { Fact } from "./parse-sentence.ts";
+import type { Who } from "./parse-server-reference.ts";
+import type { Sentence } from "./split-sentences.ts";
+
+/** What is known of the ensemble beside the sentences. */
+export interface Known {
+  readonly sids: readonly number[];
+  readonly leader?: number | undefined;
+  /** Who is down already. */
+  readonly down: readonly number[];
+  /** Of each server, as it is written. */
+  readonly zxids: readonly unknown[];
+  readonly hasEpochs: boolean;
+}
+
+export interface Told {
+  readonly flags: ScenarioFlags;
+  /** The facts that the flags do not express. The flags must not be run unless this is empty. */
+  readonly unused: readonly Fact[];
+}
+
+type Of<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
+
+/** Most ensembles have fewer. */
+export const mostServers = 99;
+
+const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
+
+/** Gathers what one fact after another says. */
+class Teller {
+  private readonly unused: Fact[] = [];
+  private readonly steps: StepFlag[] = [];
+  private readonly facts: readonly Fact[];
+  private readonly known: Known | undefined;
+  private readonly sids: readonly number[];
+  private leader: number | undefined;
+  /** Who was named last, for whom "it" stands. */
+  private last: readonly number[] = [];
+  private readonly down: Set<number>;
+  /** Who was down before anybody led. */
+  private readonly absent = new Set<number>();
+  private hasStarted = false;
+  /** Whether a step may have replaced the first leader, so that "the leader" may be another server. */
+  private mayHaveNewLeader = false;
+
+  constructor(facts: readonly Fact[], known: Known | undefined) {
+    this.facts = facts;
+    this.known = known;
+    this.sids = known?.sids ?? this.members();
+    this.down = new Set(known?.down);
+    this.leader = known?.leader;
+  }
+
+  private all<Says extends Fact["says"]>(says: Says): readonly Of<Says>[] {
+    return this.facts.filter((fact): fact is Of<Says> => fact.says === says);
+  }
+
+  private leave(fact: Fact): void {
+    this.unused.push(fact);
+  }
+
+  /** Who there is, as far as the sentences alone tell. */
+  private members(): readonly number[] {
+    const [members] = this.all("members");
+    if (members) return members.sids;
+    const named = this.all("zxid").flatMap(({ of }) => of);
+    const count = this.all("count")[0]?.count;
+    if (count === undefined && named.length > 1) {
+      const others = this.facts.flatMap((fact) =>
+        fact.says === "leader" ? [fact.sid] : fact.says === "event" ? fact.who.sids : [],
+      );
+      return [...new Set([...named, ...others])].sort((a, b) => a - b);
+    }
+    const started = this.all("start").flatMap(({ who }) => who.sids);
+    const listed = Math.max(0, ...this.all("zxid").map(({ values }) => values.length));
+    const size = count ?? Math.max(listed > 1 ? listed : 0, ...started);
+    return Array.from({ length: Math.min(size, mostServers) }, (_, at) => at + 1);
+  }
+
+  /** Undefined where it is not clear who that is. */
+  private whom({ sids, meant, any }: Who): readonly number[] | undefined {
+    const { leader } = this;
+    const up = this.sids.filter((sid) => !this.down.has(sid));
+    const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
+    if (any !== undefined) {
+      // Where all are alike it does not matter which.
+      const isAlike = !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
+      return any === up.length ? up : isAlike && any < up.length ? up.slice(-any) : undefined;
+    }
+    const named = meant === undefined ? [] : this.meant(meant, others);
+    return named && [...new Set([...sids, ...named])];
+  }
+
+  private meant(
+    meant: NonNullable<Who["meant"]>,
+    others: (without: readonly number[]) => readonly number[],
+  ): readonly number[] | undefined {
+    const { leader } = this;
+    const last = this.last;
+    const leading = leader === undefined ? undefined : [leader];
+    if (meant === "leader") return leading;
+    if (meant === "it") return last.length > 0 ? last : leading;
+    if (meant === "others") return last.length > 0 ? others(last) : leading && others(leading);
+    if (meant === "followers") return leading && others(leading);
+    return meant === "all" ? others([]) : undefined;
+  }
+
+  private isMember = (sid: number) => this.sids.includes(sid);
+
+  told(): Told | undefined {
+    if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
+    const isStory = this.startOrder() !== undefined;
+    this.findLeader(isStory);
+    const observers = this.all("observers").flatMap((fact) => {
+      if (fact.sids.every(this.isMember)) return fact.sids;
+      this.leave(fact);
+      return [];
+    });
+    for (const fact of this.facts) this.take(fact);
+    for (const fact of this.all("unsupported")) this.leave(fact);
+    const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
+    const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
+    for (const fact of this.all("data")) if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.leave(fact);
+    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.leave(fact);
+    const start = this.start();
+    const zxid = this.values("zxid");
+    const epoch = this.values("epoch");
+    const isCounted = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
+    const steps = [...(start === undefined ? [] : [{ flag: "start", text: start } as const]), ...this.steps];
+    return {
+      unused: this.unused,
+      flags: {
+        ...(!this.known && { servers: isCounted ? String(this.sids.length) : this.sids.join(",") }),
+        ...(zxid !== undefined && { zxid }),
+        ...(epoch !== undefined && { epoch }),
+        ...(observers.length > 0 && { observers: observers.join(",") }),
+        ...(this.leader !== undefined && this.leader !== this.known?.leader && { leader: String(this.leader) }),
+        ...(steps.length > 0 && { steps }),
+      },
+    };
+  }
+
+  /** Who leads at first. Where the servers start, and behind a failure, it is said how the election ended. */
+  private findLeader(isStory: boolean): void {
+    if (isStory) {
+      // A leader that is named before the first start is not an outcome of the starts.
+      const before = this.facts.slice(
+        0,
+        this.facts.findIndex(({ says }) => says === "start"),
+      );
+      for (const fact of before) if (fact.says === "leader" && fact.sid !== this.leader) this.leave(fact);
+      return;
+    }
+    const firstEvent = this.facts.findIndex(({ says }) => says === "event");
+    for (const [at, fact] of this.facts.entries()) {
+      if (fact.says !== "leader" || fact.sid === this.leader) continue;
+      // `S3 was elected. Now it crashes.`
+      const fails = (other: Fact) =>
+        other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
+      if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
+        // Later events would happen under a leader that the flags do not name.
+        if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.leave(fact);
+        continue;
+      }
+      if (this.leader !== undefined && firstEvent !== -1 && at > firstEvent) continue;
+      if (this.leader !== undefined || !this.isMember(fact.sid)) this.leave(fact);
+      else this.leader = fact.sid;
+    }
+    const isNeeded = this.all("event").some(({ who }) => who.meant === "leader" || who.meant === "followers");
+    if (this.leader === undefined && isNeeded)
+      this.leader = this.all("leader").find(({ sid }) => this.isMember(sid))?.sid;
+  }
+
+  private take(fact: Fact): void {
+    if (fact.says === "event") this.happen(fact);
+    else if (fact.says === "absent") {
+      const who = this.whom(fact.who);
+      const started = this.all("start").flatMap((start) => start.who.sids);
+      const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
+      if (fact.who.meant === "others" && started.length > 0) {
+        for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
+      } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.leave(fact);
+      else for (const sid of who) this.absent.add(sid);
+    } else if (fact.says === "start") {
+      // The flags run all starts before the other steps.
+      const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
+      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.leave(fact);
+      // "Then S3 starts" does not say which servers started before it.
+      const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
+      if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.leave(fact);
+      this.hasStarted = true;
+      if (fact.who.sids.length > 0) this.last = fact.who.sids;
+    } else if (fact.says === "up") this.stay(fact);
+    else if (fact.says === "split") this.split(fact);
+    else if (fact.says === "heal") {
+      if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
+      else this.leave(fact);
+    } else if (fact.says === "leader" || fact.says === "observers") {
+      this.last = fact.says === "leader" ? [fact.sid] : fact.sids;
+    }
+  }
+
+  private happen(fact: Of<"event">): void {
+    const { event, isTogether } = fact;
+    const who = this.whom(fact.who);
+    const isDown = (sid: number) => this.down.has(sid);
+    if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
+      this.leave(fact);
+      return;
+    }
+    this.last = who;
+    if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
+    if (event === "fail") {
+      // `After it crashes` tells again what has happened.
+      const sids = who.filter((sid) => !isDown(sid));
+      if (sids.length === 0) {
+        if (fact.isFurther) this.leave(fact);
+        return;
+      }
+      const isAll = this.sids.every((sid) => isDown(sid) || sids.includes(sid));
+      if (isAll && this.isUnled()) {
+        this.leave(fact);
+        return;
+      }
+      for (const sid of sids) this.down.add(sid);
+      const before = this.steps.at(-1);
+      if (this.isUnled()) for (const sid of sids) this.absent.add(sid);
+      else if (isTogether && before?.flag === "fail" && who.length === 1) {
+        this.steps.splice(-1, 1, { flag: "fail", text: `${before.text},${sids.join(",")}` });
+      } else this.steps.push({ flag: "fail", text: sids.join(",") });
+      return;
+    }
+    if (event === "restart" && who.length === this.sids.length && this.absent.size === 0) {
+      this.restartAll(who);
+      return;
+    }
+    const isPossible =
+      event === "restart" ? who.every(isDown) && !who.some((sid) => this.absent.has(sid)) : !who.some(isDown);
+    if (!isPossible) {
+      this.leave(fact);
+      return;
+    }
+    if (event === "restart") for (const sid of who) this.down.delete(sid);
+    this.steps.push({ flag: event, text: who.join(",") });
+  }
+
+  /** Whether the event is described as the first or the last, but has another place in the text. */
+  private isMisplaced(fact: Of<"event">): boolean {
+    const steps = this.facts.filter(isStep);
+    return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
+  }
+
+  /** Whether the event refers to a role that a new election may have given to another server. */
+  private isAmbiguous({ who, event, isBackReference }: Of<"event">): boolean {
+    if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
+    if (!this.mayHaveNewLeader || (who.meant !== "leader" && who.meant !== "followers")) return false;
+    const isOldLeader = who.meant === "leader" && this.down.has(this.leader ?? -1);
+    return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
+  }
+
+  /** `The whole cluster restarts`: who is up goes down first. Where nothing was told before, all start together. */
+  private restartAll(sids: readonly number[]): void {
+    const up = sids.filter((sid) => !this.down.has(sid));
+    if (this.leader === undefined && this.steps.length === 0) return;
+    if (up.length > 0) this.steps.push({ flag: "fail", text: up.join(",") });
+    this.steps.push({ flag: "restart", text: sids.join(",") });
+    this.down.clear();
+  }
+
+  /** `Servers 1 and 2 are left`: whoever else was there must have failed before. */
+  private stay(fact: Of<"up">): void {
+    const up = this.sids.filter((sid) => !this.down.has(sid));
+    const { any, sids, meant } = fact.who;
+    const isSame =
+      any !== undefined
+        ? any === up.length
+        : (this.whom(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
+    const isAll = sids.length < 2 || sids.length === up.length;
+    if (!isSame || (!isAll && meant === undefined)) this.leave(fact);
+  }
+
+  /** Whether who fails has no part in the election that is asked about: nobody leads yet, and the servers differ. */
+  private isUnled(): boolean {
+    const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
+    return this.leader === undefined && differ && this.steps.length === 0 && !this.hasStarted;
+  }
+
+  private split(fact: Of<"split">): void {
+    const [given = [], second] = fact.sides;
+    const first = fact.who ? (this.whom(fact.who) ?? []) : given;
+    const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
+    const rest = others(fact.sides.flat());
+    const sides = fact.isLink
+      ? fact.sides.map((side) => [...side, ...rest])
+      : second
+        ? [...fact.sides, ...(rest.length > 0 ? [rest] : [])]
+        : [first, others(first)];
+    this.last = first;
+    const isStale = fact.who?.meant === "leader" && this.mayHaveNewLeader;
+    this.mayHaveNewLeader = true;
+    const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
+    if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
+    else this.leave(fact);
+  }
+
+  /** The starts that are told one by one, or in an order. */
+  private startOrder(): readonly Of<"start">[] | undefined {
+    const starts = this.all("start").filter(
+      ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
+    );
+    const isOrder = starts.some(({ inOrder, when }) => inOrder || when) || starts.length > 1;
+    return isOrder ? starts : undefined;
+  }
+
+  private start(): string | undefined {
+    const starts = this.startOrder() ?? [];
+    for (const fact of this.all("start")) {
+      const isOut = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.meant === "it";
+      if (isOut || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
+        this.leave(fact);
+        return undefined;
+      }
+    }
+    const up = this.sids.filter((sid) => !this.absent.has(sid) && !this.known?.down.includes(sid));
+    const alone = this.all("start").flatMap(({ who }) => who.sids);
+    if (starts.length === 0) {
+      if (alone.length > 0 && this.leader !== undefined) return alone.join("+");
+      const first = alone.length > 0 ? alone : up;
+      return first.length < this.sids.length && (this.absent.size > 0 || alone.length > 0)
+        ? first.join("+")
+        : undefined;
+    }
+    const named = new Set(starts.flatMap(({ who }) => who.sids));
+    const rest = up.filter((sid) => !named.has(sid));
+    const inTurn = starts.some(({ inOrder }) => inOrder);
+    const groupsOf = ({ who, inOrder }: Of<"start">): readonly string[] => {
+      const sids = who.sids.length > 0 ? who.sids : rest;
+      return inOrder ? sids.map(String) : [sids.join("+")];
+    };
+    const isMarked = starts.some(({ when }) => when !== undefined);
+    const isLate = ({ when }: Of<"start">) => when === "last" || when === "later";
+    const before = starts.filter((fact) => !isLate(fact)).flatMap(groupsOf);
+    const after = starts.filter(isLate).flatMap(groupsOf);
+    const isRestNamed = starts.some(({ who }) => who.sids.length === 0);
+    const between = isMarked && !isRestNamed && rest.length > 0 ? (inTurn ? rest.map(String) : [rest.join("+")]) : [];
+    for (const [at, fact] of starts.entries()) {
+      const isMisplaced =
+        (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
+        (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
+      // "S1 starts first, then S2" does not say whether the other servers start at all.
+      const isRestUnclear =
+        between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
+      if (isMisplaced || isRestUnclear) this.leave(fact);
+    }
+    const groups = [...before, ...between, ...after].filter(
+      (group, at, all) => group !== "" && all.indexOf(group) === at,
+    );
+    // Beside a leader all others are up.
+    return (this.leader === undefined ? groups : after).join(",") || undefined;
+  }
+
+  /** A value for each server, or one for all. */
+  private values(says: "zxid" | "epoch"): string | undefined {
+    const facts = this.all(says);
+    if (facts.length === 0) return undefined;
+    const values = new Map<number, number>();
+    for (const [index, fact] of facts.entries()) {
+      const of = fact.of.length > 0 ? fact.of : this.sids;
+      const isOne = fact.values.length === 1;
+      const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
+      // Only a value for all servers can be overridden, and only by a value for named servers.
+      const isDefault =
+        fact.of.length > 0 &&
+        facts
+          .slice(0, index)
+          .every(
+            (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
+          );
+      const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
+      if (!isKnown || (isChanged && !isDefault)) this.leave(fact);
+      else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
+    }
+    if (this.known) {
+      // What the list has it may say again.
+      const given = this.known.zxids;
+      const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
+      const isOther = this.sids.some(
+        (sid, at) => values.has(sid) && !isUnknown(given[at]) && String(given[at]) !== String(values.get(sid)),
+      );
+      const [fact] = facts;
+      const isMissing = says === "epoch" ? !this.known.hasEpochs : !isOther && given.some(isUnknown);
+      const isNew = isMissing && values.size === this.sids.length;
+      if (fact && isOther && !isNew) this.leave(fact);
+      if (!isNew) return undefined;
+    }
+    if (values.size === 0) return undefined;
+    const all = this.sids.map((sid) => values.get(sid));
+    if (says === "epoch" && all.includes(undefined)) {
+      for (const fact of facts) this.leave(fact);
+      return undefined;
+    }
+    const isAll = facts.length === 1 && facts[0]?.values.length === 1 && values.size === this.sids.length;
+    return isAll ? String(all[0]) : all.map((value) => value ?? "-").join(",");
+  }
+}
+
+/**
+ * Undefined where nothing says which servers there are.
+ *
+ * @param known of a list beside the sentences
+ */
+function flagsTold(facts: readonly Fact[], known?: Known): Told | undefined {
+  return new Teller(facts, known).told();
+}
+
+/** No text says more. */
+export const mostFacts = 200;
+
+/** @throws {InputError} where there are too many: who leaves some of them out answers another question */
+export function factsOf(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
+  const facts: Fact[] = [];
+  for (const { said, at, text: found } of sentences) {
+    facts.push(...said.facts);
+    if (facts.length <= mostFacts) continue;
+    throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault: ["tooMuchSaid", mostFacts] }]);
+  }
+  return facts;
+}
+
+/** What is said as flags. Where it is asked who follows the leader, and nothing has happened, a rule tells what is meant to. */
+export function toldBy(sentences: readonly Sentence[], facts: readonly Fact[], known?: Known): Told | undefined {
+  const told = flagsTold(facts, known);
+  const isLed = known?.leader !== undefined || told?.flags.leader !== undefined;
+  if (!isLed || told?.flags.steps || !sentences.some(({ said }) => said.isAsked)) return told;
+  const rules = sentences.flatMap(({ general = [] }) => general);
+  const failure = rules.find((fact) => fact.says === "event" && fact.event === "fail" && fact.who.meant === "leader");
+  return failure ? flagsTold([...facts, failure], known) : told;
+}

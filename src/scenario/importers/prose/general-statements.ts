@@ -1,0 +1,101 @@
+/** Sentences that tell how elections go, and nothing of this one: `If the leader fails, the others elect a new one`. */
+import { isName } from "./parse-sentence.ts";
+import type { Kind, Word } from "./tokenize.ts";
+
+/** Words that would change an election, if it happened. */
+const eventful: ReadonlySet<Kind> = new Set<Kind>([
+  ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
+  ...(["network", "weight", "start", "inTurn", "last"] as const),
+]);
+
+/** What stands before something that may happen, and what stands behind it: `当 Leader 宕机后`. */
+const condition =
+  /\b(?:if|when(?:ever)?|once|unless|until|while|in case|as soon as|(?:every|each) time|after|before)\b|如果|假如|要是|若|一旦|每当|当(?![前选])|只要|只有/;
+const passing = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
+const moment = /时|[之以]?[后後]|期间|的话|前/;
+
+/** What can be, must be, or is so each time. */
+const rule =
+  /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
+
+/** `A server that restarts`; `crashed servers`; `重启的服务器`. */
+const relative = /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
+/** `It will rejoin when it comes back` */
+const foretold = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
+const attribute = /^(?:的|后的|的时候)/;
+
+/** What is explained, and not told. */
+const explained =
+  /\b(?:modes|protocols?|mechanisms?|phases?|algorithms?|(?:two|three|four|following) (?:cases|situations|states)|roles?|types|called|means?|refers?|concepts?)\b|模式|协议|機制|机制|阶段|算法|[种類类]情况|角色|状态有|类型|[两三四二]种|称为|叫做|[指是]指|概念|原理/;
+
+/** A list of what there is: `OBSERVING: the state of an observer` */
+const entry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(](?=\s*\S)/;
+
+interface Clause {
+  readonly words: readonly Word[];
+  readonly text: string;
+  readonly at: number;
+}
+
+function clausesOf(text: string, words: readonly Word[]): readonly Clause[] {
+  const ends = words.flatMap(({ kind, text: sign, at }) => (kind === "sign" && /[,:;]/.test(sign) ? [at] : []));
+  return [...ends, text.length].map((end, index, all) => {
+    const at = index === 0 ? 0 : (all[index - 1] ?? 0) + 1;
+    return { words: words.filter((word) => word.at >= at && word.at < end), text: text.slice(at, end), at };
+  });
+}
+
+const isCount = (words: readonly Word[], at: number) =>
+  words[at]?.kind === "number" && /^(?:kind|unit|follower|observer)$/.test(words[at + 1]?.kind ?? "");
+
+/** Whether all that a sentence says to happen is said of elections in general. Of one that names a server it is not. */
+export function isGeneral(text: string, words: readonly Word[]): boolean {
+  const lower = text.toLowerCase();
+  if (words.some(isName)) return false;
+  let isSupposed = false;
+  let isEventful = false;
+  let isOfObservers = false;
+  let isRuled = false;
+  if (entry.test(lower) && !words.some(({ kind }) => kind === "number")) return true;
+  const isExplained = explained.test(lower);
+  const isMeant = clausesOf(lower, words).every((clause) => {
+    const events = clause.words.filter(({ kind }, at) => eventful.has(kind) || isCount(clause.words, at));
+    const [first] = events;
+    const wasRuled = isRuled;
+    isRuled ||= rule.test(clause.text);
+    const last = events.at(-1);
+    if (!first || !last) return true;
+    isEventful = true;
+    const before = clause.text.slice(0, first.at - clause.at).replace(passing, "");
+    const behind = clause.text.slice(last.at + last.text.length - clause.at);
+    // The words of events have some of these in them: `cannot reach`.
+    const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
+    const isCondition = condition.test(before) || (moment.test(behind) && /\p{Script=Han}/u.test(behind));
+    // `an odd number of servers, for example 3`
+    const isExample = wasRuled && events.every(({ kind }) => kind === "number");
+    const isOwn =
+      isCondition ||
+      isExample ||
+      rule.test(others) ||
+      relative.test(before) ||
+      foretold.test(clause.text) ||
+      attribute.test(behind);
+    // What a condition leads to is supposed, too.
+    const isRule = isOwn || isSupposed || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
+    isSupposed ||= isCondition && events.some(({ kind }) => kind !== "start");
+    isOfObservers ||= saysOfObservers(clause);
+    return isRule || isListed(clause) || isOfObservers;
+  });
+  return isEventful && isMeant;
+}
+
+/** The roles that servers have, or their states. */
+function isListed({ words }: Clause): boolean {
+  return ["leader", "follower", "observer"].every((role) => words.some(({ kind }) => kind === role));
+}
+
+/** `Observers do not vote` */
+function saysOfObservers({ words }: Clause): boolean {
+  const [first, next] = words.filter(({ kind }) => kind !== "fill");
+  return first?.kind === "observer" && next !== undefined && !/^(?:is|sign|number|and)$/.test(next.kind);
+}

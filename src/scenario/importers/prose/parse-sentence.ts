@@ -1,0 +1,898 @@
+/** What a sentence says of an ensemble: who leads, what happens to whom, in which order; and what it asks. */
+import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./accounting.ts";
+import { numbersAt, type Who, whoAt } from "./parse-server-reference.ts";
+import type { Kind, Word } from "./tokenize.ts";
+
+/** Offsets in the sentence: `at` is the word that produced the fact, and `end` is after the last word that was read for it. */
+interface Placed {
+  readonly at: number;
+  readonly end: number;
+}
+
+export type Event = "fail" | "restart" | "pause" | "resume";
+
+export type Fact = Placed &
+  (
+    | { readonly says: "count"; readonly count: number }
+    | { readonly says: "members"; readonly sids: readonly number[] }
+    | { readonly says: "zxid"; readonly of: readonly number[]; readonly values: readonly number[] }
+    | { readonly says: "epoch"; readonly of: readonly number[]; readonly values: readonly number[] }
+    /** `isOutcome`: it is how the election ended, as far as the text tells. */
+    | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
+    | { readonly says: "observers"; readonly sids: readonly number[] }
+    | {
+        readonly says: "event";
+        readonly event: Event;
+        readonly who: Who;
+        readonly isTogether?: true;
+        /** Marked as a further event, by "then", "too" or "again". */
+        readonly isFurther?: boolean;
+        /** In a clause such as "after it crashes", which can refer to an event that was already described. */
+        readonly isBackReference?: boolean;
+        /** Described as the first or the last event. */
+        readonly when?: "first" | "last";
+      }
+    /** `when`: before or after all others; `inOrder`: each in turn. "later" is after some others, not necessarily all. */
+    | {
+        readonly says: "start";
+        readonly who: Who;
+        /** Described as following another start: "then S3 starts", `3号后启动`. */
+        readonly isFurther?: boolean;
+        readonly when?: "first" | "later" | "last";
+        readonly inOrder?: true;
+      }
+    | { readonly says: "absent"; readonly who: Who }
+    /** These are up, and no others. */
+    | { readonly says: "up"; readonly who: Who }
+    /** Whose data is newer, without a number. */
+    | { readonly says: "data"; readonly isEqual?: boolean }
+    /** No second side: all others. `isLink`: only these two do not reach each other. */
+    | {
+        readonly says: "split";
+        readonly sides: readonly (readonly number[])[];
+        readonly isLink?: true;
+        readonly who?: Who;
+      }
+    | { readonly says: "heal" }
+    /** Something that matters and that the reader cannot express. `isRecognized`: its words are in the lexicon. */
+    | { readonly says: "unsupported"; readonly isRecognized: boolean }
+  );
+
+export interface Said {
+  readonly facts: readonly Fact[];
+  readonly isAsked: boolean;
+  /** Whether it has no facts, although it has a word that could change the election. */
+  readonly hasUnreadEvent: boolean;
+  /** The words that no fact accounts for. */
+  readonly gaps: readonly Gap[];
+  /** Whether nothing in it is understood, so that it may describe an event in unknown words. */
+  readonly isOpaque: boolean;
+  /** Whether it has numbers of which it is not known what they count. */
+  readonly hasNumbers: boolean;
+  /** The servers that are named. */
+  readonly names: readonly number[];
+  /** Whether it tells of votes, or of states that follow from them. */
+  readonly hasTalk: boolean;
+}
+
+/** Words that change an election. */
+const changing: ReadonlySet<Kind> = new Set<Kind>([
+  ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
+]);
+
+const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
+
+/** Words that can stand between a subject and a further verb without introducing another subject. */
+const connecting: ReadonlySet<Kind> = new Set<Kind>([
+  ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
+  ...(["it", "whether", "not", "word", "label"] as const),
+]);
+
+type Content<One = Fact> = One extends Placed ? Omit<One, "at" | "end"> : never;
+
+const isTalk = ({ kind }: Word) => kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
+
+/** Whether a word is the name of a server. */
+export const isName = ({ kind, value }: Word) => value !== undefined && (kind === "name" || kind === "letter");
+
+/** Whether it is one server, or some, of whom something can be said that changes the election. */
+const isOne = (who: Who | undefined): boolean =>
+  who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
+
+/** All servers, and not only all of those that were just spoken of. */
+const wholeOf = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
+
+const isNamed = (who: Who | undefined): boolean => who !== undefined && (who.sids.length > 0 || who.meant === "leader");
+
+/** Whether something happens that no word here tells: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
+function hasStray(words: readonly Word[]): boolean {
+  const isEnd = ({ kind, text }: Word) => kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
+  let isStray = false;
+  let isFirst = true;
+  let verb = false;
+  for (const word of [...words, undefined]) {
+    if (!word || isEnd(word)) {
+      if (!isFirst && isStray && verb) return true;
+      [isStray, isFirst, verb] = [true, false, false];
+    } else if (word.kind === "word") verb ||= /[a-z](?:s|ed)$/.test(word.text);
+    else if (word.text === "了") verb = true;
+    else if (word.kind !== "fill" && word.kind !== "sign") isStray = false;
+  }
+  return false;
+}
+
+/** Reads the words of one sentence from left to right. */
+class Reader {
+  readonly facts: Fact[] = [];
+  isAsked = false;
+  hasNumbers = false;
+  private subject: Who | undefined;
+  /** Whether something has been said of the subject, so that the next one named is another. */
+  private isToldOf = false;
+  private isNot = false;
+  /** What the next servers named are. */
+  private awaits: "observers" | "order" | undefined;
+  private asksHere = false;
+  private hasTalk = false;
+  /** `then`, and nothing has happened since. */
+  private isThen = false;
+  /** `too`: what was said last is said of the next one named. */
+  private isAlso = false;
+  /** What was told of others. */
+  private lastField: "zxid" | "epoch" | undefined;
+  private subjectFrom = 0;
+  private unknownFrom: number | undefined;
+  /** Index of the word that is being handled. */
+  private trigger = 0;
+  private notAt = 0;
+  /** Indexes of the words that name the subject. */
+  private subjectWords: number[] = [];
+  private readonly consumed = new Set<number>();
+  private readonly actions: number[] = [];
+  private readonly claims: number[] = [];
+  private at = 0;
+  private readonly words: readonly Word[];
+  private readonly isQuestion: boolean;
+
+  constructor(words: readonly Word[], isQuestion: boolean) {
+    this.words = words;
+    this.isQuestion = isQuestion;
+  }
+
+  read(text: string): Said {
+    // `Is S3 the leader?`
+    if (this.isQuestion && /^(?:is|are)$/.test(this.words[0]?.text ?? "")) this.ask();
+    while (this.at < this.words.length) this.word();
+    this.leave();
+    if (this.awaits === "observers") this.refuse();
+    if (!this.isAsked && this.facts.length > 0 && hasStray(this.words)) this.refuseUnknown();
+    const isRead = this.facts.length > 0 || this.isAsked;
+    const { facts, isAsked, hasNumbers, words, consumed, actions, claims } = this;
+    return {
+      facts,
+      isAsked,
+      hasUnreadEvent: !isRead && words.some(({ kind }) => changing.has(kind)),
+      isOpaque: !isRead && isOpaque(text, words),
+      gaps: findGaps(text, { words, consumed, actions, claims }),
+      hasNumbers,
+      names: this.words.filter(isName).map(({ value = 0 }) => value),
+      hasTalk: this.words.some(isTalk),
+    };
+  }
+
+  private word(): void {
+    const word = this.words[this.at];
+    if (!word) return;
+    this.trigger = this.at;
+    const who = this.whoHere();
+    if (who) {
+      this.name(who.found, who.next);
+      for (let at = this.trigger; at < this.at; at++) this.subjectWords.push(at);
+      return;
+    }
+    this.at++;
+    this.handlers[word.kind]?.(word);
+  }
+
+  /** Servers that are named here; a number alone is one where something is said of it. */
+  private whoHere() {
+    const found = whoAt(this.words, this.at);
+    const word = this.words[this.at];
+    if (!found || !word) return undefined;
+    if (word.kind !== "number" || found.found.any !== undefined || this.words[found.next - 1]?.kind === "name")
+      return found;
+    const next = this.words[found.next];
+    const isPlural = /^(?:fail|crash|die|stop|are|were|go)\b/.test(next?.text ?? "");
+    const says = [
+      "is",
+      "down",
+      "leader",
+      "observer",
+      "back",
+      "cut",
+      "start",
+      "inTurn",
+      "all",
+      "together",
+      "pause",
+      "joint",
+    ];
+    const isSaid = next !== undefined && says.includes(next.kind);
+    const isExpected = this.awaits !== undefined || (this.subject?.meant === "leader" && !this.isToldOf);
+    if (found.found.sids.length > 1) {
+      const isCounted = this.subject?.any === found.found.sids.length;
+      return isSaid || isExpected || isCounted || this.subject?.sids.length ? found : undefined;
+    }
+    if (isPlural) return { found: { sids: [], any: word.value ?? 0 }, next: found.next };
+    return isSaid || isExpected ? found : undefined;
+  }
+
+  private name(who: Who, next: number): void {
+    const from = this.at;
+    this.subjectFrom = this.words[from]?.at ?? 0;
+    const before = this.words[this.at - 1];
+    const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
+    this.at = next;
+    // `the rack of server 3`, where others may stand as well
+    if (this.subject?.meant === "network" && !this.isToldOf && before?.text === "of") return;
+    if (this.subject?.meant === "newLeader" && !this.isToldOf && !this.asksHere && who.sids.length === 1) {
+      // `The winner is S3`
+      this.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
+      this.subject = who;
+      this.isToldOf = true;
+      return;
+    }
+    if (this.awaits === "observers" && who.sids.length > 0) {
+      this.add({ says: "observers", sids: who.sids });
+      this.awaits = undefined;
+    } else if (this.awaits === "order" && who.sids.length > 1) {
+      this.add({ says: "start", who, inOrder: true });
+      this.awaits = undefined;
+    } else if (this.subject?.meant === "leader" && !this.isToldOf && before?.kind !== "and" && who.sids.length > 0) {
+      const [sid = 0] = who.sids;
+      // Others may be named with it: `leader S3 and S1 crash`, `the leader is S3 and S1 crashes`.
+      this.at = from + 1;
+      if (!this.asksHere) this.add({ says: "leader", sid });
+      if (before?.kind === "is") this.isToldOf = true;
+      this.subject = { sids: [sid] };
+      return;
+    } else if (isJoined && this.subject && !this.isToldOf && this.subject.any === undefined && who.any === undefined) {
+      this.subject = { ...this.subject, sids: [...new Set([...this.subject.sids, ...who.sids])] };
+      return;
+    } else if (this.subject && !this.isToldOf && !this.isOrderAt(next)) {
+      // `3 servers: 1, 2 and 4`; `S1, S2 and S4, three servers`
+      const { subject } = this;
+      if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
+        this.tell({ says: "members", sids: who.sids });
+        this.subject = who;
+        return;
+      }
+      if (who.any !== undefined && who.any === subject.sids.length) {
+        this.tell({ says: "members", sids: subject.sids });
+        return;
+      }
+    }
+    this.leave();
+    this.subject = who;
+  }
+
+  /** Whether a list that ends there is an order: `3、1、2 的顺序`. */
+  private isOrderAt(next: number): boolean {
+    return this.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
+  }
+
+  /** Before something else is spoken of. */
+  private leave(): void {
+    const { subject } = this;
+    if (subject?.any !== undefined && !subject.isPart && !this.isToldOf)
+      this.addAboutSubject({ says: "count", count: subject.any });
+    const isOpen = subject !== undefined && isOne(subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
+    const lastWord = this.subjectWords.at(-1);
+    if (lastWord !== undefined && isInRemark(this.words, lastWord)) this.consumeSubject();
+    const last = this.facts.findLast(({ says }) => says !== "count");
+    // `S5 crashes, then S3`; `S5 crashes, and so does the leader`
+    const isSame = this.isThen || this.isAlso;
+    if (isOpen && isSame && last?.says === "event") {
+      this.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
+      this.isThen = false;
+    } else if (isOpen && isSame && last?.says === "start" && !last.inOrder)
+      this.addAboutSubject({ says: "start", who: subject });
+    else if (isOpen && (this.unknownFrom !== undefined || this.isAlso || last?.says === "event"))
+      this.addAboutSubject({ says: "unsupported", isRecognized: false });
+    // "S1 crashes, then the rest"
+    const isGroup =
+      /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !this.isToldOf && !this.hasTalk;
+    if (isGroup && isSame && !this.asksHere && last !== undefined && actionFacts.has(last.says))
+      this.addAboutSubject({ says: "unsupported", isRecognized: true });
+    // "Who wins among S1 and S2?" is answered only if no other server is up.
+    const opener = this.words[(this.subjectWords[0] ?? 0) - 1]?.text ?? "";
+    const isAmong = /^(?:among|between|of)$/.test(opener) || this.words[(lastWord ?? -2) + 1]?.text === "中";
+    if (
+      subject &&
+      subject.sids.length > 1 &&
+      this.isQuestion &&
+      isAmong &&
+      !this.facts.some((fact) => fact.end > this.subjectFrom)
+    )
+      this.addAboutSubject({ says: "up", who: subject });
+    // What stands before a server may be said of it: `a fire destroys S3`.
+    if (subject !== undefined) this.unknownFrom = undefined;
+    this.subject = undefined;
+    this.subjectWords = [];
+    this.isToldOf = false;
+    this.hasTalk = false;
+    this.isAlso = false;
+  }
+
+  /** Whether what is said of the subject has begun with words that are not known. */
+  private isUnclear(): boolean {
+    const isUnknown = this.unknownFrom !== undefined && this.unknownFrom > this.subjectFrom;
+    return isUnknown && isOne(this.subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
+  }
+
+  /** Adds a fact that accounts for the subject and for the words of the current step. */
+  private add(content: Content): void {
+    this.consume();
+    this.addAboutSubject(content, this.trigger);
+  }
+
+  /** Adds a fact that accounts for the subject only. `origin` is the index of the word that produced it. */
+  private addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
+    const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
+    if (!isAboutOthers) this.consumeSubject();
+    if (actionFacts.has(content.says)) this.actions.push(origin);
+    if (!/^(?:count|members|data|unsupported)$/.test(content.says) && !("isOutcome" in content))
+      this.claims.push(origin);
+    const last = this.words[this.at - 1];
+    const end = last ? last.at + last.text.length : 0;
+    this.facts.push({ ...content, at: this.words[origin]?.at ?? 0, end } as Fact);
+  }
+
+  private refuse(): void {
+    this.tell({ says: "unsupported", isRecognized: true });
+  }
+
+  private refuseUnknown(): void {
+    this.tell({ says: "unsupported", isRecognized: false });
+  }
+
+  /** Marks the words of the current step as accounted for. */
+  private consume(): void {
+    for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
+  }
+
+  private consumeSubject(): void {
+    for (const at of this.subjectWords) this.consumed.add(at);
+  }
+
+  /** Accounts for the pending negation. Call this only where the negation has been taken into account. */
+  private consumeNot(): void {
+    if (this.isNot) this.consumed.add(this.notAt);
+    this.isNot = false;
+  }
+
+  /** Whether the words before the current verb name servers other than the parsed subject: "and another node crashes". */
+  private hasUnparsedSubject(): boolean {
+    const { subject, words, trigger } = this;
+    if (subject?.any !== undefined) return false;
+    const before = clauseAround(words, trigger).filter((word) => words.indexOf(word) < trigger);
+    const has = (...kinds: readonly Kind[]) => before.some(({ kind }) => kinds.includes(kind));
+    // "A follower" and "half of the followers" are not all followers.
+    if (subject?.meant === "followers")
+      return (
+        has("unit", "talk") ||
+        before.some(({ text }) => /^(?:an?|one|一个)$/.test(text) || (text === "follower" && !has("all")))
+      );
+    if (subject?.meant === "all" || subject?.meant === "others") return has("follower", "observer", "talk");
+    const isNamedHere =
+      subject !== undefined &&
+      before.some((word) => word.at === this.subjectFrom || this.subjectWords.includes(words.indexOf(word)));
+    if (isNamedHere)
+      return before.some(({ kind, at }) => at > this.subjectFrom && /^(?:follower|network|others)$/.test(kind));
+    return before.some((word) => !connecting.has(word.kind) && !this.actions.includes(words.indexOf(word)));
+  }
+
+  /** Says it of the subject; how many there are is said with it. */
+  private tell(content: Content): void {
+    if (this.subject?.any !== undefined && !this.subject.isPart && !this.isToldOf)
+      this.add({ says: "count", count: this.subject.any });
+    this.add(content);
+    this.isToldOf = true;
+  }
+
+  private ask(): void {
+    this.isAsked = true;
+    this.asksHere = true;
+  }
+
+  private mean(meant: NonNullable<Who["meant"]>, before = this.words[this.at - 2]): void {
+    const isJoined = before?.kind === "and" && this.subject !== undefined && !this.isToldOf;
+    const { sids } = isJoined && this.subject ? this.subject : { sids: [] };
+    if (!isJoined) this.leave();
+    this.subject = { sids, meant };
+    this.subjectFrom = this.words[this.at - 1]?.at ?? 0;
+  }
+
+  /** What happens to the subject, or to whom is named behind it: `S3 crashes`, `挂了2台`, `the loss of S3`. */
+  private happen(event: Event): void {
+    const order = this.orderOfEvent();
+    this.isThen = false;
+    const isTogether = this.isNear("together");
+    const { subject } = this;
+    if (subject?.meant === "network") {
+      this.refuse();
+      return;
+    }
+    if (this.isNot) {
+      if (isNamed(subject)) this.refuse();
+      // "The others do not fail" changes nothing.
+      else if (subject?.any === undefined && subject?.meant !== "it") this.consume();
+      this.consumeNot();
+      return;
+    }
+    let who = subject;
+    const isCountBehind = whoAt(this.words, this.at)?.found.any !== undefined;
+    if (isCountBehind) this.leave();
+    if (!who || isCountBehind) {
+      while (["fill", "sign"].includes(this.words[this.at]?.kind ?? "") && this.words[this.at]?.text !== ",") this.at++;
+      const behind = whoAt(this.words, this.at);
+      const { kind } = this.words[this.at] ?? {};
+      const meant = kind === "leader" || kind === "it" ? kind : undefined;
+      if (behind || meant) {
+        this.at = behind?.next ?? this.at + 1;
+        who = behind?.found ?? { sids: [], ...(meant && { meant }) };
+        // `loses 2`
+        if (behind && this.words[behind.next - 1]?.kind === "number" && who.sids.length === 1)
+          who = { sids: [], any: who.sids[0] ?? 0 };
+      }
+    }
+    if ((!who && this.asksHere) || (who === subject && this.hasUnparsedSubject())) this.refuse();
+    // `S3, down`: a word alone belongs to the list.
+    else if (who || this.words.length > 1) {
+      const inTurn = this.isNear("inTurn") ? (who?.sids ?? []) : [];
+      const each: readonly Who[] =
+        inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], meant: "it" }];
+      for (const one of each) this.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
+      this.subject = who;
+    }
+    this.isToldOf = true;
+  }
+
+  /** Returns what the words around the current event say about its place among the events. */
+  private orderOfEvent(): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
+    const clause = clauseAround(this.words, this.trigger);
+    const from = this.words.indexOf(clause[0] as Word);
+    const [opener = "", closer = ""] = [this.words[from - 1]?.text, this.words[from + clause.length]?.text];
+    const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
+    const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
+    return {
+      isFurther: this.isThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
+      isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
+      ...(when && { when }),
+    };
+  }
+
+  /** Whether there is such a word up to the next comma, here or before. */
+  private isNear(kind: Kind): boolean {
+    const isEnd = ({ kind: other, text }: Word) => other === "joint" || (other === "sign" && /[,:]/.test(text));
+    const behind = this.words.slice(this.at);
+    const end = behind.findIndex(isEnd);
+    const before = this.words.slice(Math.max(this.at - 6, 0), this.at);
+    const start = before.findLastIndex(isEnd);
+    return [...before.slice(start + 1), ...behind.slice(0, end === -1 ? 6 : Math.min(end, 6))].some(
+      (word) => word.kind === kind,
+    );
+  }
+
+  private field(says: "zxid" | "epoch" | "sid"): void {
+    if (says !== "sid") this.lastField = says;
+    let of = this.isToldOf ? [] : (this.subject?.sids ?? []);
+    const isIts = this.subject?.meant === "it" && !this.isToldOf;
+    const skip = () => {
+      while (
+        ["is", "fill", "all", "unit"].includes(this.words[this.at]?.kind ?? "") ||
+        /^[:=]$/.test(this.words[this.at]?.text ?? "")
+      )
+        this.at++;
+    };
+    skip();
+    if (this.words[this.at]?.kind === "name") {
+      const who = whoAt(this.words, this.at);
+      of = who?.found.sids ?? of;
+      this.at = who?.next ?? this.at;
+      skip();
+    }
+    if (this.words[this.at]?.kind !== "number") {
+      // "S1 has the highest zxid" compares data without giving a value.
+      const isCompared = clauseAround(this.words, this.trigger).some(({ kind }) => kind === "talk");
+      if (says !== "sid" && isCompared && !this.asksHere && isOne(this.subject)) this.add({ says: "data" });
+      return;
+    }
+    const { found: values, next } = numbersAt(this.words, this.at);
+    if (next === this.at) return;
+    this.at = next;
+    // `Its zxid is 9`
+    const last = this.words.slice(0, this.at - 1).findLast(isName)?.value;
+    if (isIts && of.length === 0 && values.length === 1) {
+      if (last === undefined) {
+        this.refuse();
+        return;
+      }
+      of = [last];
+    }
+    // In "S1 starts with zxid 9", the value is not that of every server.
+    const isShared =
+      this.subject?.sids.length === 1 && clauseAround(this.words, this.trigger).some(({ kind }) => kind === "all");
+    const isAboutSome = isOne(this.subject) || this.subject?.isPart;
+    if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
+    this.tell(says === "sid" ? { says: "members", sids: values } : { says, of, values });
+  }
+
+  /** What each kind of word does; those without a line do nothing. */
+  private readonly handlers: { readonly [kind in Kind]?: (word: Word) => void } = {
+    leader: () => {
+      const before = this.words[this.at - 2];
+      const said = this.words.slice(0, this.at - 1).filter(({ kind }) => kind !== "fill");
+      // `S3 is elected as the leader, S1 and S2 follow`
+      if (said.findLast(({ kind }) => kind !== "is")?.kind === "elected" && this.isToldOf) return;
+      // `S3 wins the election and is the leader, S1 and S2 follow`
+      const own = said.slice(said.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
+      const isIt = this.subject?.meant === "it";
+      const [one, ...more] = isIt ? [said.findLast(isName)?.value] : (this.subject?.sids ?? []);
+      const isPredicate =
+        own.some(({ kind }) => kind === "is") &&
+        ((this.isToldOf && !this.isThen) || isIt) &&
+        !this.asksHere &&
+        !this.isNot;
+      if (isPredicate && one !== undefined && more.length === 0) {
+        if (!this.facts.some((fact) => fact.says === "leader" && fact.sid === one))
+          this.add({ says: "leader", sid: one });
+        this.isToldOf = true;
+        return;
+      }
+      const { subject } = this;
+      const isOther = before?.kind === "and" || (this.isToldOf && (this.isThen || before?.kind !== "is"));
+      if (this.asksHere) {
+        if (this.words[0]?.kind === "is") this.consumeSubject();
+        this.isToldOf = true;
+      } else if (subject && subject.sids.length > 0 && !isOther) {
+        const [sid = 0] = subject.sids;
+        if (this.isNot) this.refuse();
+        else if (subject.sids.length > 1) this.mean("leader");
+        else this.add({ says: "leader", sid });
+        this.isToldOf = true;
+      } else this.mean("leader");
+      this.isNot = false;
+    },
+    elected: () => {
+      const [sid, ...others] = this.subject?.sids ?? [];
+      if (sid !== undefined && others.length === 0 && !this.asksHere && !this.isNot && !this.isToldOf) {
+        this.add({ says: "leader", sid, isOutcome: true });
+        this.isToldOf = true;
+      } else if (this.subject === undefined && !this.asksHere) this.subject = { sids: [], meant: "newLeader" };
+      this.hasTalk = true;
+      this.isNot = false;
+    },
+    observer: () => {
+      const { subject } = this;
+      if (this.asksHere) return;
+      this.consume();
+      if (subject && subject.sids.length > 0 && !this.isToldOf) {
+        if (this.isNot) this.refuse();
+        else this.add({ says: "observers", sids: subject.sids });
+        this.isToldOf = true;
+      } else if (subject?.any !== undefined || subject?.meant !== undefined) this.refuse();
+      else this.awaits = "observers";
+    },
+    follower: () => {
+      // "S3 crashes, and a follower too" introduces another server.
+      const isAnother =
+        this.isToldOf &&
+        clauseAround(this.words, this.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
+        this.words[this.at]?.kind === "also";
+      if (this.subject && this.subject.sids.length > 0 && !isAnother) {
+        this.consumeSubject();
+        this.isToldOf = true;
+      } else this.mean("followers");
+    },
+    it: () => {
+      if (!this.subject || this.isToldOf) this.mean("it");
+    },
+    others: () => {
+      if (!this.subject || this.isToldOf) this.mean("others");
+    },
+    all: () => {
+      // `S3 leads, all servers restart`; but `S3 and S5 fail, both restart`.
+      const [before, word] = this.words.slice(Math.max(0, this.at - 2), this.at).slice(-2);
+      const isWhole = before?.kind === "kind" || wholeOf.test(word?.text ?? "");
+      if (!this.subject || (this.isToldOf && isWhole)) this.mean("all");
+    },
+    network: () => {
+      if (!this.subject || this.isToldOf) this.mean("network");
+    },
+    down: () => this.happen("fail"),
+    lose: () => {
+      // `The cluster loses its leader`
+      while (this.words[this.at]?.kind === "it") this.at++;
+      const isLeader = this.words.slice(this.at, this.at + 3).some(({ kind }) => kind === "leader");
+      if (!whoAt(this.words, this.at) && !isLeader) {
+        // `S3 loses its rack`
+        if (isNamed(this.subject)) this.refuse();
+        return;
+      }
+      this.leave();
+      this.happen("fail");
+    },
+    failure: () => {
+      const isTold = this.asksHere || this.words.some(({ kind }) => kind === "joint");
+      if (this.words[this.at]?.text === "of" || (this.subject?.meant === "leader" && isTold)) this.happen("fail");
+    },
+    back: () => this.happen("restart"),
+    pause: () => {
+      if (this.subject) this.happen("pause");
+    },
+    resume: () => this.happen("resume"),
+    wipe: () => this.refuse(),
+    write: () => {
+      const isCounted = [this.at - 2, this.at, this.at + 1].some((at) => this.words[at]?.kind === "number");
+      if (isCounted) this.refuse();
+      this.hasTalk = true;
+    },
+    weight: () => {
+      const isGiven = this.words.slice(this.at).some(({ kind }) => kind === "number");
+      if (!isGiven && !this.subject?.sids.length) return;
+      this.refuse();
+      while (
+        ["is", "fill", "number"].includes(this.words[this.at]?.kind ?? "") ||
+        /^[,:=、]$/.test(this.words[this.at]?.text ?? "")
+      )
+        this.at++;
+    },
+    start: () => this.start(),
+    inTurn: () => this.order(),
+    first: () => this.patch("first"),
+    last: ({ text }) => this.patch(text === "later" ? "later" : "last"),
+    cut: () => this.cut(),
+    split: () => this.split(),
+    heal: () => {
+      this.add({ says: "heal" });
+      this.isToldOf = true;
+    },
+    zxid: () => this.field("zxid"),
+    epoch: () => this.field("epoch"),
+    sid: () => this.field("sid"),
+    ask: () => {
+      const before = this.words.slice(0, this.at - 1).findLast(({ kind }) => kind !== "fill");
+      // `It learns who leads`
+      if (!this.isQuestion && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
+      this.leave();
+      this.ask();
+    },
+    whether: () => {
+      if (this.isQuestion) this.ask();
+    },
+    not: () => {
+      this.isNot = true;
+      this.notAt = this.trigger;
+      // "No data" and "not a majority" need no fact. A negation about a particular server does.
+      const clause = clauseAround(this.words, this.trigger);
+      const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
+      const isAboutData =
+        clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
+        (!isOne(this.subject) || this.facts.at(-1)?.says === "members");
+      // 不同 means "different".
+      const isIdiom = this.words[this.at]?.text === "同" && this.words[this.at - 1]?.text === "不";
+      const isAboutNobody =
+        !this.subject &&
+        clause.every(({ kind, value }) => value === undefined && !/^(?:leader|zxid|epoch|kind)$/.test(kind));
+      if (this.asksHere || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) this.consume();
+    },
+    joint: () => {
+      if (this.isUnclear()) this.refuseUnknown();
+      // Who is spoken of stays the same until another is named.
+      this.asksHere = false;
+      this.isNot = false;
+      const isNext =
+        this.words[this.at - 2]?.text === "," && /^(?:then|然后|接着|随后)$/.test(this.words[this.at - 1]?.text ?? "");
+      const isThen = /^(?:then|然后|接着|随后)$/.test(this.words[this.at - 1]?.text ?? "");
+      if (this.subject?.any !== undefined || (isNext && !this.isToldOf)) this.leave();
+      else this.isToldOf = this.subject !== undefined;
+      this.isThen ||= isThen;
+    },
+    talk: () => {
+      // `S3 explodes during the election`
+      if (!this.isUnclear()) this.hasTalk = true;
+    },
+    up: () => {
+      const { subject } = this;
+      const behind = subject ? undefined : whoAt(this.words, this.at);
+      const who = subject ?? behind?.found;
+      this.at = behind?.next ?? this.at;
+      if (this.asksHere || !who) return;
+      if (this.isNot && who.meant === "all") return;
+      if (this.isNot) this.add({ says: "event", event: "fail", who });
+      else if (who.meant !== "others" && who.meant !== "all") this.add({ says: "up", who });
+      this.consumeNot();
+      this.subject = who;
+      this.isToldOf = true;
+    },
+    data: ({ text }) => {
+      if (!this.asksHere) this.add({ says: "data", isEqual: /same|一样/.test(text) });
+      this.hasTalk = true;
+      this.isToldOf = this.subject !== undefined;
+    },
+    except: () => this.refuse(),
+    work: () => {
+      this.hasTalk = true;
+    },
+    also: () => {
+      if (isOne(this.subject) && !this.isToldOf) this.isAlso = true;
+      else this.isThen = true;
+    },
+    number: ({ value = 0 }) => {
+      const before = this.words.slice(0, this.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
+      const [sid, ...more] = this.isToldOf ? [] : (this.subject?.sids ?? []);
+      // `Server 1 has a zxid of 100, server 2 one of 90`
+      if (sid !== undefined && more.length === 0 && this.lastField !== undefined && before?.value === sid)
+        this.tell({ says: this.lastField, of: [sid], values: [value] });
+      // `3 votes`, `votes for 3`
+      else if (this.words[this.at]?.kind !== "talk" && before?.kind !== "talk") this.hasNumbers = true;
+      else if (!/^(?:zxid|epoch)$/.test(this.words[this.at]?.kind ?? "")) this.consume();
+    },
+    word: ({ at }) => {
+      this.unknownFrom ??= at;
+    },
+    sign: ({ text }) => {
+      if (text === ",") this.isNot = false;
+    },
+  };
+
+  private start(): void {
+    const { subject } = this;
+    if (this.asksHere) {
+      // "Who leads after startup?"
+      if (!isOne(subject)) this.consume();
+      return;
+    }
+    if (this.isNot) {
+      if (subject && !this.hasUnparsedSubject()) this.add({ says: "absent", who: subject });
+      this.consumeNot();
+    } else if (
+      this.awaits === "order" ||
+      (subject?.meant === "it" && this.isNear("inTurn")) ||
+      this.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
+    ) {
+      // The order is told beside it.
+      this.consume();
+    } else {
+      const isLate =
+        /join|加入/.test(this.words[this.at - 1]?.text ?? "") ||
+        (this.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
+          this.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text)));
+      const isLast = clauseAround(this.words, this.trigger).some(
+        ({ kind, text }) => kind === "last" && text !== "later",
+      );
+      const when = isLast
+        ? "last"
+        : isLate || this.isNear("last")
+          ? "later"
+          : this.isNear("first")
+            ? "first"
+            : undefined;
+      const behind = subject && subject.any === undefined ? undefined : whoAt(this.words, this.at);
+      // `3 servers: start 1, then 2`
+      if (behind) this.leave();
+      const who = behind?.found ?? subject;
+      this.at = behind?.next ?? this.at;
+      // "At startup" names nobody, and all servers start by default.
+      if (
+        !who &&
+        !clauseAround(this.words, this.trigger).some(
+          ({ kind, text }) => kind === "unit" || /^(?:an?|word)$/.test(text) || kind === "word",
+        )
+      )
+        this.consume();
+      // In "5 servers, start …", the count is not the subject of the verb.
+      const isCountOnly =
+        who === subject &&
+        clauseAround(this.words, this.trigger).some(
+          ({ at, value }) => value !== undefined && at > (this.words[this.trigger]?.at ?? 0),
+        ) &&
+        !this.isNear("inTurn") &&
+        !this.isNear("zxid");
+      if (who?.any !== undefined && isCountOnly) this.refuse();
+      else if (who?.any !== undefined) this.add({ says: "count", count: who.any });
+      const opener = this.words[this.words.indexOf(clauseAround(this.words, this.trigger)[0] as Word) - 1];
+      const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
+      if (who && who.any === undefined) this.add({ says: "start", who, isFurther, ...(when && { when }) });
+    }
+    this.isToldOf = true;
+  }
+
+  private order(): void {
+    const { subject } = this;
+    const isDown = this.words.some(({ kind, value }, at) => {
+      const [to, last] = this.words.slice(at + 1, at + 3);
+      return /^(?:name|number)$/.test(kind) && to?.kind === "from" && (value ?? 0) > (last?.value ?? Infinity);
+    });
+    if (
+      isDown ||
+      /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/.test(
+        this.words.map(({ text }) => text).join(""),
+      )
+    ) {
+      this.refuse();
+      return;
+    }
+    // `5号和4号先后宕机`
+    if (subject && (this.isNear("down") || this.isNear("back") || this.isNear("pause"))) {
+      if (subject.sids.length > 1) this.consume();
+      return;
+    }
+    if (subject && subject.sids.length > 1) {
+      const last = this.facts.at(-1);
+      if (last?.says === "start" && last.who === subject) this.facts.pop();
+      this.add({ says: "start", who: subject, inOrder: true });
+    } else {
+      while (
+        ["is", "fill", "sign", "start"].includes(this.words[this.at]?.kind ?? "") &&
+        this.words[this.at]?.text !== ","
+      )
+        this.at++;
+      const list = whoAt(this.words, this.at);
+      if (list && list.found.sids.length > 1) {
+        this.at = list.next;
+        this.add({ says: "start", who: list.found, inOrder: true });
+      } else if (this.isNear("start")) {
+        if (subject?.any !== undefined) this.add({ says: "count", count: subject.any });
+        this.add({ says: "start", who: { sids: [], meant: "all" }, inOrder: true });
+      }
+    }
+    this.isToldOf = true;
+  }
+
+  /** `starts last`: of whom it was said just before. */
+  private patch(when: "first" | "later" | "last"): void {
+    const last = this.facts.at(-1);
+    const isNext = this.words[this.at - 2]?.text === ",";
+    if (last?.says === "start" && !last.inOrder && !last.when && this.isToldOf && !isNext)
+      this.facts.splice(-1, 1, { ...last, when });
+  }
+
+  private cut(): void {
+    const { subject } = this;
+    const isOneLink = /reach|see|hear|talk|communicate|通信/.test(this.words[this.at - 1]?.text ?? "");
+    while (["from", "fill", "and"].includes(this.words[this.at]?.kind ?? "")) this.at++;
+    const from = whoAt(this.words, this.at);
+    if (from) this.at = from.next;
+    else if (this.words[this.at]?.kind === "others") this.at++;
+    const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
+    if (!this.isNot && !from && (subject?.meant === "it" || subject?.meant === "leader"))
+      this.tell({ says: "split", sides: [[]], who: subject });
+    else if (this.isNot || sides.some(({ length }) => length === 0)) this.refuse();
+    else this.tell({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
+  }
+
+  private split(): void {
+    const groups: Who[] = [];
+    for (let at = this.at; at < this.words.length; at++) {
+      const who = whoAt(this.words, at);
+      if (who && who.found.any === undefined) {
+        groups.push(who.found);
+        at = who.next - 1;
+        this.at = who.next;
+      }
+    }
+    const [first, second, ...more] = groups;
+    // `into 1, 2 and 3, 4, 5`
+    const { sids = [], before } = first ?? {};
+    const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
+    if (this.isNot || !first || more.length > 8 || (!second && before === undefined)) this.refuse();
+    else this.tell({ says: "split", sides });
+  }
+}
+
+/** Parses one sentence. `words` are the words of `text`. */
+export function factsIn(text: string, words: readonly Word[]): Said {
+  return new Reader(words, text.includes("?")).read(text);
+}

@@ -1,0 +1,44 @@
+/** A question in words, in place of a description. */
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote.ts";
+import { positionAt } from "../../../text/lines.ts";
+import { applyFlags } from "../../flags/apply-flags.ts";
+import { argumentsOf } from "../../flags/to-argv.ts";
+import type { Description } from "../../model/description.ts";
+import { withoutOutcomes } from "./drop-outcomes.ts";
+import { factsOf, toldBy } from "./facts-to-flags.ts";
+import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
+import { ends, longest, longestExercise, partsOf, read } from "./split-sentences.ts";
+
+/**
+ * Reads a text that consists only of sentences.
+ *
+ * @throws {InputError} if any part of it is not understood, or if it does not say which servers there are
+ */
+export function readQuestion(text: string, file: string): Description {
+  const plain = text.normalize("NFKC");
+  if (plain.length > longestExercise) throw new InputError([{ file, fault: ["tooWordy", longestExercise] }]);
+  const parts = partsOf(plain, 0, ends.sentence);
+  const sentences = withoutOutcomes(parts.filter((part) => part.text.length <= longest).map(read));
+  const told = toldBy(sentences, factsOf(sentences, plain, file));
+  if (!told) {
+    const [line = ""] = text.trim().split("\n", 1);
+    throw new InputError([
+      { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
+    ]);
+  }
+  const unclear =
+    findUnaccounted(sentences, told.unused) ??
+    parts.find((part) => part.text.length > longest) ??
+    sentences.find(({ said }) => said.hasNumbers || said.hasUnreadEvent);
+  if (unclear) throw notUnderstood(unclear, plain, file);
+  return { ...applyFlags(undefined, told.flags), toldAs: ["simulate", ...argumentsOf(told.flags, {})] };
+}
+
+const sentence = /(?:\S+\s+){4}\S|\p{Script=Han}{3}.*[，。？、,?]/u;
+const otherLine = /[{}[\]\\]|\/\w|\.[a-z]{2,4}$/;
+
+/** Whether a line of a text has so many words that it is a sentence, and no name, setting or path. */
+export function isSentence(text: string): boolean {
+  return text.split("\n", 100).some((line) => sentence.test(line) && !otherLine.test(line));
+}

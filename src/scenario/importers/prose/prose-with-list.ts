@@ -1,0 +1,204 @@
+/** A list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?" */
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote.ts";
+import { positionAt } from "../../../text/lines.ts";
+import { applyFlags } from "../../flags/apply-flags.ts";
+import type { StepFlag } from "../../flags/parse-flags.ts";
+import { argumentsOf } from "../../flags/to-argv.ts";
+import type { Description } from "../../model/description.ts";
+import { isMapping } from "../../schema/builders.ts";
+import { unknownZxid } from "../../schema/cluster-schema.ts";
+import { headingIn, votePattern } from "../../values/vote-tuples.ts";
+import { withoutOutcomes } from "./drop-outcomes.ts";
+import { factsOf, type Known, mostServers, toldBy } from "./facts-to-flags.ts";
+import type { Fact } from "./parse-sentence.ts";
+import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
+import { besideList, isProse, isRow, lists } from "./split-prose-from-list.ts";
+import { ends, longest, longestExercise, type Part, partsOf, read, type Sentence } from "./split-sentences.ts";
+
+/** What is a description already. */
+const described = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
+
+/** The text with blanks in place of these parts. */
+function without(text: string, parts: readonly Part[]): string {
+  const pieces: string[] = [];
+  let begin = 0;
+  for (const { text: part, at } of parts) {
+    pieces.push(text.slice(begin, at), part.replace(/[^\n]/g, " "));
+    begin = at + part.length;
+  }
+  return (pieces.join("") + text.slice(begin)).trimEnd();
+}
+
+/** What finds a list of servers. */
+type ReadList = (list: string) => Description | undefined;
+
+/**
+ * Reads a list of servers, and the sentences around it; undefined where the text is no list.
+ *
+ * @throws {InputError} where a sentence says what cannot be taken over
+ */
+export function readExercise(text: string, file: string, readList: ReadList): Description | undefined {
+  const plain = text.normalize("NFKC");
+  if (plain.length > longestExercise || described.test(plain)) return readList(text);
+  const sentences = withoutOutcomes(besideList(plain));
+  const list = sentences.length > 0 ? listAmong(sentences, plain, readList) : undefined;
+  if (list) return withSentences(list, sentences, plain, file);
+  try {
+    const alone = readList(text);
+    if (alone) return alone;
+  } catch (error) {
+    if (error instanceof InputError) refuseOdd(plain, file, sentences, readList);
+    throw error;
+  }
+  refuseOdd(plain, file, sentences, readList);
+  return undefined;
+}
+
+/** The list without these sentences; undefined where the rest is none. */
+function listAmong(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
+  // `Votes are written (sid, zxid)` may be needed to read them.
+  const others = sentences.filter(({ text: one }) => !headingIn(one));
+  const headed = others.length < sentences.length ? listIn(without(plain, others), readList) : undefined;
+  return headed?.faults.length === 0 ? headed : listIn(without(plain, sentences), readList);
+}
+
+/** @throws {InputError} for the first sentence without which the rest is a list */
+function refuseOdd(text: string, file: string, sentences: readonly Part[], readList: ReadList): void {
+  const isOdd = ({ text: one, said }: Sentence) =>
+    isProse(one) && one.search(votePattern) === -1 && !said.facts.some(({ says }) => lists.has(says));
+  let next = 0;
+  const others = partsOf(text, 0, ends.sentence).filter((part) => {
+    while ((sentences[next]?.at ?? Infinity) < part.at) next++;
+    const isKnown = (sentences[next]?.at ?? Infinity) < part.at + part.text.length;
+    return part.text.length <= longest && !isKnown;
+  });
+  const odd = others
+    .filter((part) => !isRow(part.text))
+    .map(read)
+    .filter(isOdd);
+  const [first] = odd;
+  if (
+    !first ||
+    !listIn(
+      without(
+        text,
+        [...sentences, ...odd].sort((a, b) => a.at - b.at),
+      ),
+      readList,
+    )
+  )
+    return;
+  throw notUnderstood(first, text, file);
+}
+
+function listIn(text: string, readList: ReadList): Description | undefined {
+  try {
+    return readList(text);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** The list with what the sentences say of its servers. */
+function withSentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
+  const facts = factsOf(sentences, text, file);
+  const whole = withOthers(list, facts);
+  const known = knownIn(whole);
+  refuseStrangers(sentences, known.sids, text, file);
+  const told = toldBy(sentences, facts, known);
+  const unused = told?.unused ?? [];
+  refuseIncomplete(sentences, unused[0], known.leader !== undefined || told?.flags.leader !== undefined, text, file);
+  const unclear = findUnaccounted(sentences, unused);
+  if (unclear) throw notUnderstood(unclear, text, file);
+  if (!told || Object.values(told.flags).length === 0) return whole;
+  return { ...applyFlags(whole, told.flags), toldAs: [...(whole.toldAs ?? []), ...argumentsOf(told.flags, {})] };
+}
+
+/** @throws {InputError} if `fact` is an event that is understood, but the text does not say which servers it affects */
+function refuseIncomplete(
+  sentences: readonly Sentence[],
+  fact: Fact | undefined,
+  hasLeader: boolean,
+  text: string,
+  file: string,
+): void {
+  if (fact?.says !== "event") return;
+  const { text: found = "", at = 0 } = sentences.find(({ said }) => said.facts.includes(fact)) ?? {};
+  const place = { file, ...positionAt(text, at + found.search(/\S/)) };
+  if (fact.who.meant === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
+  if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
+}
+
+/** @throws {InputError} for talk of a server that is nowhere described */
+function refuseStrangers(sentences: readonly Sentence[], sids: readonly number[], text: string, file: string): void {
+  const odd = sentences.find(
+    ({ said }) => said.facts.length === 0 && !said.isAsked && said.names.some((sid) => !sids.includes(sid)),
+  );
+  if (!odd) return;
+  throw notUnderstood(odd, text, file);
+}
+
+/** What the list says already, as far as sentences may build on it. */
+function knownIn({ data }: Description): Known {
+  const { servers, leader, steps } = isMapping(data) ? data : {};
+  const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
+  const sids = all.map(({ sid }) => Number(sid));
+  const written = Array.isArray(steps) ? steps.filter(isMapping) : [];
+  const sidsOf = (name: "start" | "fail") =>
+    written.flatMap((step) => (Array.isArray(step[name]) ? (step[name] as number[]) : []));
+  const started = sidsOf("start");
+  const absent = leader === undefined && started.length > 0 ? sids.filter((sid) => !started.includes(sid)) : [];
+  return {
+    sids,
+    leader: typeof leader === "number" ? leader : undefined,
+    down: [...sidsOf("fail"), ...absent],
+    zxids: all.map(({ zxid }) => zxid),
+    hasEpochs: all.some(({ epoch }) => epoch !== undefined),
+  };
+}
+
+/** The list with the servers that only the sentences know: who is down is often left out, and counts all the same. */
+function withOthers(list: Description, facts: readonly Fact[]): Description {
+  const { data } = list;
+  const { sids, leader, down } = knownIn(list);
+  if (!isMapping(data) || !Array.isArray(data["servers"]) || sids.length === 0) return list;
+  const counts = facts.flatMap((fact) => (fact.says === "count" ? [fact.count] : []));
+  const count = Math.min(Math.max(0, ...counts), mostServers);
+  const named = facts.flatMap((fact) => {
+    if (fact.says === "leader" && !fact.isOutcome) return [fact.sid];
+    return fact.says === "event" && fact.event === "fail" ? fact.who.sids : [];
+  });
+  const isCounted = count > sids.length && sids.every((sid) => sid >= 1 && sid <= count);
+  const all = isCounted ? Array.from({ length: count }, (_, at) => at + 1) : named;
+  const others = [...new Set(all)].filter((sid) => !sids.includes(sid));
+  const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
+  const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
+  if (others.length === 0 || others.length > mostServers) return list;
+  // Who leads at first, or fails under a leader, is up until then.
+  const isLed = leader !== undefined || leads.length > 0;
+  const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
+  const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));
+  const servers = [...data["servers"], ...added].sort((a, b) => Number(a.sid) - Number(b.sid));
+  const isDown = new Set([...down, ...off]);
+  const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
+  const told: StepFlag[] =
+    off.length === 0 ? [] : [isLed ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
+  const steps = isDown.size === 0 ? [] : isLed ? [{ fail: [...isDown] }] : [{ start: up }];
+  return {
+    ...list,
+    data: { ...data, servers, ...(steps.length > 0 && { steps }) },
+    implied: [...(list.implied ?? []), "steps"],
+    toldAs: argumentsOf(
+      { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: told },
+      {},
+    ),
+    place: (path, key) => {
+      const [first, index, ...rest] = path;
+      if (first !== "servers" || typeof index !== "number") return list.place(path, key);
+      const at = sids.indexOf(Number(servers[index]?.sid));
+      return list.place(at === -1 ? [] : [first, at, ...rest], key);
+    },
+  };
+}

@@ -1,0 +1,168 @@
+/** Finds a table of servers in a text: CSV, what is copied from a spreadsheet, Markdown, or columns between blanks. */
+import type { Fault } from "../../../errors/error-codes.ts";
+import { InputError, type PlacedFault } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote.ts";
+import { type Cell, type Row, rowOf, separators } from "../../../parsers/table-rows.ts";
+import type { Description } from "../../model/description.ts";
+import { cellValue, columnOf } from "../../values/field-names.ts";
+import { describeTable, sidAt, type Table } from "./rows-to-servers.ts";
+
+/** Titles may stand above the names of the columns: so many lines that are not empty are looked at. */
+const mostTitles = 20;
+
+/**
+ * The servers of a table that names its columns, or its rows, one of them for sids; undefined where the text is none.
+ *
+ * @throws {InputError} where it is one of numbers alone
+ */
+export function readTable(text: string, file: string): Description | undefined {
+  if (/^[^\S\n]*servers["']?[^\S\n]*[:：=]/m.test(text)) return undefined;
+  const lines = text.split("\n");
+  const begin = lines.flatMap((line, at) => (line.trim() === "" ? [] : [at])).slice(0, mostTitles);
+  for (const separator of separators) {
+    const rowAt = (line: string, at: number) => rowOf(line, at + 1, separator);
+    const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
+    // Their names may stand in a comment.
+    const head = begin.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
+    const header = head.find(isHeader);
+    const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
+    if (table && (isSid(table) || (separator.isSure && header.cells.filter(({ text }) => columnOf(text)).length > 1))) {
+      const description = describeTable(table, file);
+      const unclear = findUnclearComments(table, lines, rowAt).map((fault) => ({ file, ...fault }));
+      return { ...description, faults: [...description.faults, ...unclear] };
+    }
+    const rows = head.map((row) => (separator.isSure ? row : cornered(row)));
+    const sids = rows.find(areSids);
+    const others = sids && below(sids.line);
+    const isTable = separator.isSure || (sids && others && areFields(others, sids.cells.length));
+    const turned = sids && others && isTable && turnedRound([sids, ...others]);
+    if (turned) return describeTable(turned, file);
+  }
+  const stacked = cellsBelowEachOther(lines);
+  if (stacked) return describeTable(stacked, file);
+  checkNames(lines, file);
+  return undefined;
+}
+
+function blanked(text: string): string {
+  return " ".repeat(text.length);
+}
+
+/** Matches a line that starts with the error value of a formula: `#DIV/0!`, `#N/A`, `#NAME?`, `#REF!`, or `####` in a narrow column. */
+const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
+
+/**
+ * Reports rows such as `#3,9`, which can be a comment or server number 3.
+ * If another row has the same sid, the row is an old value that was commented out.
+ */
+function findUnclearComments(
+  { header, rows }: Table,
+  lines: readonly string[],
+  rowAt: (line: string, at: number) => Row,
+): PlacedFault[] {
+  const column = sidAt(header);
+  const sidOf = ({ cells }: Row) => cellValue("sid", cells[column]?.text ?? "");
+  const sids = new Set(rows.map(sidOf));
+  return lines.flatMap((line, at): PlacedFault[] => {
+    if (at < header.line || !/^\s*#\d/.test(line)) return [];
+    const row = rowAt(line, at);
+    const sid = sidOf(row);
+    const isServer = row.isSeparated && row.cells.length <= header.cells.length && typeof sid === "number";
+    if (!isServer || sids.has(sid)) return [];
+    return [{ line: row.line, column: line.indexOf("#") + 1, fault: ["commentOrServer", quote(line.trim())] }];
+  });
+}
+
+/** The lines from one on, those empty that are taken out by a sign before them; where all have it, it belongs to a name. */
+function withoutComments(lines: readonly string[], from: number): readonly string[] {
+  const below = lines.slice(from);
+  const isComment = (line: string) => /^\s*(?:#|\/\/)/.test(line) && !spreadsheetError.test(line);
+  if (below.every((line) => isComment(line) || line.trim() === "")) return below;
+  return below.map((line) => (isComment(line) ? "" : line));
+}
+
+/** Whether these are names of columns, most of them of a server's fields. */
+function isHeader({ cells }: Row): boolean {
+  if (cells.length < 2 || !cells.every(({ text }) => /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u.test(text))) return false;
+  const known = cells.flatMap(({ text }) => columnOf(text)?.column ?? []);
+  return known.includes("sid") && known.length * 2 >= cells.length;
+}
+
+function isSid(table: Table): boolean {
+  return typeof cellValue("sid", table.rows[0]?.cells[sidAt(table.header)]?.text ?? "") === "number";
+}
+
+/** Whether these are sids behind nothing, or behind a name for them: the first row where a column is a server. */
+function areSids({ cells: [first, ...others] }: Row): boolean {
+  const isName = first?.text === "" || columnOf(first?.text ?? "")?.column === "sid";
+  return isName && others.length > 1 && others.every(({ text }) => typeof cellValue("sid", text) === "number");
+}
+
+/** Sids between blanks alone, with the empty cell before them that blanks do not show. */
+function cornered(row: Row): Row {
+  const { cells, line } = row;
+  const [first] = cells;
+  const isSidAlone = first !== undefined && typeof cellValue("sid", first.text) === "number";
+  return isSidAlone ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
+}
+
+/** Whether every row names a field of a server, and has as many cells: between blanks, a sentence has cells, too. */
+function areFields(rows: readonly Row[], length: number): boolean {
+  const written = rows.filter(({ cells }) => cells.length > 0);
+  return written.every(({ cells }) => cells.length === length && columnOf(cells[0]?.text ?? "") !== undefined);
+}
+
+/** The same table with a row for each server; undefined where the rows have no names of fields. */
+function turnedRound(rows: readonly Row[]): Table | undefined {
+  const named = rows.filter(({ cells, isSeparated }) => isSeparated && cells.length > 0);
+  if (!named.slice(1).some(({ cells }) => columnOf(cells[0]?.text ?? ""))) return undefined;
+  const [first] = named;
+  const nothing = ({ line }: Row): Cell => ({ text: "", line, column: 1 });
+  const columnAt = (at: number): Row => {
+    const cells = named.map((row) => row.cells[at] ?? nothing(row));
+    return { cells, line: first?.line ?? 1, isSeparated: true };
+  };
+  const header = columnAt(0);
+  const length = Math.max(...named.map(({ cells }) => cells.length));
+  return {
+    header: { ...header, cells: header.cells.map((cell, at) => (at === 0 ? { ...cell, text: "sid" } : cell)) },
+    rows: Array.from({ length: length - 1 }, (_, at) => columnAt(at + 1)),
+  };
+}
+
+/** More columns are no table of servers. */
+const mostColumns = 9;
+
+/** A table of a web page as some programs copy it, a cell a line: the names of the columns first. */
+function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
+  const cells = lines.flatMap((line, at): Cell[] =>
+    line.trim() === "" ? [] : [{ text: line.trim(), line: at + 1, column: 1 }],
+  );
+  for (let count = 2; count <= mostColumns && count * 3 <= cells.length; count++) {
+    if (cells.length % count > 0) continue;
+    const rows = Array.from({ length: cells.length / count }, (_, at): Row => {
+      const own = cells.slice(at * count, (at + 1) * count);
+      return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
+    });
+    const [header, ...servers] = rows;
+    // Names that follow belong to them.
+    if (columnOf(cells[count]?.text ?? "")) continue;
+    const isServer = (row: Row) => header && isSid({ header, rows: [row] });
+    if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };
+  }
+  return undefined;
+}
+
+/** @throws {InputError} for rows of numbers whose columns have no names */
+function checkNames(lines: readonly string[], file: string): void {
+  for (const separator of separators) {
+    const rows = lines.map((line, at) => rowOf(line, at + 1, separator)).filter(({ cells }) => cells.length > 0);
+    const [first, second] = rows;
+    const isNumbers = ({ cells }: Row) =>
+      cells.length > 1 && cells.every(({ text }) => /^(?:s?\d+|0x[\da-f]+)$/i.test(text));
+    if (!first || !second || !isNumbers(first) || !rows.every(isNumbers)) continue;
+    const found = lines[first.line - 1]?.trim() ?? "";
+    const fault: Fault = ["expected", ["columnNames", "sid,zxid"], ["written", quote(found)]];
+    throw new InputError([{ file, line: first.line, column: 1, fault }]);
+  }
+}

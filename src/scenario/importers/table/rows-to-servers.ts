@@ -1,0 +1,168 @@
+/** What a table says of servers: a row is one of them, and a column a field, or an answer to a question. */
+import type { Fault } from "../../../errors/error-codes.ts";
+import type { PlacedFault } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote.ts";
+import type { Cell, Row } from "../../../parsers/table-rows.ts";
+import { unknownWord } from "../../../text/did-you-mean.ts";
+import { stepGiven } from "../../flags/parse-flags.ts";
+import { type Description, placeOfPath } from "../../model/description.ts";
+import { letteredAmong, sidNamed } from "../../model/server-names.ts";
+import { answerOf } from "../../model/server-states.ts";
+import { type Column, cellValue, columnFields, columnOf, remarks } from "../../values/field-names.ts";
+import { describeTold, isQuestion, tellServer } from "../../values/server-fields.ts";
+import { numbersOf, withVotesSpread } from "../../values/vote-tuples.ts";
+
+export interface Table {
+  /** The names of the columns. */
+  readonly header: Row;
+  /** None of them empty. */
+  readonly rows: readonly Row[];
+}
+
+/** What each column is for; undefined where that is nothing, or another column says it better. */
+type Columns = readonly (Column | undefined)[];
+
+function columnsOf({ cells }: Row): Columns {
+  const found = cells.map(({ text }) => columnOf(text));
+  return found.map((one, at) => {
+    const isBetter = (other: typeof one, index: number) =>
+      other?.column === one?.column && (other?.rank ?? 0) * cells.length + index < (one?.rank ?? 0) * cells.length + at;
+    return found.some(isBetter) ? undefined : one?.column;
+  });
+}
+
+/** Which column has the sids. */
+export function sidAt(header: Row): number {
+  return columnsOf(header).indexOf("sid");
+}
+
+export function describeTable(written: Table, file: string): Description {
+  const table = withVotesSpread(written, sidAt(written.header));
+  const { header } = table;
+  const columns = usable(columnsOf(header), table);
+  const faults: PlacedFault[] = [];
+  const report = ({ line, column }: Cell, fault: Fault) => faults.push({ file, line, column, fault });
+  const unread: string[] = [];
+  for (const [at, cell] of header.cells.entries()) {
+    const isAgain = columnOf(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
+    if (isAgain) report(cell, ["givenTwice", quote(cell.text)]);
+    const known = columnOf(cell.text)?.column;
+    // Another column may say the same better.
+    if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
+    const fault = known ? undefined : unknownWord("field", cell.text, columnFields);
+    if (fault?.[0] === "unknownNear") report(cell, fault);
+    else if (!columns.includes("zxid") && !columns.includes("counter") && mayBeZxids(table, at)) {
+      report(cell, ["maybeZxids", quote(cell.text)]);
+    } else unread.push(cell.text);
+  }
+  const rows = serverRows(table, columns, report).flatMap((row) => forEach(row, columns.indexOf("sid")));
+  const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
+  const told = rows.map(({ cells }) => {
+    // The first column may only count the rows.
+    const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
+    if (spare) report(spare, other(spare));
+    return tellServer(
+      columns.flatMap((column, at) => {
+        const { text = "" } = cells[at] ?? {};
+        if (!column || (text === "" && !mustHave(column, isUsed[at]))) return [];
+        // What has no number may have lost it to a cell above that was merged with it.
+        return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
+      }),
+    );
+  });
+  const leader = told.findIndex(({ standing }) => standing.role === "leader");
+  const data = describeTold(told);
+  return {
+    data,
+    faults,
+    ...(data.steps && { implied: ["steps"] }),
+    ...(unread.length > 0 && { unread }),
+    ...(otherNames(header, rows, columns.indexOf("sid")) ??
+      letteredAmong(rows.map(({ cells }) => cells[columns.indexOf("sid")]?.text))),
+    isTable: true,
+    tableLines: new Set([header, ...rows].flatMap(({ cells }) => cells.map(({ line }) => line))),
+    place: (path) => {
+      const [first, index, name] = path;
+      const isLeader = first === "leader";
+      const row = rows[isLeader ? leader : Number(index)];
+      const at = columns.indexOf((isLeader ? "role" : (name ?? "sid")) as Column);
+      const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
+      const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
+      if (!row) return { ...place, ...placeOfPath(path) };
+      // Of a cell people know the column; what is wrong with a sid says so itself.
+      const { text = "" } = header.cells[at] ?? {};
+      return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
+    },
+  };
+}
+
+/** Whether a column that has another name has nothing but numbers, or votes, and may so hold what decides the election. */
+function mayBeZxids({ header, rows }: Table, at: number): boolean {
+  const given = rows.flatMap(({ cells }) => cells[at]?.text || []);
+  const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || numbersOf(text) !== undefined;
+  return given.length > 0 && given.every(isNumber) && !remarks.test(header.cells[at]?.text ?? "");
+}
+
+/** The servers that a column beside the one with the sids calls by names of other numbers, or of letters; undefined where none does. */
+function otherNames(header: Row, rows: readonly Row[], sidAt: number): Pick<Description, "lettered"> | undefined {
+  const at = header.cells.findIndex(({ text }, index) => index !== sidAt && columnOf(text)?.column === "sid");
+  const named = rows.flatMap(({ cells }) => {
+    const { text: name = "" } = cells[at] ?? {};
+    const sid = sidNamed(cells[sidAt]?.text ?? "");
+    const meant = sidNamed(name);
+    return meant === undefined || sid === undefined || meant === sid ? [] : [{ name, sid }];
+  });
+  return named.length > 0 ? { lettered: named } : undefined;
+}
+
+/** A row for each of the servers that one is for: `S1-S3`, `1、2`. */
+function forEach(row: Row, at: number): readonly Row[] {
+  const { text = "" } = row.cells[at] ?? {};
+  const [sids] = typeof cellValue("sid", text) === "number" ? [] : (stepGiven("fail", text) ?? []);
+  if (!Array.isArray(sids)) return [row];
+  const ofOne = (sid: unknown) =>
+    row.cells.map((cell, index) => (index === at ? { ...cell, text: String(sid) } : cell));
+  return sids.map((sid) => ({ ...row, cells: ofOne(sid) }));
+}
+
+/** An empty cell says nothing, but for the numbers that decide an election. */
+function mustHave(column: Column, isUsed: boolean | undefined): boolean {
+  return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
+}
+
+/** The columns without those that answer their question otherwise than by yes and no, and a counter that stands alone. */
+function usable(columns: Columns, { rows }: Table): Columns {
+  const isHalf = columns.includes("epoch") && !columns.includes("zxid");
+  return columns.map((column, at) => {
+    if (column === "counter") return isHalf ? column : undefined;
+    if (!isQuestion(column)) return column;
+    const given = rows.map(({ cells }) => cells[at]?.text ?? "");
+    // Where others say no, an empty cell may mean anything.
+    const isOpen =
+      column === "isUp" && given.includes("") && given.some((text) => text && answerOf(column, text)?.isDown);
+    return !isOpen && given.every((text) => answerOf(column, text)) ? column : undefined;
+  });
+}
+
+/** What spreadsheets call the row below all others. */
+const summary = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
+
+/** The rows that are servers; what else was to be read is reported. */
+function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: Fault) => void): readonly Row[] {
+  const sid = columns.indexOf("sid");
+  const second = rows.findIndex(({ cells }) => columnOf(cells[sid]?.text ?? "")?.column === "sid");
+  const [cell] = rows[second]?.cells ?? [];
+  if (cell) report(cell, ["secondTable"]);
+  return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
+    if (row.cells.some(({ text }) => summary.test(text))) return false;
+    if (row.isSeparated || typeof cellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
+    // A sentence below the table, or something that was to be read.
+    const [first] = row.cells;
+    if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, other(first));
+    return false;
+  });
+}
+
+function other({ text }: Cell): Fault {
+  return ["expected", ["tableRow"], ["written", quote(text)]];
+}

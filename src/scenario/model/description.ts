@@ -1,0 +1,85 @@
+/** A cluster description before it is checked: plain data, and where each part of it was written. */
+import type { Fault } from "../../errors/error-codes.ts";
+import type { Place, PlacedFault } from "../../errors/input-error.ts";
+import type { Phrase } from "../../errors/message-parts.ts";
+import { quote } from "../../errors/quote.ts";
+import type { NamedServer } from "./server-names.ts";
+
+/** Field names and list indexes from the root, as `["servers", 2, "zxid"]`. */
+export type Path = readonly (string | number)[];
+
+/** One thing wrong with the data, by its path in the data. */
+export interface Finding {
+  path: Path;
+  fault: Fault;
+  /** The name of this field is at fault, not its value; `path` is then that of the object which holds the field. */
+  key?: string;
+}
+
+/**
+ * How Kubernetes starts the pods of an ensemble. `inOrder`: each when the one before is ready, which takes no quorum;
+ * `firstAlone`: it takes one, so that no other follows; `joining`: the first leads alone, and takes the others into its ensemble.
+ */
+export type PodOrder = "inOrder" | "firstAlone" | "joining";
+
+export interface Description {
+  /** As parsed; nothing is known of its shape yet. Integers that a number cannot hold exactly are bigints. */
+  readonly data: unknown;
+  /** What reading the text or the flags has already found wrong. */
+  readonly faults: readonly PlacedFault[];
+  /** Fields of `data` that nobody wrote: what the form of the text means where it says nothing. */
+  readonly implied?: readonly string[];
+  /** How sentences were read: the arguments that say the same. */
+  readonly toldAs?: readonly string[];
+  /** A vote of three numbers, and what each of them was taken for, where the text does not say it. */
+  readonly votesAs?: { readonly vote: string; readonly order: string };
+  /** Settings of a zoo.cfg, as written there, that change how servers elect, and that nothing here simulates. */
+  readonly unsimulated?: readonly string[];
+  /** Columns of a table, or fields of servers, from which nothing is taken. */
+  readonly unread?: readonly string[];
+  /** Servers whose names do not say their sids, or by a letter alone. */
+  readonly lettered?: readonly NamedServer[];
+  /** How the pods of a manifest start, by which `data` has its leader and steps. */
+  readonly pods?: PodOrder;
+  /** Servers that a manifest lists, and does not start. */
+  readonly off?: readonly number[];
+  /** Servers that the containers of a file know, and of which it has none. */
+  readonly elsewhere?: readonly number[];
+  /** It is a table, which may leave out servers that are down. */
+  readonly isTable?: true;
+  /** The lines of the table, where the text may have others. */
+  readonly tableLines?: ReadonlySet<number>;
+  /** Place of the value at `path`, of the field name `key` in it, or of the nearest thing around them that was written. */
+  place(path: Path, key?: string): Place;
+}
+
+/** `servers[2].zxid`. */
+export function formatPath(path: Path): string {
+  return path
+    .map((part, index) => {
+      if (typeof part === "number") return `[${part}]`;
+      if (!/^[\p{L}\w-]+$/u.test(part)) return `[${quote(part)}]`;
+      return index === 0 ? part : `.${part}`;
+    })
+    .join("");
+}
+
+/** The way back: `servers[2].zxid`, or `servers.2.zxid`, as a path. */
+export function readPath(text: string): Path {
+  const parts = text.match(/\["(?:[^"\\]|\\.)*"\]|[^.[\]]+/g) ?? [];
+  return parts.map((part) => (part.startsWith("[") ? String(JSON.parse(part.slice(1, -1))) : index(part)));
+}
+
+function index(part: string): string | number {
+  return /^\d{1,9}$/.test(part) ? Number(part) : part;
+}
+
+/** What a problem calls another place: by its flag or field, else by its line. */
+export function nameOf({ path = "", line }: Place): Phrase {
+  return path === "" && line !== undefined ? ["line", line] : ["written", path];
+}
+
+/** `path` among the problem's other fields, or none where it is the root. */
+export function placeOfPath(path: Path): Place {
+  return path.length > 0 ? { path: formatPath(path) } : {};
+}

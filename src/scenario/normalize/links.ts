@@ -1,0 +1,46 @@
+/** Single links of a description: both directions of one as two, and whether there are such links. */
+import { summary } from "../../errors/quote.ts";
+import type { LinkEnds } from "../model/cluster.ts";
+import type { Finding, Path } from "../model/description.ts";
+
+/** A link as a description names it. */
+export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };
+
+/** The directions that are meant. */
+export function linkEnds(link: NamedLink): LinkEnds[] {
+  if ("between" in link) {
+    const [a, b] = link.between;
+    return [
+      { from: a, to: b },
+      { from: b, to: a },
+    ];
+  }
+  const { from, to } = link;
+  return [{ ...(from !== undefined && { from }), ...(to !== undefined && { to }) }];
+}
+
+/** Checks the links of a list that stands at `path`: each names a server, and only servers that there are. */
+export function checkLinks(
+  links: readonly NamedLink[],
+  path: Path,
+  sids: readonly number[],
+  report: (finding: Finding) => void,
+): void {
+  for (const [index, link] of links.entries()) {
+    const at = [...path, index];
+    const ends: [number | undefined, Path][] =
+      "between" in link
+        ? link.between.map((sid, end) => [sid, [...at, "between", end]])
+        : [
+            [link.from, [...at, "from"]],
+            [link.to, [...at, "to"]],
+          ];
+    const named = ends.flatMap(([sid, where]) => (sid === undefined ? [] : [{ sid, where }]));
+    const [one, other] = named;
+    if (!one) report({ path: at, fault: ["linkNowhere"] });
+    else if (one.sid === other?.sid) report({ path: at, fault: ["linkToItself"] });
+    for (const { sid, where } of named) {
+      if (!sids.includes(sid)) report({ path: where, fault: ["noServer", sid, summary(sids)] });
+    }
+  }
+}

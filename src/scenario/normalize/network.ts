@@ -1,0 +1,63 @@
+/** Network conditions and timing with their defaults. */
+import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
+import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
+import type { Finding, Path } from "../model/description.ts";
+import type { ClusterData } from "../schema/cluster-schema.ts";
+import { checkLinks, linkEnds } from "./links.ts";
+
+type Report = (finding: Finding) => void;
+
+/** @param sids of the servers; undefined where they are not known, and links are not checked */
+export function normalizeNetwork(
+  data: ClusterData["network"] = {},
+  sids: readonly number[] | undefined,
+  report: Report,
+): Network {
+  const { latency, slow, cut, ...others } = data;
+  if (sids) {
+    checkLinks(slow ?? [], ["network", "slow"], sids, report);
+    checkLinks(cut ?? [], ["network", "cut"], sids, report);
+  }
+  return {
+    ...defaultNetwork,
+    ...others,
+    ...(latency !== undefined && { latency: latencyOf(latency, ["network"], report) }),
+    ...(slow && { slow: slow.flatMap((link, index) => slowLinks(link, ["network", "slow", index], report)) }),
+    ...(cut && { cut: cut.flatMap(linkEnds) }),
+  };
+}
+
+type Latency = NonNullable<NonNullable<ClusterData["network"]>["latency"]>;
+
+function latencyOf(latency: Latency, path: Path, report: Report): Network["latency"] {
+  const [min, max] = typeof latency === "number" ? [latency, latency] : latency;
+  if (min > max) report({ path: [...path, "latency"], fault: ["latencyReversed", min, max] });
+  return { min, max };
+}
+
+type SlowData = NonNullable<NonNullable<ClusterData["network"]>["slow"]>[number];
+
+function slowLinks(link: SlowData, path: Path, report: Report): SlowLink[] {
+  const { latency, loss } = link;
+  if (latency === undefined && loss === undefined) report({ path, fault: ["linkAsUsual"] });
+  const conditions = {
+    ...(latency !== undefined && { latency: latencyOf(latency, path, report) }),
+    ...(loss !== undefined && { loss }),
+  };
+  return linkEnds(link).map((ends) => ({ ...ends, ...conditions }));
+}
+
+export function normalizeTiming(data: ClusterData["timing"] = {}, report: Report): Timing {
+  const timing = { ...defaultTiming, ...data };
+  const { minNotificationInterval: min, maxNotificationInterval: max } = timing;
+  if (min > max) {
+    const field = data.maxNotificationInterval === undefined ? "minNotificationInterval" : "maxNotificationInterval";
+    report({ path: ["timing", field], fault: ["intervalsReversed", min, max] });
+  }
+  return timing;
+}
+
+/** The same cluster with another seed for what chance decides. */
+export function withSeed(cluster: Cluster, seed: number): Cluster {
+  return seed === cluster.network.seed ? cluster : { ...cluster, network: { ...cluster.network, seed } };
+}

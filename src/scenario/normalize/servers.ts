@@ -1,0 +1,126 @@
+/** From the servers of a description to those of a cluster: defaults, and what holds between servers. */
+import type { Phrase } from "../../errors/message-parts.ts";
+import { epochOf, readZxid } from "../../zxid.ts";
+import type { Server } from "../model/cluster.ts";
+import type { Finding, Path } from "../model/description.ts";
+import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
+import { withKnownZxids } from "./default-zxids.ts";
+import { checkHistory } from "./server-history.ts";
+
+/** The servers as a list of objects: `5` is short for sids 1 to 5. */
+function listServers(servers: ClusterData["servers"]): ServerData[] {
+  return typeof servers === "number" ? Array.from({ length: servers }, (_, index) => ({ sid: index + 1 })) : servers;
+}
+
+/**
+ * The servers in sid order. A server without an epoch of its own has `description.epoch`, else the upper half of its
+ * zxid. A `description.leader` means that one election has been held. Those that are up have taken part in it, and have
+ * written the leader's epoch; a process that starts later begins to count at 0 (FastLeaderElection.logicalclock).
+ *
+ * @param called what is said of a place in the description
+ */
+export function normalizeServers(
+  description: Partial<ClusterData>,
+  called: (path: Path) => Phrase,
+  report: (finding: Finding) => void,
+): Server[] {
+  const list = withKnownZxids(listServers(description.servers ?? []), report);
+  checkSids(list, called, report);
+  const hierarchical = checkGroups(list, report);
+  if (!list.some(votes)) {
+    report({ path: ["servers"], fault: ["onlyObservers"] });
+  }
+  const inOffice = list.find(({ sid }) => sid === description.leader);
+  const late = new Set((description.steps ?? []).flatMap((step) => ("start" in step ? step.start : [])));
+  const leaderEpoch = inOffice ? (inOffice.epoch ?? description.epoch ?? epochOf(diskOf(inOffice).zxid)) : 0;
+  const defaults = { epoch: description.epoch, ...(hierarchical && { weight: 1 }) };
+  const servers = list.map((written, index) => {
+    const isUp = inOffice !== undefined && !late.has(written.sid);
+    const server = normalizeServer(written, {
+      ...defaults,
+      electionEpoch: isUp ? 1 : 0,
+      leastEpoch: isUp ? leaderEpoch : 0,
+    });
+    checkHistory(server, written, ["servers", index], report);
+    return server;
+  });
+  return servers.sort((a, b) => a.sid - b.sid);
+}
+
+interface Defaults {
+  epoch: number | undefined;
+  /** Where neither it nor the description names one. */
+  leastEpoch: number;
+  electionEpoch: number;
+  /** Of a server in a group. */
+  weight?: number;
+}
+
+function normalizeServer(data: ServerData, defaults: Defaults): Server {
+  const weight = data.weight ?? (data.group === undefined ? undefined : defaults.weight);
+  const { log, zxid, snapshot } = diskOf(data);
+  const epoch = data.epoch ?? defaults.epoch ?? Math.max(epochOf(zxid), defaults.leastEpoch);
+  return {
+    sid: data.sid,
+    zxid,
+    epoch,
+    acceptedEpoch: data.acceptedEpoch ?? epoch,
+    ...(log && { log }),
+    ...(snapshot !== undefined && { snapshot }),
+    electionEpoch: data.electionEpoch ?? defaults.electionEpoch,
+    role: data.role ?? "participant",
+    ...(weight !== undefined && { weight }),
+    ...(data.group !== undefined && { group: data.group }),
+  };
+}
+
+/** An empty log says that the last snapshot holds all that the server has. */
+function diskOf(data: ServerData): Pick<Server, "log" | "zxid" | "snapshot"> {
+  const log = data.log?.map(readZxid);
+  const snapshot = data.snapshot === undefined ? {} : { snapshot: readZxid(data.snapshot) };
+  const last = log?.at(-1);
+  if (log && last !== undefined) return { log, zxid: last, ...snapshot };
+  if (!log) return { zxid: readZxid(data.zxid ?? 0), ...snapshot };
+  const zxid = readZxid(data.snapshot ?? data.zxid ?? 0);
+  return { zxid, ...(zxid > 0n && { snapshot: zxid }) };
+}
+
+function checkSids(
+  list: readonly ServerData[],
+  called: (path: Path) => Phrase,
+  report: (finding: Finding) => void,
+): void {
+  const firstIndex = new Map<number, number>();
+  for (const [index, { sid }] of list.entries()) {
+    const first = firstIndex.get(sid);
+    if (first === undefined) firstIndex.set(sid, index);
+    else report({ path: ["servers", index, "sid"], fault: ["sidTaken", sid, called(["servers", first])] });
+  }
+}
+
+/**
+ * Whether quorums are hierarchical. ZooKeeper reads weights only together with groups, and a participant outside
+ * every group would never count (QuorumHierarchical.parse).
+ */
+function checkGroups(list: readonly ServerData[], report: (finding: Finding) => void): boolean {
+  const hierarchical = list.some((server) => votes(server) && server.group !== undefined);
+  const without = list.filter((server) => votes(server) && server.group === undefined).map((server) => server.sid);
+  for (const [index, server] of list.entries()) {
+    const path = ["servers", index];
+    if (!votes(server)) {
+      for (const field of ["weight", "group"] as const) {
+        if (server[field] === undefined) continue;
+        report({ path: [...path, field], fault: ["observerWith", server.sid, field] });
+      }
+    } else if (hierarchical && server.sid === without[0]) {
+      report({ path, fault: ["groupless", without] });
+    } else if (!hierarchical && server.weight !== undefined) {
+      report({ path: [...path, "weight"], fault: ["weightAlone"] });
+    }
+  }
+  return hierarchical;
+}
+
+function votes(server: ServerData): boolean {
+  return server.role !== "observer";
+}

@@ -1,0 +1,103 @@
+/** From the steps of a description to those of a cluster. */
+import type { PlacedFault } from "../../errors/input-error.ts";
+import { summary } from "../../errors/quote.ts";
+import type { Action, Server, Step } from "../model/cluster.ts";
+import { type Finding, formatPath, type Path } from "../model/description.ts";
+import type { StepData } from "../schema/step-schema.ts";
+import { checkLinks, linkEnds } from "./links.ts";
+
+/** The steps with every server on a side of each partition: those that no group names are together on one. */
+export function withAllSides(steps: readonly Step[], servers: readonly Server[]): Step[] {
+  return steps.map((step) => {
+    const { action } = step;
+    if (action.kind !== "partition") return step;
+    const named = new Set(action.groups.flat());
+    const others = servers.map(({ sid }) => sid).filter((sid) => !named.has(sid));
+    return others.length === 0 ? step : { ...step, action: { ...action, groups: [...action.groups, others] } };
+  });
+}
+
+/** `{ fail: [3], for: 100 }` as an action and its limit. */
+export function normalizeStep(data: StepData): Step {
+  const action = toAction(data);
+  return data.for === undefined ? { action } : { action, forMs: data.for };
+}
+
+function toAction(data: StepData): Action {
+  if ("start" in data) return { kind: "start", sids: data.start };
+  if ("fail" in data) return { kind: "fail", sids: data.fail, ...(data.at && { at: data.at }) };
+  if ("restart" in data) return { kind: "restart", sids: data.restart };
+  if ("wipe" in data) return { kind: "wipe", sids: data.wipe };
+  if ("pause" in data) return { kind: "pause", sids: data.pause };
+  if ("resume" in data) return { kind: "resume", sids: data.resume };
+  if ("partition" in data) return { kind: "partition", groups: data.partition };
+  if ("heal" in data) return { kind: "heal" };
+  if ("cut" in data) return { kind: "cut", links: data.cut.flatMap(linkEnds) };
+  if ("write" in data) return toWrite(data.write);
+  if ("command" in data) return toCommand(data.command);
+  return { kind: "wait", ms: data.wait };
+}
+
+function toCommand(command: Readonly<Record<string, unknown>>): Action {
+  const [[name, argument] = ["", undefined]] = Object.entries(command);
+  return { kind: "command", name, argument };
+}
+
+function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Action {
+  if (typeof written === "number") return { kind: "write", count: written };
+  return { kind: "write", count: written.n, ...(written.reach && { reach: written.reach }) };
+}
+
+/** Checks that no write names an observer: a leader proposes to participants alone (Leader.sendPacket). */
+export function checkReach(
+  steps: readonly Step[],
+  servers: readonly Server[],
+  report: (finding: Finding) => void,
+): void {
+  const sidsOf = (role: Server["role"]) => servers.filter((server) => server.role === role).map(({ sid }) => sid);
+  const observers = new Set(sidsOf("observer"));
+  for (const [index, { action }] of steps.entries()) {
+    if (action.kind !== "write") continue;
+    for (const [at, sid] of (action.reach ?? []).entries()) {
+      const path = ["steps", index, "write", "reach", at];
+      if (observers.has(sid)) report({ path, fault: ["reachObserver", sid, summary(sidsOf("participant"))] });
+    }
+  }
+}
+
+/** Checks that `at` is said of one server: several would have to wait for each other. */
+export function checkMoments(steps: readonly Step[], report: (finding: Finding) => void): void {
+  for (const [index, { action }] of steps.entries()) {
+    if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
+    report({ path: ["steps", index, "at"], fault: ["momentOfMany", action.sids] });
+  }
+}
+
+/** Checks the links that steps cut. */
+export function checkCuts(
+  steps: readonly StepData[],
+  servers: readonly Server[],
+  report: (finding: Finding) => void,
+): void {
+  const sids = servers.map(({ sid }) => sid);
+  for (const [index, step] of steps.entries()) {
+    if ("cut" in step) checkLinks(step.cut, ["steps", index, "cut"], sids, report);
+  }
+}
+
+/** The commands of that name among the steps, each with the path of what it is given. */
+export function commandsAmong(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
+  return steps.flatMap(({ action }, index) =>
+    action.kind === "command" && action.name === name
+      ? [{ argument: action.argument, path: ["steps", index, "command", name] }]
+      : [],
+  );
+}
+
+/** Those of the sids in the list at `path` that no server has. */
+export function unknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): PlacedFault[] {
+  const known = servers.map(({ sid }) => sid);
+  return sids.flatMap((sid, at): PlacedFault[] =>
+    known.includes(sid) ? [] : [{ path: formatPath([...path, at]), fault: ["noServer", sid, summary(known)] }],
+  );
+}

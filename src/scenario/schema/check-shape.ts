@@ -1,0 +1,74 @@
+/** Checks the shape of the data, and names everything that is wrong with it. */
+import * as v from "valibot";
+import { quote, show } from "../../errors/quote.ts";
+import { unknownWord } from "../../text/did-you-mean.ts";
+import { type Finding, formatPath } from "../model/description.ts";
+import type { DescriptionParts } from "../model/protocol-extension.ts";
+import { faultOf, isMapping } from "./builders.ts";
+import { type ClusterData, schemaWith } from "./cluster-schema.ts";
+
+interface Structure {
+  /** The fields whose shape is right; unknown fields inside them do no harm. */
+  data: Partial<ClusterData>;
+  /** The fields that were given but are not in `data`. */
+  broken: ReadonlySet<string>;
+  findings: Finding[];
+}
+
+export function checkStructure(data: unknown, parts: DescriptionParts): Structure {
+  if (!isMapping(data)) {
+    const fault = ["expected", ["clusterDescription"], show(data)] as const;
+    return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
+  }
+  const result = v.safeParse(schemaWith(parts).cluster, data, { abortPipeEarly: true });
+  if (result.success) return { data: result.output, broken: new Set(), findings: [] };
+  const issues: readonly v.BaseIssue<unknown>[] = result.issues;
+  const broken = new Set(issues.filter((issue) => issue.type !== "never").map((issue) => String(keys(issue)[0])));
+  const sound = Object.entries(result.output as object).filter(([key]) => !broken.has(key));
+  return {
+    data: Object.fromEntries(sound) as Partial<ClusterData>,
+    broken,
+    findings: told(issues.map(finding), data),
+  };
+}
+
+/** One line for one mistake: a field that is misspelt is not missing as well, and what has no field of ours is something else. */
+function told(findings: readonly Finding[], data: Readonly<Record<string, unknown>>): Finding[] {
+  const names = Object.keys(data);
+  const strange = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownOf");
+  if (names.length > 0 && strange.length === names.length) {
+    const shown = names.slice(0, mostNames).map(quote);
+    return [{ path: [], fault: ["expected", ["clusterDescription"], ["objectWith", shown, names.length > mostNames]] }];
+  }
+  const misspelt = new Set(
+    findings.flatMap(({ path, fault }) => {
+      const [, , , meant] = fault[0] === "unknownNear" ? fault : [];
+      return meant?.length === 1 ? formatPath([...path, ...meant]) : [];
+    }),
+  );
+  return findings.filter(({ path, fault: [kind] }) => kind !== "missingField" || !misspelt.has(formatPath(path)));
+}
+
+/** Of the fields of something else, so many are named. */
+const mostNames = 3;
+
+/** Where fields belong that some write beside these. */
+const owners: Readonly<Record<string, readonly string[]>> = {
+  servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
+  steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],
+  network: ["latency", "loss", "seed", "slow"],
+  timing: ["tickTime", "initLimit", "syncLimit", "finalizeWait"],
+};
+
+function finding(issue: v.BaseIssue<unknown>): Finding {
+  const path = keys(issue);
+  if (issue.type !== "never") return { path, fault: faultOf(issue) };
+  const key = String(path.at(-1));
+  const owner = path.length === 1 && Object.keys(owners).find((name) => owners[name]?.includes(key));
+  if (owner) return { path: [], key, fault: ["fieldOf", quote(key), owner] };
+  return { path: path.slice(0, -1), key, fault: unknownWord("field", key, issue.message.split(" ")) };
+}
+
+function keys(issue: v.BaseIssue<unknown>): (string | number)[] {
+  return (issue.path ?? []).map((item) => item.key as string | number);
+}

@@ -1,0 +1,106 @@
+/** What the columns of a table of servers are called, and what their cells mean. */
+
+import { sidNamed } from "../model/server-names.ts";
+import { type Question, questions } from "../model/server-states.ts";
+import { unknownZxid } from "../schema/cluster-schema.ts";
+
+/** Fields of a server that fit a cell. */
+const fields = [
+  "sid",
+  "zxid",
+  "epoch",
+  "role",
+  "acceptedEpoch",
+  "electionEpoch",
+  "weight",
+  "group",
+  "snapshot",
+] as const;
+export type Field = (typeof fields)[number];
+export const columnFields: readonly Field[] = fields;
+
+/** What a column may be for: a field, the lower half of a zxid whose upper one is the epoch, or a question. */
+export type Column = Field | "counter" | Question;
+const columns: readonly Column[] = [...fields, "counter", ...questions];
+
+/** Other names, without case, blanks and signs. Of several columns that name a server, the first here has its sid. */
+const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
+  sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(
+    " ",
+  ),
+  zxid: ["epochcounter"],
+  epoch: ["currentepoch", "peerepoch", "纪元", "紀元", "任期"],
+  electionEpoch: ["logicalclock", "nround", "electionround", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"],
+  role: ["state", "status", "mode", "角色", "状态", "狀態"],
+  counter: ["计数器", "計數器", "计数", "計數"],
+  isLeader: ["leader", "领导者", "領導者", "是否leader", "是否领导者"],
+  isObserver: ["observer", "观察者", "觀察者", "是否观察者"],
+  isVoter: ["voting", "voter", "canvote", "hasvote", "投票权", "有投票权", "是否有投票权", "是否参与投票"],
+  type: ["peertype", "类型", "類型"],
+  isUp: ["up", "alive", "running", "online", "存活", "在线", "是否存活", "是否在线"],
+};
+
+const newest = "last|latest|newest|max|highest|logged|committed|最大|最新|最后|最後|最近|已?提交|的";
+const write = "zxid|txn|tx|transaction|write|事务|事務|交易|写入|寫入";
+const itsId = "id|number|no|value|值|编号|編號|序号|序號|号|號";
+/** The last write, however it is called: `last txn`, `最大事务编号`, `transaction id`. */
+const lastWrite = new RegExp(`^(?:(?:${newest})+(?:${write})(?:${itsId})?|(?:${write})(?:${itsId}))s?$`);
+
+function plain(name: string): string {
+  return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+/** The name of a column, with what stands behind it in brackets: "zxid (last write)", "服务器 ID（myid）". */
+const explained = /^(.*)[(（]([^()（）]*)[)）]$/su;
+
+/** What a column is for, and how well its name says so (0 is best); undefined for any other column. */
+export function columnOf(name: string): { readonly column: Column; readonly rank: number } | undefined {
+  for (const part of [name, ...(explained.exec(name) ?? []).slice(1)].map(plain)) {
+    const column = columns.find((one) => one.toLowerCase() === part);
+    if (column) return { column, rank: 0 };
+    const other = columns.find((one) => names[one]?.includes(part));
+    if (other) return { column: other, rank: 1 + (names[other] ?? []).indexOf(part) };
+    if (lastWrite.test(part)) return { column: "zxid", rank: 2 };
+  }
+  return undefined;
+}
+
+/** What else people say of a server, which is nothing to an election. */
+export const remarks =
+  /^(?:(?:.*\W)?(?:name|host|hostname|ip|address|port)|comment|notes?|remarks?|description|名称|主机|端口|备注|说明)$/i;
+
+/** Names of columns whose numbers are hexadecimal. */
+const hexadecimal = /zxid.*(?:\bhex|十六进制|十六進位|16\s*进制)/i;
+
+/** What stands in a cell of which the value is not known. */
+const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i;
+
+/**
+ * A cell as a value of YAML: a number where it is one, however spreadsheets show it. A sid may be a name that ends with it, as
+ * `zk3`, also before the rest of its address.
+ *
+ * @param name of the column, which may say that its numbers are hexadecimal
+ */
+export function cellValue(field: Field, cell: string, name = ""): unknown {
+  const text = cell.normalize("NFKC").trim();
+  if (field === "zxid" && unknown.test(text)) return unknownZxid;
+  const named = field === "sid" ? sidNamed(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
+  const digits = wholeNumber(text) ?? named;
+  if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
+  // As Zab's epoch and counter are also written: 1-3.
+  if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
+  const number = Number(digits);
+  return Number.isSafeInteger(number) ? number : BigInt(digits);
+}
+
+/** `e1`, `epoch 1`, `第1届`. */
+const ofEpoch = /^(?:e|epoch|第|纪元|紀元)\s*(\d{1,10})(?:届|屆|代|个?纪元)?$/i;
+
+/** The digits of `8`, `8.0`, `4,294,967,304` and `4.294967304E+09`; undefined for others, and where some have been lost. */
+function wholeNumber(text: string): string | undefined {
+  const [, whole] = /^(-?\d+)(?:\.0+)?$/.exec(text) ?? [];
+  if (whole !== undefined) return whole;
+  if (/^\d{1,3}(?:(?:,\d{3})+|(?: \d{3})+|(?:\.\d{3}){2,})$/.test(text)) return text.replace(/\D/g, "");
+  const [, first = "", more = "", exponent] = /^(\d)(?:\.(\d+))?E\+?(\d{1,2})$/i.exec(text) ?? [];
+  return exponent !== undefined && more.length === Number(exponent) ? first + more : undefined;
+}

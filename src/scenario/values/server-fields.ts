@@ -1,0 +1,84 @@
+/** What names and values say of servers, in whatever form these are written. */
+
+import { answerOf, type Question, questions, type Standing, standingOf } from "../model/server-states.ts";
+import { unknownZxid } from "../schema/cluster-schema.ts";
+import { type Column, cellValue } from "./field-names.ts";
+import { withoutPairs } from "./zxid-pairs.ts";
+
+/** One thing that is said of a server. */
+export interface Said {
+  readonly column: Column;
+  /** The name that the column or the field has where it was written. */
+  readonly name: string;
+  readonly value: unknown;
+}
+
+/** A server as a description has it, and what else was said of it. */
+export interface Told {
+  readonly server: Readonly<Record<string, unknown>>;
+  readonly standing: Standing;
+}
+
+export function isQuestion(column: Column | undefined): column is Question {
+  return questions.some((question) => question === column);
+}
+
+/** The server of which all that was said; what means nothing stays as it is, for the schema to turn away. */
+export function tellServer(said: readonly Said[]): Told {
+  const server: Record<string, unknown> = {};
+  let counter: unknown;
+  let standing: Standing = {};
+  for (const { column, name, value } of said) {
+    const text = typeof value === "object" && value !== null ? undefined : String(value ?? "");
+    if (isQuestion(column)) standing = { ...standing, ...answerOf(column, text ?? "") };
+    else if (column === "counter") counter = cellValue("epoch", text ?? "");
+    else if (column === "role") {
+      const found = standingOf(text ?? "");
+      if (found) standing = { ...standing, ...found };
+      else server["role"] = value;
+    } else server[column] = typeof value === "string" ? cellValue(column, value, name) : value;
+  }
+  if (counter !== undefined) server["zxid"] = counter === "" ? unknownZxid : `${server["epoch"] ?? ""}:${counter}`;
+  return { server, standing };
+}
+
+/**
+ * What they say together, as fields of a description. Who is down has failed where somebody leads, and has not started
+ * elsewhere; who looks starts beside a leader.
+ *
+ * @param isLed whether something else says who leads
+ */
+export function describeTold(
+  told: readonly Told[],
+  isLed = false,
+): {
+  readonly servers: readonly object[];
+  readonly leader?: unknown;
+  readonly steps?: readonly object[];
+} {
+  const leader = told.find(({ standing }) => standing.role === "leader");
+  const written = withoutPairs(told.map(({ server }) => server));
+  const servers = told.map((one, at) => {
+    const { role } = one.standing;
+    // A second leader is turned away.
+    if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
+    return { ...written[at], ...(role && { role }) };
+  });
+  const sids = (isDown: boolean) =>
+    told.filter(({ standing }) => (standing.isDown === true) === isDown).map(({ server }) => server["sid"]);
+  const [down, up] = [sids(true), sids(false)];
+  const voters = told.filter(({ standing }) => standing.role !== "observer");
+  const looking = voters.filter(({ standing }) => standing.isLooking && !standing.isDown);
+  // A leader has a majority with it: else nobody may look yet.
+  const hasLeader = isLed || leader !== undefined;
+  const isJoined = hasLeader && (voters.length - looking.length) * 2 > voters.length;
+  const steps = [
+    ...(down.length > 0 ? [hasLeader ? { fail: down } : { start: up }] : []),
+    ...(isJoined && looking.length > 0 ? [{ start: looking.map(({ server }) => server["sid"]) }] : []),
+  ];
+  return {
+    servers,
+    ...(leader && { leader: leader.server["sid"] }),
+    ...(steps.length > 0 && { steps }),
+  };
+}

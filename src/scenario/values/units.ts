@@ -1,0 +1,72 @@
+/** Texts in place of numbers, as people write them who name the unit, or the server. */
+import { cellValue } from "./field-names.ts";
+
+const fields = {
+  sid: "leader start fail restart pause resume wipe partition reach from to between",
+  ms: "for wait latency tickTime finalizeWait minNotificationInterval maxNotificationInterval",
+  share: "loss",
+  count: "seed initLimit syncLimit commitLogCount write n",
+} as const;
+
+type Kind = keyof typeof fields;
+
+/** What single protocols know is theirs to read, and a moment has a name. */
+const others: readonly string[] = ["command", "at"];
+
+/** Units of time. */
+const inMs: readonly (readonly [unit: RegExp, ms: number])[] = [
+  [/^(?:ms|milliseconds?|毫秒)$/i, 1],
+  [/^(?:s|secs?|seconds?|秒)$/i, 1000],
+  [/^(?:m|mins?|minutes?|分钟?)$/i, 60_000],
+];
+
+const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
+  sid: (text) => cellValue("sid", text),
+  ms: (text) => {
+    const [, number, name = ""] = /^(\d+(?:\.\d+)?)\s*(\D+)$/.exec(text.trim()) ?? [];
+    const [, factor] = inMs.find(([unit]) => unit.test(name)) ?? [];
+    return number === undefined || factor === undefined ? plainNumber(text) : Math.round(Number(number) * factor);
+  },
+  share: (text) => {
+    const [, number] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? [];
+    // 0.7 % is 0.007, and not 0.006999….
+    return number === undefined ? plainNumber(text) : Number((Number(number) / 100).toPrecision(12));
+  },
+  count: plainNumber,
+};
+
+/** Returns the number in a string such as "2" or "0.1", and any other string unchanged. */
+function plainNumber(text: string): number | string {
+  return /^\d{1,15}(?:\.\d+)?$/.test(text.trim()) ? Number(text) : text;
+}
+
+function kindOf(field: string): Kind | undefined {
+  return (Object.keys(fields) as Kind[]).find((kind) => fields[kind].split(" ").includes(field));
+}
+
+/** The number that a text stands for in a field of that name: `30s`, `10%`, `S3`; any other text as it is. */
+export function usualNumber(field: string, text: string): unknown {
+  const kind = kindOf(field);
+  return kind ? readers[kind](text) : text;
+}
+
+/**
+ * The value of a field, with numbers for such texts in it.
+ *
+ * @param made what has been made of objects, by the field that they stood in: aliases may stand for one many times
+ */
+export function withNumbers(field: string, value: unknown, made = new Map<string, Map<object, unknown>>()): unknown {
+  if (typeof value === "string") return usualNumber(field, value);
+  if (typeof value !== "object" || value === null) return value;
+  const inField = made.get(kindOf(field) ?? "") ?? new Map<object, unknown>();
+  made.set(kindOf(field) ?? "", inField);
+  const known = inField.get(value);
+  if (known !== undefined) return known;
+  const plain = Array.isArray(value)
+    ? value.map((item) => withNumbers(field, item, made))
+    : Object.fromEntries(
+        Object.entries(value).map(([key, item]) => [key, others.includes(key) ? item : withNumbers(key, item, made)]),
+      );
+  inField.set(value, plain);
+  return plain;
+}

@@ -1,0 +1,22 @@
+/** Starts to which no ensemble comes: a leader that lacks what those who follow it have. */
+import { compareZxids } from "../../zxid.ts";
+import type { Cluster } from "../model/cluster.ts";
+
+export interface Ahead {
+  readonly sids: readonly number[];
+  readonly leader: number;
+  readonly by: "epoch" | "zxid";
+}
+
+/** Who follows at first, and has a newer epoch than its leader, or else newer writes. */
+export function aheadOfLeader({ leader, servers, steps }: Cluster): Ahead | undefined {
+  const first = servers.find(({ sid }) => sid === leader);
+  if (!first) return undefined;
+  const later = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
+  const followers = servers.filter(({ sid, role }) => role === "participant" && !later.has(sid));
+  const newerEpoch = followers.filter(({ epoch }) => epoch > first.epoch);
+  const newerWrites = followers.filter(({ zxid }) => compareZxids(zxid, first.zxid) > 0);
+  const ahead = newerEpoch.length > 0 ? newerEpoch : newerWrites;
+  if (ahead.length === 0) return undefined;
+  return { sids: ahead.map(({ sid }) => sid), leader: first.sid, by: newerEpoch.length > 0 ? "epoch" : "zxid" };
+}

@@ -1,0 +1,68 @@
+import type { Step } from "../../scenario/model/cluster.ts";
+import { actionJson } from "../../scenario/normalize/serialize.ts";
+import { hexed } from "../../trace/format/encode.ts";
+import type { SettledEvent, StepEvent } from "../../trace/format/events.ts";
+import type { MessageEvent, OwnEvent, RoleEvent } from "../../trace/format/protocol-events.ts";
+import type { ActorState, Address, Effect, Message, UntimedEvent } from "./protocol.ts";
+
+export type Emit = (event: StepEvent | SettledEvent | RoleEvent | MessageEvent | OwnEvent) => void;
+
+/** Turns what happens in a run into trace events, if anybody wants them, and counts messages in any case. */
+export class Reporter<M extends Message, E extends UntimedEvent> {
+  readonly #emit: Emit | undefined;
+  readonly #tellsMessages: boolean;
+  #messages = 0;
+  #lines = 0;
+  /** The last message and its content. A broadcast sends one message to many servers, and converts it only once. */
+  #last: { readonly message: M; readonly said: Pick<MessageEvent, "content"> } | undefined;
+
+  constructor(emit: Emit | undefined, tellsMessages: boolean) {
+    this.#emit = emit;
+    this.#tellsMessages = tellsMessages;
+  }
+
+  /** Messages sent so far, signs of life aside. */
+  get messages(): number {
+    return this.#messages;
+  }
+
+  /** Number of protocol events and messages so far. Each is one line of a full trace. */
+  get lines(): number {
+    return this.#lines;
+  }
+
+  step(t: number, step: Step, index: number): void {
+    this.#emit?.({ type: "step", t, index, action: actionJson(step) });
+  }
+
+  crash(t: number, sid: number, from: ActorState): void {
+    this.#emit?.({ type: "state", t, sid, from, to: "DOWN", reason: "crash" });
+  }
+
+  /** What the protocol tells itself. */
+  event(t: number, event: E): void {
+    this.#lines++;
+    // A spread behind other fields takes V8 many times as long.
+    this.#emit?.(Object.assign({ type: event.type, t }, event));
+  }
+
+  message(t: number, from: Address, { to, message }: Extract<Effect<M, E>, { kind: "send" }>): void {
+    this.#messages++;
+    this.#lines++;
+    if (!this.#emit || !this.#tellsMessages) return;
+    if (this.#last?.message !== message) {
+      const { kind: _, ...content } = message;
+      this.#last = {
+        message,
+        said: Object.keys(content).length > 0 ? { content: hexed(content) as typeof content } : {},
+      };
+    }
+    const { kind } = message;
+    const { content } = this.#last.said;
+    this.#emit(content ? { type: "message", t, from, to, kind, content } : { type: "message", t, from, to, kind });
+  }
+
+  settled(t: number, leader: number | null): void {
+    this.#emit?.({ type: "settled", t, leader });
+  }
+}

@@ -1,0 +1,59 @@
+import { safeJson } from "../../errors/quote.ts";
+import { hexZxid } from "../../zxid.ts";
+import type { PhaseEvent, TraceEvent, TraceLine, Vote } from "./events.ts";
+import type { AnyLine } from "./protocol-events.ts";
+
+/** One line of a trace of any protocol as NDJSON, with its line end. */
+export function encodeLine(line: TraceLine | AnyLine): string {
+  const json = JSON.stringify(toJson(line));
+  // Only what is said of the cluster, and lines of real logs, have texts that somebody else has written.
+  return `${line.type === "trace" || "log" in line ? safeJson(json) : json}\n`;
+}
+
+/** A line of a trace of any protocol as plain JSON data: the same fields, zxids as `"0x…"`. */
+export function toJson(line: TraceLine | AnyLine): object {
+  // Most lines of a trace of ZooKeeper's are of a few types, and this is twice as fast for them.
+  const event = line as TraceEvent;
+  switch (event.type) {
+    case "vote":
+      if (!isVote(event.vote)) break;
+      return { ...event, vote: voteJson(event.vote), was: event.was && voteJson(event.was) };
+    case "send":
+    case "receive":
+    case "tally":
+    case "decide":
+      if (!isVote(event.vote)) break;
+      return { ...event, vote: voteJson(event.vote) };
+    case "phase":
+      return { ...event, detail: phaseJson(event.detail) };
+    default:
+  }
+  return hexed(line) as object;
+}
+
+function isVote(vote: Vote | undefined): boolean {
+  return typeof vote?.zxid === "bigint";
+}
+
+function phaseJson({ leader, epoch, zxid, mode, ...more }: PhaseEvent["detail"]): object {
+  return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(hexed(more) as object) };
+}
+
+/** The same data, with every zxid in it as text; itself where there is none. */
+export function hexed(value: unknown): unknown {
+  if (typeof value === "bigint") return hexZxid(value);
+  if (!holdsBigint(value)) return value;
+  if (Array.isArray(value)) return value.map(hexed);
+  return Object.fromEntries(Object.entries(value as object).map(([key, part]) => [key, hexed(part)]));
+}
+
+function holdsBigint(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return typeof value === "bigint";
+  if (Array.isArray(value)) return value.some(holdsBigint);
+  for (const key in value) if (holdsBigint(value[key as keyof typeof value])) return true;
+  return false;
+}
+
+function voteJson({ leader, zxid, peerEpoch }: Vote): object {
+  return { leader, zxid: hexZxid(zxid), peerEpoch };
+}

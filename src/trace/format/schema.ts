@@ -1,0 +1,107 @@
+/**
+ * The schemas of the lines that traces of all protocols have. They validate a trace, and its JSON Schema is made from
+ * them. Objects are loose: within version 1 fields may be added. Fields stand in the order in which they are written.
+ */
+import * as v from "valibot";
+import { logged, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
+
+/** The schema of one type of line: a loose object, its `type` a literal. */
+export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };
+
+const header = v.looseObject({
+  type: v.literal("trace"),
+  version: v.literal(1),
+  source: v.picklist(["simulation", "log"]),
+  protocol: v.pipe(v.string(), v.description("zookeeper, or another, which has events of its own")),
+  cluster: v.looseObject({
+    servers: v.pipe(
+      v.array(
+        v.looseObject({
+          sid,
+          zxid,
+          epoch: nonNegativeInteger("currentEpoch"),
+          electionEpoch: nonNegativeInteger("logical clock: which election this is"),
+          acceptedEpoch: v.optional(nonNegativeInteger("acceptedEpoch")),
+          log: v.optional(v.array(zxid)),
+          snapshot: v.optional(zxid),
+          role: v.picklist(["participant", "observer"]),
+          weight: v.optional(nonNegativeInteger("weight in its group")),
+          group: v.optional(nonNegativeInteger("group of a hierarchical quorum")),
+          member: v.optional(notMember),
+          state: v.optional(serverState),
+          inferred: v.optional(v.array(v.string())),
+        }),
+      ),
+      v.minLength(1),
+    ),
+    leader: v.optional(v.nullable(sid)),
+    committed: v.optional(zxid),
+  }),
+  logs: v.optional(
+    v.looseObject({
+      files: v.array(v.string()),
+      skew: v.optional(v.record(v.string(), v.unknown())),
+    }),
+  ),
+});
+
+const step = v.looseObject({
+  type: v.literal("step"),
+  t: time,
+  index: nonNegativeInteger("place among the steps, from 0"),
+  action: v.record(v.string(), v.unknown()),
+  ...logged,
+});
+
+const settled = v.looseObject({
+  type: v.literal("settled"),
+  t: time,
+  leader: v.nullable(sid),
+  repeats: v.optional(
+    v.pipe(time, v.description("it comes to no end: from here on the same happens again, every so many ms")),
+  ),
+  ...logged,
+});
+
+const party = v.union([sid, v.literal("zookeeper")]);
+
+export const state = v.looseObject({
+  type: v.literal("state"),
+  t: time,
+  sid,
+  from: serverState,
+  to: serverState,
+  reason: v.pipe(v.string(), v.description("why: start, restart, crash, or the protocol's own word")),
+  term: v.optional(nonNegativeInteger("the number of the leadership: a term, a controller epoch")),
+});
+
+const message = v.looseObject({
+  type: v.literal("message"),
+  t: time,
+  from: party,
+  to: party,
+  kind: v.pipe(v.string(), v.description("the name that the protocol gives it")),
+  content: v.optional(v.record(v.string(), v.unknown())),
+});
+
+const result = v.looseObject({
+  type: v.literal("result"),
+  leader: v.nullable(sid),
+  eligible: v.pipe(v.array(sid), v.description("who could lead as things are at the end")),
+  messages: nonNegativeInteger("messages sent, signs of life not counted"),
+  t: time,
+  expect: v.optional(v.picklist(["met", "failed"])),
+  servers: v.array(v.looseObject({ sid, state: serverState, leader: v.nullable(sid) })),
+});
+
+/** The lines of every trace. */
+export const sharedSchemas: readonly LineSchema[] = [header, step, settled, state, message, result];
+
+/**
+ * The schema of each type of line in a trace of one protocol; a reader skips other types.
+ *
+ * @param own those of the protocol's own lines, among them any that stand in place of a shared one
+ */
+export function lineSchemas(own: readonly LineSchema[]): ReadonlyMap<string, LineSchema> {
+  return new Map([...sharedSchemas, ...own].map((schema) => [schema.entries.type.literal, schema]));
+}

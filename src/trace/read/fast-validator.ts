@@ -1,0 +1,137 @@
+/**
+ * Reads the lines of long traces, which valibot takes twice as long for: it keeps account of all that may be wrong. A
+ * check is a plain function made of the JSON Schema of a line. It knows what lines usually look like; what it does not
+ * know, and what is wrong, is left to valibot.
+ */
+import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
+import type { LineSchema } from "../format/schema.ts";
+import { readZxid } from "../format/schema-fields.ts";
+
+/**
+ * Gives what the schema makes of a value that JSON.parse has made; undefined when it is left to valibot. It may change the
+ * value even then.
+ */
+export type Check = (value: unknown) => unknown;
+
+const leave: Check = () => undefined;
+
+/** The check for the lines of a schema. */
+export function quickCheck(schema: LineSchema): Check {
+  const json = toJsonSchema(schema, {
+    target: "draft-2020-12",
+    // Any other transformation is an error: no JSON Schema tells of it.
+    overrideAction: ({ valibotAction, jsonSchema }) =>
+      valibotAction === readZxid ? { ...jsonSchema, format: "zxid" } : undefined,
+  });
+  return checkOf(json);
+}
+
+/** The keywords that checks know; where there are others, valibot has to do it. */
+const keywords = new Set([
+  ...["$schema", "description", "type", "const", "enum", "anyOf", "minimum", "maximum", "pattern", "format"],
+  ...["items", "properties", "required", "propertyNames", "additionalProperties"],
+]);
+
+function checkOf(schema: JsonSchema): Check {
+  if (Object.keys(schema).some((keyword) => !keywords.has(keyword))) return leave;
+  if (schema.anyOf) return anyOf(schema.anyOf as JsonSchema[]);
+  if (schema.const !== undefined) return oneOf([schema.const]);
+  if (schema.enum) return oneOf(schema.enum);
+  switch (schema.type) {
+    case "null":
+      return oneOf([null]);
+    case "boolean":
+      return oneOf([true, false]);
+    case "integer":
+    case "number":
+      return number(schema);
+    case "string":
+      return string(schema);
+    case "array":
+      return array(checkOf(schema.items as JsonSchema));
+    case "object":
+      return schema.properties ? object(schema) : record(schema);
+    default:
+      return leave;
+  }
+}
+
+function anyOf(schemas: readonly JsonSchema[]): Check {
+  // A value that one check has changed must not get to another.
+  if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return leave;
+  const checks = schemas.map(checkOf);
+  return (value) => {
+    for (const check of checks) {
+      const made = check(value);
+      if (made !== undefined) return made;
+    }
+    return undefined;
+  };
+}
+
+function oneOf(values: readonly unknown[]): Check {
+  return (value) => (values.includes(value) ? value : undefined);
+}
+
+function number({ type, minimum = -Infinity, maximum = Infinity }: JsonSchema): Check {
+  const isInteger = type === "integer";
+  return (value) => {
+    if (typeof value !== "number" || value < minimum || value > maximum) return undefined;
+    return !isInteger || Number.isInteger(value) ? value : undefined;
+  };
+}
+
+function string({ pattern, format }: JsonSchema): Check {
+  const expression = new RegExp(pattern ?? "");
+  const isZxid = format === "zxid";
+  return (value) => {
+    if (typeof value !== "string" || !expression.test(value)) return undefined;
+    return isZxid ? BigInt(value) : value;
+  };
+}
+
+function array(check: Check): Check {
+  return (value) => {
+    if (!Array.isArray(value)) return undefined;
+    for (let at = 0; at < value.length; at++) {
+      const made = check(value[at]);
+      if (made === undefined) return undefined;
+      value[at] = made;
+    }
+    return value;
+  };
+}
+
+/** An object with no other fields than those that the schema names. */
+function object({ properties = {}, required = [] }: JsonSchema): Check {
+  const fields = Object.entries(properties).map(([key, schema]) => {
+    return { key, isRequired: required.includes(key), check: checkOf(schema as JsonSchema) };
+  });
+  return (value) => {
+    if (typeof value !== "object" || value === null) return undefined;
+    const found = value as Record<string, unknown>;
+    let known = 0;
+    for (const { key, isRequired, check } of fields) {
+      const before = found[key];
+      if (before === undefined) {
+        if (isRequired) return undefined;
+        continue;
+      }
+      const made = check(before);
+      if (made === undefined) return undefined;
+      if (made !== before) found[key] = made;
+      known++;
+    }
+    return Object.keys(found).length === known ? found : undefined;
+  };
+}
+
+/** Any fields, but for names that mean something to every object: valibot leaves those out. */
+function record({ additionalProperties }: JsonSchema): Check {
+  const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
+  const unsafe = ["__proto__", "prototype", "constructor"];
+  return (value) => {
+    if (!isAny || typeof value !== "object" || value === null || Array.isArray(value)) return undefined;
+    return unsafe.some((name) => Object.hasOwn(value, name)) ? undefined : value;
+  };
+}

@@ -1,0 +1,93 @@
+import * as v from "valibot";
+import type { Fault } from "../../errors/error-codes.ts";
+import type { Phrase } from "../../errors/message-parts.ts";
+import { show } from "../../errors/quote.ts";
+import { TraceError } from "../../errors/trace-error.ts";
+import { isJsonTooDeep, maxDepth } from "../../text/json-depth.ts";
+import type { TraceLine } from "../format/events.ts";
+import type { LineSchema } from "../format/schema.ts";
+import type { Check } from "./fast-validator.ts";
+import type { Piece } from "./split-json.ts";
+
+/** Reads the lines of a trace, each by the schema of its type. */
+export class LineParser {
+  readonly #schemas: ReadonlyMap<string, LineSchema>;
+  #checks: ReadonlyMap<string, Check> = new Map();
+
+  constructor(schemas: ReadonlyMap<string, LineSchema>) {
+    this.#schemas = schemas;
+  }
+
+  /** Takes a few ms, after which lines are read in half the time. */
+  async hurry(): Promise<void> {
+    if (this.#checks.size > 0) return;
+    const { quickCheck } = await import("./fast-validator.ts");
+    this.#checks = new Map([...this.#schemas].map(([type, schema]) => [type, quickCheck(schema)]));
+  }
+
+  /**
+   * @param mayBeCut whether text that is not JSON is the end of a trace that is cut short
+   * @returns undefined for a type without a schema: a later version may have it
+   * @throws TraceError when the line is not valid
+   */
+  parse(piece: Piece, mayBeCut: boolean): TraceLine | undefined {
+    const value = parseJson(piece, mayBeCut);
+    const type = typeof value === "object" && value !== null && "type" in value ? value.type : undefined;
+    if (typeof type !== "string") throw new TraceError(piece.line, "type", ["noType"]);
+    const schema = this.#schemas.get(type);
+    if (!schema) return undefined;
+    const check = this.#checks.get(type);
+    if (!check) return validated(schema, value, piece.line);
+    // The check may have changed a value that it leaves.
+    return (check(value) as TraceLine | undefined) ?? validated(schema, JSON.parse(piece.text), piece.line);
+  }
+}
+
+function parseJson({ text, line }: Piece, mayBeCut: boolean): unknown {
+  if (isJsonTooDeep(text)) throw new TraceError(line, "", ["deepJson", maxDepth]);
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new TraceError(line, "", ["cutLine"], mayBeCut);
+  }
+}
+
+function validated(schema: LineSchema, value: unknown, line: number): TraceLine {
+  const { output, issues } = v.safeParse(schema, value, { abortEarly: true });
+  if (issues) throw new TraceError(line, fieldPath(issues[0]), complaint(issues[0]));
+  return inOrder(output, value) as TraceLine;
+}
+
+/** What a schema made of a value, with the fields in the order in which they were written: valibot puts known ones first. */
+function inOrder(read: unknown, written: unknown): unknown {
+  if (read === written || typeof read !== "object" || read === null) return read;
+  const [made, before] = [read as Record<string, unknown>, written as Record<string, unknown>];
+  if (Array.isArray(read)) return read.map((item, at) => inOrder(item, before[at]));
+  const keys = Object.keys(before).filter((key) => Object.hasOwn(made, key));
+  return Object.fromEntries(keys.map((key) => [key, inOrder(made[key], before[key])]));
+}
+
+/** `cluster.servers[0].zxid` */
+function fieldPath(issue: v.BaseIssue<unknown>): string {
+  const keys = (issue.path ?? []).map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${key}`));
+  return keys.join("").replace(/^\./, "");
+}
+
+function complaint(issue: v.BaseIssue<unknown>): Fault {
+  if (issue.input === undefined) return ["missing"];
+  const { input, received } = issue;
+  return ["expected", expected(issue), typeof input === "string" ? show(input) : ["json", received]];
+}
+
+function expected(issue: v.BaseIssue<unknown>): Phrase {
+  switch (issue.type) {
+    case "regex":
+      return ["hexZxid"];
+    case "safe_integer":
+      return ["anyInteger"];
+    case "min_value":
+      return ["fromZero"];
+    default:
+      return ["json", issue.expected ?? issue.message];
+  }
+}

@@ -1,0 +1,46 @@
+import type { Fact } from "../facts/explanation.ts";
+
+/** What one turn of the loop in FastLeaderElection.lookForLeader can do, in the order in which it stands there. */
+export const branches = [
+  "begin",
+  "timeout",
+  "invalid",
+  "newer",
+  "older",
+  "better",
+  "count",
+  "wait",
+  "decide",
+  "report",
+] as const;
+export type Branch = (typeof branches)[number];
+
+const branchOf: Partial<Record<Fact["kind"], Branch>> = {
+  "initial-vote": "begin",
+  waited: "timeout",
+  "not-counted": "invalid",
+  "election-joined": "newer",
+  "older-election": "older",
+  "vote-changed": "better",
+  "vote-lost": "count",
+  agreed: "count",
+  "quorum-reached": "wait",
+  "wait-broken": "wait",
+  decided: "decide",
+  reported: "report",
+  joined: "report",
+};
+
+/** Which of them ran, and at whom, in the order of the source. */
+export function branchesIn(facts: readonly Fact[]): { readonly branch: Branch; readonly sids: readonly number[] }[] {
+  const sids = new Map<Branch, Set<number>>();
+  for (const fact of facts) {
+    const branch = branchOf[fact.kind];
+    if (!branch || !("sid" in fact)) continue;
+    sids.set(branch, (sids.get(branch) ?? new Set()).add(fact.sid));
+  }
+  return branches.flatMap((branch) => {
+    const found = sids.get(branch);
+    return found ? [{ branch, sids: [...found].sort((a, b) => a - b) }] : [];
+  });
+}

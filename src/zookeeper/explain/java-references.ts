@@ -1,0 +1,98 @@
+import type { Support } from "../../trace/cluster/quorum.ts";
+import type { StateReason } from "../../trace/format/events.ts";
+import type { Fact } from "../facts/explanation.ts";
+
+/** Stands for the class that says whether a set of servers is a quorum. */
+const verifier = "QuorumVerifier.containsQuorum";
+const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
+
+/** What makes a server leave its leader, or its leadership: that comes before it looks for another. */
+const leaving: Partial<Record<StateReason, readonly string[]>> = {
+  "leader-lost": ["Learner.readPacket", "Follower.followLeader"],
+  "leader-silent": ["Learner.readPacket", "Follower.followLeader"],
+  "leader-unreachable": ["Learner.connectToLeader", "Follower.followLeader"],
+  "leader-behind": ["Learner.registerWithLeader", "Follower.followLeader"],
+  "sync-timeout": ["Learner.syncWithLeader", "Follower.followLeader"],
+  "quorum-lost": ["LearnerHandler.run", "Leader.lead"],
+  "quorum-never": ["Leader.getEpochToPropose", "Leader.waitForNewLeaderAck", "Leader.lead"],
+};
+
+/**
+ * The classes and methods of ZooKeeper 3.8 that do what a fact tells, in the order in which they do it.
+ *
+ * @param unit in which this ensemble counts quorums
+ */
+export function javaOf(fact: Fact, unit: Support["unit"]): string[] {
+  const methods = [...before(fact), ...methodsOf[fact.kind]];
+  return methods.map((name) => (name === verifier ? verifiers[unit] : name));
+}
+
+function before(fact: Fact): readonly string[] {
+  if (fact.kind === "looking") {
+    const methods = leaving[fact.reason] ?? [];
+    if (fact.from !== "OBSERVING") return methods;
+    return methods.map((name) => (name === "Follower.followLeader" ? "Observer.observeLeader" : name));
+  }
+  if (fact.kind !== "reported") return [];
+  const hears = ["FastLeaderElection.Messenger.WorkerReceiver.run", "FastLeaderElection.lookForLeader"];
+  return fact.state === "LEADING" ? [...hears, "FastLeaderElection.receivedLeadingNotification"] : hears;
+}
+
+const methodsOf: Record<Fact["kind"], readonly string[]> = {
+  // Of a crash the others notice this first: it only ends their election connection.
+  crashed: ["QuorumCnxManager.RecvWorker.run"],
+  looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
+  "still-looking": ["FastLeaderElection.lookForLeader"],
+  "initial-vote": ["FastLeaderElection.updateProposal", "FastLeaderElection.sendNotifications"],
+  "vote-changed": [
+    "FastLeaderElection.lookForLeader",
+    "FastLeaderElection.totalOrderPredicate",
+    "FastLeaderElection.updateProposal",
+    "FastLeaderElection.sendNotifications",
+  ],
+  "election-joined": [
+    "FastLeaderElection.lookForLeader",
+    "FastLeaderElection.totalOrderPredicate",
+    "FastLeaderElection.updateProposal",
+    "FastLeaderElection.sendNotifications",
+  ],
+  "vote-lost": ["FastLeaderElection.lookForLeader", "FastLeaderElection.totalOrderPredicate"],
+  agreed: ["FastLeaderElection.lookForLeader", "FastLeaderElection.totalOrderPredicate"],
+  "older-election": ["FastLeaderElection.Messenger.WorkerReceiver.run", "FastLeaderElection.lookForLeader"],
+  "not-counted": ["FastLeaderElection.Messenger.WorkerReceiver.run", "FastLeaderElection.validVoter"],
+  reported: ["FastLeaderElection.receivedFollowingNotification"],
+  "quorum-reached": ["FastLeaderElection.getVoteTracker", "SyncedLearnerTracker.hasAllQuorums", verifier],
+  "wait-broken": ["FastLeaderElection.lookForLeader"],
+  decided: [
+    "SyncedLearnerTracker.hasAllQuorums",
+    verifier,
+    "FastLeaderElection.lookForLeader",
+    "FastLeaderElection.setPeerState",
+  ],
+  joined: [
+    "FastLeaderElection.receivedFollowingNotification",
+    "FastLeaderElection.checkLeader",
+    "FastLeaderElection.setPeerState",
+  ],
+  waited: [
+    "FastLeaderElection.lookForLeader",
+    "QuorumCnxManager.haveDelivered",
+    "FastLeaderElection.sendNotifications",
+    "QuorumCnxManager.connectAll",
+  ],
+  established: ["Leader.getEpochToPropose", "Leader.waitForNewLeaderAck", "QuorumPeer.updateElectionVote"],
+  committed: ["Leader.propose", "Leader.tryToCommit"],
+  discovered: ["Leader.getEpochToPropose", "Learner.registerWithLeader", "Leader.waitForEpochAck"],
+  refused: ["StateSummary.isMoreRecentThan", "Leader.waitForEpochAck"],
+  synchronized: ["LearnerHandler.syncFollower", "Learner.syncWithLeader"],
+  acknowledged: ["Learner.syncWithLeader", "Leader.waitForNewLeaderAck"],
+  logged: ["Leader.propose", "SyncRequestProcessor.run", "Leader.tryToCommit"],
+  survived: ["FastLeaderElection.totalOrderPredicate", "Leader.lead"],
+  lost: ["FastLeaderElection.totalOrderPredicate", "LearnerHandler.syncFollower"],
+  undone: ["FastLeaderElection.totalOrderPredicate", "Learner.syncWithLeader"],
+  "committed-lost": ["Leader.lead"],
+  kept: ["SyncedLearnerTracker.hasAllQuorums", verifier, "FastLeaderElection.totalOrderPredicate"],
+  "snapshot-vote": ["Leader.lead", "LearnerHandler.run", "FastLeaderElection.getInitLastLoggedZxid"],
+  short: ["SyncedLearnerTracker.hasAllQuorums", verifier],
+  "too-few": ["SyncedLearnerTracker.hasAllQuorums", verifier],
+};

@@ -1,0 +1,42 @@
+import type { TraceEvent } from "../../../trace/format/events.ts";
+import type { ServerTimeline } from "../../../trace/trackers/server-timeline.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+
+interface LastWrite {
+  readonly zxid: bigint;
+}
+
+/**
+ * The last transaction that each server has, at any moment. A zxid whose counter is 0 begins an epoch and is no
+ * transaction: who got it with a snapshot has what the leader had.
+ */
+export function lastWritesOf(view: TraceView): ServerTimeline<LastWrite> {
+  const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
+  const set = (sid: number, zxid: bigint) => {
+    now.set(sid, zxid);
+    return { zxid };
+  };
+  return view.follow(new Map([...now].map(([sid, zxid]) => [sid, { zxid }])), (any) => {
+    const event = any as unknown as TraceEvent;
+    switch (event.type) {
+      case "propose":
+      case "logged":
+        return set(event.sid, event.zxid);
+      case "vote": {
+        const { leader, zxid } = event.vote;
+        return event.by === "initial" && leader === event.sid && isWrite(zxid) ? set(event.sid, zxid) : undefined;
+      }
+      case "phase": {
+        const { leader, zxid } = event.detail;
+        if (event.phase !== "synchronization" || event.sid === leader || zxid === undefined) return undefined;
+        return set(event.sid, isWrite(zxid) ? zxid : (now.get(leader) ?? zxid));
+      }
+      default:
+        return undefined;
+    }
+  });
+}
+
+function isWrite(zxid: bigint): boolean {
+  return zxid === 0n || (zxid & 0xffff_ffffn) !== 0n;
+}

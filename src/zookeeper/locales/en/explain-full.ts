@@ -1,0 +1,473 @@
+import { en as frame } from "../../../locales/en/explanation.ts";
+import {
+  amount,
+  capital,
+  form,
+  inWords,
+  list,
+  plural,
+  servers,
+  span,
+  unknownNeed,
+} from "../../../locales/en/grammar.ts";
+import { type Span, spanText } from "../../../locales/shared/numbers.ts";
+import { maxOf } from "../../../trace/cluster/extremes.ts";
+import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
+import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
+import type { Criterion, Field, Loss, ReportedFact } from "../../facts/explanation.ts";
+import { zab } from "./explain-phases.ts";
+
+/** A vote, and the comparison that it won or lost, as "zxid 8 > 7"; without one where the numbers are not known. */
+export interface Judged {
+  readonly vote: string;
+  readonly by: Rule | undefined;
+  readonly sign: string;
+  /** The vote that it lost to, where that is not the one that the sentence is about. */
+  readonly to?: string | undefined;
+}
+
+/** The numbers that a sentence about the winner needs. */
+export interface Winner {
+  readonly leader: number;
+  /** What the leader had counted when it decided. */
+  readonly support: Support;
+  readonly supporters: readonly number[];
+  /** Everybody who votes for it in the end, counted or not. */
+  readonly voters: readonly number[];
+  readonly voted: Support;
+  readonly field: Field;
+  readonly epoch: number;
+  readonly zxid: string;
+}
+
+/** One server's loss, with its numbers as they are written: "7 < 8". */
+export interface Lost {
+  readonly loss: Loss;
+  /** The two numbers that decided, or would have: own first. */
+  readonly sign: string;
+  /** A number after the one that decided, in which it was ahead. */
+  readonly ahead: "zxid" | "sid" | undefined;
+  readonly votes: Support | undefined;
+  /** Of one that was down when the leader was elected: that it has restarted since, or that it had never started. */
+  readonly since: "restarted" | "unstarted" | undefined;
+  /** Whether its vote is the better one of the two that `sign` compares. */
+  readonly better: boolean;
+}
+
+const pausedText = (paused: number) => (paused === 0 ? "" : `, ${paused} ${form(paused, "is", "are")} paused`);
+
+function votes({ have, of, unit, guessed }: Support): string {
+  if (guessed) return plural(have, "vote");
+  return unit === "votes" ? `${have} of ${of} votes` : `${have} of ${of} groups`;
+}
+
+function missing({ have, need, unit }: Support): string {
+  const short = need - have;
+  const one = unit === "votes" ? "vote" : "group";
+  return `${short} ${short === 1 ? one : `${one}s`} short of ${need}`;
+}
+
+function groupsText(groups: readonly GroupSupport[] | undefined): string {
+  if (!groups) return "";
+  const texts = groups.map(({ group, have, need, of }) => `group ${group} has weight ${have} of ${of}, ${need} needed`);
+  return ` (${texts.join("; ")})`;
+}
+
+const ahead = { zxid: "its higher zxid does not matter", sid: "its larger sid does not matter" };
+
+function judged({ vote, by, sign, to }: Judged): string {
+  const loses = to ? `${vote} loses to ${to}` : `${vote} loses`;
+  if (by === "weight") return `${loses}, its weight is 0`;
+  return sign === "" ? loses : `${loses}, ${sign}`;
+}
+
+function whyBest({ leader, field, epoch, zxid }: Winner, by: "peerEpoch" | "zxid" | "sid"): string {
+  const { sids, highestEpoch, highestZxid, everybody } = field;
+  const up =
+    field.unable.length === 0 ? "of the servers that were up" : "of the servers that were up and can be elected";
+  const scope = everybody ? up : "of those that came to vote for it";
+  const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch, ${epoch}` : "";
+  const largest = highestZxid.length === 2 ? "the larger sid" : "the largest sid";
+  switch (by) {
+    case "peerEpoch":
+      return `${scope}, it had the highest epoch, ${epoch}; zxid and sid made no difference`;
+    case "zxid":
+      return `${scope}, ${epochs ? `${epochs}; of these, S${leader}` : "it"} had the highest zxid, ${zxid}`;
+    case "sid":
+      if (highestZxid.length === sids.length)
+        return `${scope}, ${sids.length === 2 ? "both" : "all"} with equal epochs and zxids, it had ${largest}`;
+      if (highestZxid.length === highestEpoch.length)
+        return `${scope}, ${epochs}, and equal zxids, and S${leader} had ${largest}`;
+      return `${scope}, ${epochs ? `${epochs}; of these, ` : ""}${servers(highestZxid)} had the highest zxid, ${zxid}, and S${leader} had ${largest}`;
+  }
+}
+
+/** "S1, S2 and S4 vote for it, 3 of 5", "all five vote for it; 3 were enough" */
+function votedText({ voters, voted, support: { need } }: Winner): string {
+  if (voted.guessed) return `${servers(voters)} ${form(voters, "votes", "vote")} for it`;
+  const enough = voted.unit === "votes" && voted.have > need ? `; ${need} were enough` : "";
+  if (voted.unit === "votes" && voted.have === voted.of && voted.of > 2)
+    return `all ${inWords(voted.of)} vote for it${enough}`;
+  return `${servers(voters)} ${form(voters, "votes", "vote")} for it, ${amount(voted)}${enough}`;
+}
+
+const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost: number | null) => string>> = {
+  start: (sids) => `${servers(sids)} ${form(sids, "starts", "start")}`,
+  restart: (sids) => `${servers(sids)} ${form(sids, "restarts", "restart")}`,
+  "leader-lost": (sids, lost) =>
+    `${servers(sids)} ${form(sids, "loses", "lose")} ${lost === null ? form(sids, "its leader", "their leader") : `leader S${lost}`}`,
+  "leader-silent": (sids, lost) =>
+    `${servers(sids)} ${form(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} for syncLimit ticks`,
+  "leader-unreachable": (sids, lost) =>
+    `${servers(sids)} cannot connect to ${lost === null ? "the leader" : `leader S${lost}`}`,
+  "quorum-lost": (sids) => `${servers(sids)}, leading, no longer ${form(sids, "has", "have")} a quorum of followers`,
+  "quorum-never": (sids) => `${servers(sids)}, elected, did not get a quorum of followers within initLimit ticks`,
+  "sync-timeout": (sids) =>
+    `${servers(sids)} ${form(sids, "is", "are")} not up to date with ${form(sids, "its", "their")} leader in time`,
+  "leader-behind": (sids, lost) =>
+    `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, which is behind ${form(sids, "it", "them")},`,
+  "zxid-rollover": (sids) =>
+    `${servers(sids)}, leading, ${form(sids, "has", "have")} no counter left for a zxid of this epoch`,
+  left: (sids) => `${servers(sids)} ${form(sids, "gives", "give")} up`,
+  heard: (sids) =>
+    `${servers(sids)}, whose ${form(sids, "log is", "logs are")} not here, ${form(sids, "is", "are")} heard,`,
+};
+
+const cutOff: Record<NonNullable<Loss["how"]>, string> = {
+  partition: "the network kept its vote from the others",
+  link: "its messages to the leader did not arrive",
+  pause: "it was paused",
+  loss: "its vote was lost on the way",
+  away: "it was not looking for a leader then, and was out of reach",
+};
+
+function lossText({ loss, sign, ahead: number, votes: best, since, better }: Lost): string {
+  const aside = number ? `; ${ahead[number]}` : "";
+  const texts: Record<Criterion, () => string> = {
+    down: () =>
+      since === undefined
+        ? "down"
+        : since === "unstarted"
+          ? "not started"
+          : "down at the election; it has restarted since",
+    member: () => "no member: it has no vote and cannot lead",
+    observer: () => "an observer: it has no vote and cannot lead",
+    weight: () => "weight 0: it cannot lead, whatever its numbers",
+    peerEpoch: () => `lower epoch (${sign})${aside}`,
+    zxid: () => `lower zxid (${sign})${aside}`,
+    sid: () => `same epoch, same zxid, smaller sid (${sign})`,
+    late: () =>
+      !better
+        ? "too late: the leader was decided when it began to look"
+        : loss.leaderBegan === undefined
+          ? `too late: its vote beats the one that won (${sign}), but ${lateText(loss)}`
+          : `too early: its vote beats the one that won (${sign}), but when it sent it, at ${loss.began} ms, the others still had a leader and counted no votes; it sends it again only after a wait`,
+    "cut-off": () =>
+      `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; heard, it would have ${better ? "won" : "lost"} (${sign})` : ""}`,
+    short: () => (best ? shortText(best) : "nobody votes for it"),
+    "no-election": () => "nobody was elected: the leader of the start still leads",
+    unknown: () =>
+      loss.own ? "the trace does not show how the leader was elected" : "the trace does not show its first vote",
+  };
+  return texts[loss.criterion]();
+}
+
+function shortText(best: Support): string {
+  if (best.guessed) return `the best vote, with ${votes(best)} as far as the logs show`;
+  return best.have >= best.need
+    ? `the best vote, with ${votes(best)}, but the wait for a better one is not over`
+    : `the best vote, but only ${votes(best)}: ${missing(best)}`;
+}
+
+function lateText({ began = 0, decided, latency }: Loss): string {
+  if (decided === undefined) return "when it began to look, the leader had decided";
+  if (latency && began < decided) {
+    return `it took ${spanText(latency, " to ")} ms to the leader, which had decided by then, at ${decided} ms`;
+  }
+  return began >= decided
+    ? `when it began to look, at ${began} ms, the leader had decided`
+    : `it began to look only at ${began} ms, and before its vote came the leader had decided, at ${decided} ms`;
+}
+
+/** A server of a log decided, though its supporters are no quorum of the members that are known. */
+function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
+  const decides = `${servers(sids)} ${form(sids, "decides", "decide")} for ${vote}`;
+  if (supporters.length === 0) return `${decides}; the trace does not show whose votes made a quorum.`;
+  const takes = `${servers(sids)} ${form(sids, "takes", "take")} ${votes(support)} for ${vote}, ${form(supporters, "that", "those")} of ${servers(supporters)}, for a quorum`;
+  return support.guessed ? `${takes}.` : `${takes}; by the members known here it is none.`;
+}
+
+/** Every sentence of an explanation, in English. The other languages have the same keys. */
+export const en = {
+  headings: {
+    happened: frame.happened,
+    ownVotes: "each votes for itself",
+    arrive: "the votes arrive",
+    decision: "Decision",
+    joining: "Joining",
+    result: "Result",
+    whyNot: frame.whyNot,
+    whyNobody: "Why nobody",
+    unknown: frame.unknown,
+    way: "The way of one notification",
+  },
+
+  paragraph: frame.sentences,
+  sentence: (text: string) => `${text}.`,
+
+  leads: (winner: Winner, by: "peerEpoch" | "zxid" | "sid" | "only" | null, inOffice: boolean) => {
+    const who = inOffice ? `S${winner.leader} leads` : `S${winner.leader} is elected`;
+    if (winner.supporters.length === 0) return `${who}; the trace does not show who voted for it.`;
+    const count = `${who}: ${votedText(winner)}`;
+    if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
+    if (winner.support.have < winner.support.need) return `${count}, which by the members known here are no quorum.`;
+    if (by === null) return `${count}; the trace does not show all their votes.`;
+    return by === "only" ? `${count}; nobody else could be voted for.` : `${count}. ${capital(whyBest(winner, by))}.`;
+  },
+  leadsAgain: (leader: number, told: readonly number[]) =>
+    `S${leader} leads: it restarted, and ${servers(told)} still ${form(told, "follows", "follow")} it.`,
+  /** @param ofLog what was before the trace is not known */
+  inOffice: (leader: number, ofLog: boolean) =>
+    ofLog
+      ? `S${leader} is LEADING since before this trace begins; nobody is elected in it.`
+      : `S${leader} leads: it was the leader at the start, and nobody was elected since.`,
+  noElection: "No election is in these logs, and they do not show who leads.",
+  unseen: (leader: number) => `S${leader} leads; the trace does not show how it was elected.`,
+  tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
+  nobodyAtCut: "Nobody leads when the trace breaks off.",
+  open: "The logs end before anybody is elected.",
+  nobodyUp: "Nobody leads: no server that may vote is up.",
+  tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
+    support.unit === "votes"
+      ? `Nobody leads: only ${support.have} of ${support.of} voting servers ${form(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
+      : `Nobody leads: the servers up (${servers(up)}) make ${amount(support)}, and ${support.need} are needed${groupsText(groups)}.`,
+  /** @param tied all that have so many, where they are known */
+  nobodyShort: (tied: readonly string[], support: Support) =>
+    `Nobody leads: ${list(tied)} ${form(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
+  /** Of logs that do not tell how many servers there are. */
+  nobodyKnown: (votesFor: readonly string[], support: Support) =>
+    `Nobody leads: ${list(votesFor)} ${form(votesFor, "has", "each have")} ${votes(support)}; how many are needed the logs do not say.`,
+  nobodyYet: (vote: string, support: Support) =>
+    `Nobody leads yet: ${vote} has ${votes(support)}, a quorum, but the wait for a better vote is not over.`,
+  nobody: (looking: readonly number[]) =>
+    looking.length === 0
+      ? "Nobody leads, and no server is looking."
+      : `Nobody leads: ${servers(looking)} ${form(looking, "is", "are")} LOOKING.`,
+
+  crashed: (leader: number | undefined, others: readonly number[]) => {
+    if (leader === undefined) return `${servers(others)} ${form(others, "fails", "fail")}.`;
+    return others.length === 0
+      ? `Leader S${leader} fails.`
+      : `Leader S${leader} fails, and ${servers(others)} with it.`;
+  },
+  /** QuorumPeer.loadDataBase. */
+  unable: (sids: readonly number[]) =>
+    `${servers(sids)} ${form(sids, "does", "do")} not start: ${form(sids, "its", "their")} currentEpoch is older than the epoch of ${form(sids, "its", "their")} last zxid, and a server that finds that ends at once.`,
+  crashedLater: (sids: readonly number[], afterMs: Span) =>
+    `${servers(sids)} ${form(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
+  /** Parts of a log that say the same as the one before. */
+  repeated: (times: number, until: string) =>
+    times === 1 ? `The same once more, at ${until}.` : `The same ${times} times more, until ${until}.`,
+  /** The heading has said why. `epoch`: "election epoch 2", with its other names where it is mentioned first. */
+  goesLooking: (sids: readonly number[], epoch: string) =>
+    `${servers(sids)} ${form(sids, "goes", "go")} LOOKING: ${epoch}.`,
+  looking: (
+    sids: readonly number[],
+    reason: StateReason,
+    lost: number | null,
+    epoch: string,
+    afterMs: Span,
+    detail: string,
+  ) => {
+    const goes = `${form(sids, "goes", "go")} LOOKING${afterMs[1] > 0 ? ` after ${span(afterMs)} ms` : ""}`;
+    const why = lookingBecause[reason]?.(sids, lost);
+    return why === undefined
+      ? `${servers(sids)} ${goes} (${reason}): ${epoch}.`
+      : `${why} and ${goes}: ${epoch}.${detail && ` The log says: ${detail}.`}`;
+  },
+  stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
+    `${servers(sids)} ${form(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, for ${vote}`}.`,
+  /** @param paused how many are paused, beside those that are up */
+  needed: ({ need, of, unit, guessed }: Support, up: number, paused: number) => {
+    if (guessed) return unknownNeed(of, guessed);
+    if (unit === "groups") return `A quorum is ${need} of ${of} groups, each by more than half of its weight.`;
+    const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
+    return `${of} ${form(of, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${form(up, "is", "are")} up${pausedText(paused)}.`;
+  },
+  up: ({ need, of, unit, guessed }: Support, up: number, paused: number) =>
+    unit === "groups" || guessed
+      ? ""
+      : `${up} of ${of} ${form(up, "is", "are")} up${pausedText(paused)}; ${need} ${form(need, "is", "are")} needed.`,
+  epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the one of the last leader.`,
+
+  ownVoteEach: (sids: readonly number[]) =>
+    `${servers(sids)} each ${form(sids, "votes", "vote")} for ${form(sids, "itself", "themselves")}.`,
+  ownVotes: (cast: readonly { readonly sids: readonly number[]; readonly vote: string }[]) =>
+    `${cast.map(({ sids, vote }) => `${servers(sids)} ${form(sids, "votes", "vote")} ${vote}`).join(", ")}.`,
+  noVote: (sids: readonly number[]) =>
+    `${servers(sids)} ${form(sids, "is an observer and has", "are observers and have")} no vote.`,
+  changes: (sids: readonly number[], steps: readonly Judged[], behind: "zxid" | "sid" | undefined) => {
+    const [first, ...rest] = steps;
+    if (!first) return "";
+    const verb = first.sign ? `${form(sids, "changes", "change")} to` : form(sids, "takes", "take");
+    const who = `${servers(sids)} ${verb}`;
+    const aside = behind
+      ? ` ${form(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "larger sid"} does not matter.`
+      : "";
+    if (rest.length === 0 && first.by === "sid")
+      return `${who} ${first.vote}: epoch and zxid are equal, ${first.sign}.${aside}`;
+    if (rest.length === 0) return `${who} ${first.vote}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
+    const each = steps.map(({ vote, sign }) => `${vote}${sign ? `, ${sign}` : ""}`);
+    return `${who} ${each.join(first.sign ? "; then to " : "; then ")}.${aside}`;
+  },
+  keeps: (sids: readonly number[], vote: string, lost: readonly Judged[]) =>
+    `${servers(sids)} ${form(sids, "keeps", "keep")} ${vote}: ${lost.map(judged).join("; ")}.`,
+  alsoLost: (lost: readonly Judged[]) => `${lost.map(judged).join("; ")}.`,
+  agrees: (sids: readonly number[], from: readonly number[], vote: string) =>
+    `${servers(sids)} ${form(sids, "hears", "hear")} that ${servers(from)} ${form(from, "votes", "vote")} ${vote}, too.`,
+  electionJoined: (
+    sids: readonly number[],
+    from: number,
+    epoch: number,
+    received: Judged,
+    vote: string,
+    wins: boolean,
+  ) => {
+    const own = form(sids, "its own", "their own");
+    const sign = received.sign ? `, ${received.sign}` : "";
+    const joins = `${servers(sids)} ${form(sids, "joins", "join")} S${from}'s election epoch ${epoch}, newer than ${own}: ${form(sids, "it forgets what it has", "they forget what they have")} counted, and ${form(sids, "sends its", "send their")} vote to all again.`;
+    if (received.by === "equal") return `${joins} ${servers(sids)} ${form(sids, "votes", "vote")} ${vote}, as before.`;
+    const held = `Held against ${own} first ${form(sids, "vote", "votes")}, ${received.vote}`;
+    return wins
+      ? `${joins} ${held} wins${sign}.`
+      : `${joins} ${held} loses${sign}: ${servers(sids)} ${form(sids, "votes", "vote")} ${vote}.`;
+  },
+  olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
+    `${servers(sids)} ${form(sids, "does", "do")} not count ${servers(from)}, still in election epoch ${epoch}${answered ? `, but ${form(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
+  notCounted: (
+    sids: readonly number[],
+    from: readonly number[],
+    reason: "observer" | "member" | "zxid-unknown",
+    answered: boolean,
+  ) => {
+    const why = {
+      observer: form(from, "an observer", "observers"),
+      member: "not between voting members",
+      "zxid-unknown": "with an unknown zxid",
+    };
+    return `${servers(sids)} ${form(sids, "does", "do")} not count ${servers(from)}, ${why[reason]}${answered ? `, but ${form(sids, "answers", "answer")}` : ""}.`;
+  },
+  reported: (
+    sids: readonly number[],
+    states: readonly {
+      readonly from: readonly number[];
+      readonly state: ServerState;
+      readonly leader: number | null;
+    }[],
+  ) =>
+    `${servers(sids)} ${form(sids, "hears", "hear")} that ${list(
+      states.map(({ from, state, leader }) =>
+        state === "LEADING"
+          ? `${servers(from)} is LEADING`
+          : `${servers(from)} ${form(from, "is", "are")} ${state} ${leader === null ? "nobody" : `S${leader}`}`,
+      ),
+    )}.`,
+  notYet: (reason: ReportedFact["reason"]): string => {
+    if (reason === "quorum") return "That is no quorum yet.";
+    return reason === "leader" ? "The leader itself has not said so." : "";
+  },
+  reached: (sids: readonly number[], vote: string, support: Support) =>
+    `${servers(sids)} ${form(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
+  waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
+    `${servers(sids)} had a quorum for ${vote}, but ${waited} ms into the wait ${better} came and was better: that is what the wait is for.`,
+
+  waited: (sids: readonly number[], waits: readonly number[]) => {
+    const [first = 0, ...rest] = waits;
+    const doubled = rest.every((ms, at) => ms === 2 * (waits[at] ?? 0));
+    const longest = Math.max(first, maxOf(rest));
+    const twice = rest.length === 1 ? `then for ${longest} ms` : `then twice as long each time, up to ${longest} ms`;
+    const more = doubled ? twice : `then ${rest.length} times more, up to ${longest} ms`;
+    const wait = rest.length === 0 ? `for ${first} ms` : `for ${first} ms, ${more}`;
+    return `${servers(sids)} ${form(sids, "hears", "hear")} nothing new ${wait}, and each time ${form(sids, "tries", "try")} again to reach the others.`;
+  },
+  counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
+    if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
+    const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
+    if (same)
+      return `${servers(sids)} ${form(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${amount(support)}, a quorum.`;
+    const whose = support.unit === "groups" ? "by the votes" : form(supporters, "that", "those");
+    return `${servers(sids)} ${form(sids, "counts", "count")} ${votes(support)} for ${vote}, ${whose} of ${servers(supporters)}: a quorum.`;
+  },
+  /** More voted so than each of them has counted. */
+  voted: (voters: readonly number[], vote: string, voted: Support) =>
+    `${servers(voters)} vote ${vote}: ${amount(voted)}${voted.guessed ? "" : `; ${voted.need} were enough`}.`,
+  /** Who stopped at which votes, since they are a quorum. */
+  stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
+    const [first, ...rest] = counts.map(({ sids, supporters }) => ({ sids, at: servers(supporters) }));
+    if (!first) return "";
+    const others = rest.map(({ sids, at }) => `, ${servers(sids)} at ${at}`);
+    return `${servers(first.sids)} ${form(first.sids, "stops", "stop")} counting at the votes of ${first.at}${others.join("")}.`;
+  },
+  countedEach: (sids: readonly number[], vote: string, least: Support) =>
+    `${servers(sids)} each count at least ${votes(least)} for ${vote}: a quorum.`,
+  /** After what an observer has counted. */
+  toldObserver:
+    "An observer is answered with the current vote, not with the one that a server proposes while it looks.",
+  /** What is said of one of several elections. */
+  inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
+  waitsOut: (sids: readonly number[], ms: Span) =>
+    `${form(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none comes.`,
+  joins: (sids: readonly number[], leader: number, told: readonly number[], isQuorum: boolean) => {
+    const joins = `${servers(sids)} ${form(sids, "joins", "join")} leader S${leader}`;
+    if (told.length === 0) return `${joins}; the trace does not show who reported it.`;
+    if (!isQuorum)
+      return `${joins}, as ${servers(told)} ${form(told, "reports", "report")} it; by the members known here that is no quorum.`;
+    const among = told.includes(leader) ? " and the leader itself among them" : "";
+    return `${joins}: ${servers(told)} ${form(told, "reports", "report")} it, a quorum${among}; there is no new election.`;
+  },
+  wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
+    `S${sid}'s own vote ${vote} beats ${elected}, which elected S${leader}, but was not counted in time.`,
+  short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
+    `${vote} has ${votes(support)}${groupsText(groups)}, ${missing(support)}: ${servers(sids)} ${form(sids, "stays", "stay")} LOOKING.`,
+  pending: (vote: string, support: Support) =>
+    support.guessed
+      ? `${vote} has ${votes(support)}; how many are needed the logs do not say.`
+      : `${vote} has ${votes(support)}, a quorum; the wait for a better vote is not over.`,
+  tooFew: ({ have, need, unit }: Support) =>
+    unit === "votes"
+      ? `With ${have} voting ${form(have, "server", "servers")} up no vote can get ${need}.`
+      : `The servers that are up can carry ${have} ${form(have, "group", "groups")}, and ${need} are needed.`,
+
+  loss: lossText,
+  zab,
+
+  unknown: {
+    cut: frame.cut,
+    silent: (sids: readonly number[]) => `Nothing of what ${servers(sids)} did; only what others heard.`,
+    "no-sends": "What was sent; so what was lost on the way is not known.",
+    condensed: (servers: number) => `Single notifications: ${servers} servers are told in groups (--json has each).`,
+  },
+
+  /** Steps of a notification from the vote to the count, with the Java names as they are. */
+  way: [
+    ["FastLeaderElection.sendNotifications", "puts a ToSend for each voting member into sendqueue"],
+    [
+      "Messenger.WorkerSender",
+      "takes it and hands it to QuorumCnxManager.toSend, which puts a server's message to itself straight into recvQueue",
+    ],
+    ["queueSendMap", "keeps one unsent message for each server; a newer one replaces it"],
+    [
+      "QuorumCnxManager.SendWorker",
+      "writes it to the socket; the larger sid has opened the connection. On a new connection, where none is waiting, it sends the last one again (lastMessageSent)",
+    ],
+    ["QuorumCnxManager.RecvWorker", "reads it on the other side into recvQueue"],
+    [
+      "Messenger.WorkerReceiver",
+      "while LOOKING, puts it into recvqueue, and answers an older election; once decided, answers who is LOOKING; to an observer it only answers",
+    ],
+    ["FastLeaderElection.lookForLeader", "takes it and compares: totalOrderPredicate, then the quorum verifier"],
+  ] as readonly (readonly [string, string])[],
+};
+
+/** What a language must provide to explain. */
+export type ExplainMessages = typeof en;

@@ -1,0 +1,132 @@
+import { amount, capital, form, list, plural, servers } from "../../../locales/en/grammar.ts";
+import { serverCell } from "../../../locales/shared/lists.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
+
+const transactions = (count: number) => plural(count, "transaction", "transactions");
+const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
+const needed = (support: Support) => `${support.need}${groups(support)} needed`;
+const are = (count: number) => form(count, "is", "are");
+
+/** Texts about what follows an election, in English: discovery, synchronization, broadcast. */
+export const en = {
+  phases: { discovery: "Discovery", synchronization: "Synchronization", broadcast: "Broadcast" },
+  columns: {
+    lastZxid: "last zxid",
+    counted: "counted",
+    had: "had",
+    mode: "mode, why",
+    drops: "drops",
+    gets: "gets",
+    has: "has",
+    /** Above both, where they share a column. */
+    hadAndHas: "had, has",
+    /** Of NEWLEADER. */
+    acknowledges: "ACK",
+    zxids: "zxids",
+    proposedBy: "proposed by",
+    loggedBy: "logged by",
+    /** In logs: how long after the section's first line. */
+    after: "after",
+  },
+  ms: (ms: number) => `${ms} ms`,
+  leads: (sid: number) => `S${sid} leads`,
+
+  /** @param highest undefined where there was a leader, and no epoch is given */
+  newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
+    highest === undefined
+      ? `epoch ${epoch}: the first, since none is given for a quorum (${serverCell(sids)})`
+      : `epoch ${epoch}: highest acceptedEpoch of a quorum (${serverCell(sids)}) is ${highest}, plus 1`,
+  noEpoch: (leader: number) => `leader S${leader}: no quorum comes to accept an epoch`,
+  inOffice: (leader: number, epoch: number | undefined) =>
+    epoch === undefined ? `leader S${leader} serves already` : `leader S${leader} serves in epoch ${epoch} already`,
+  notReached: (leader: number) => `leader S${leader} is not reached`,
+  under: (leader: number, epoch: number | undefined) =>
+    epoch === undefined ? `leader S${leader}` : `leader S${leader}, epoch ${epoch}`,
+  history: (leader: number, zxid: string) => `leader S${leader} has all up to ${zxid}`,
+  serves: (leader: number, epoch: number) =>
+    `leader S${leader}, epoch ${epoch}; what a quorum acknowledges is committed`,
+
+  refused: (what: "epoch" | "zxid", its: string, leaders: string) => `refused, ${what} ${its} > ${leaders}`,
+  refusedAhead: "refused, ahead of the leader",
+  later: "later",
+
+  snapshot: "a snapshot",
+  /** Why a learner is brought up to date in that way. Counts are undefined where the trace does not tell them. */
+  same: "has all",
+  behind: (lacks: number | undefined) => (lacks === undefined ? "lacks some" : `lacks ${transactions(lacks)}`),
+  newEpochOnly: (zxid: string, lacks: number | undefined) =>
+    `${zxid} only begins an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
+  ahead: (count: number | undefined) => `has ${count ?? "some"} the leader never had`,
+  diverged: (count: number | undefined) => `has ${count ?? "some"} where the leader has others`,
+  otherEpoch: (count: number | undefined) =>
+    `has ${count ?? "some"} the leader never had; the leader has written in a later epoch`,
+  tooFar: "ends before all that the leader keeps one by one",
+  /** @param zxid of the leader */
+  keepsNone: (zxid: string) => `the leader at ${zxid} keeps none`,
+  unknown: "history unknown",
+  mode: (mode: string, why: string) => `${mode}, ${why}`,
+
+  /** @param support undefined where the leader serves already */
+  acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
+    const many = sids.length > 1;
+    const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
+    if (!support) return `${says}.`;
+    return `${says}: ${amount(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
+  },
+  /** @param same whether they are those that the sentence before is about */
+  serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
+    const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
+    return `${who} ${sids.length > 1 ? "serve" : "serves"}${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
+  },
+
+  committed: "committed",
+  onlyLogged: "only logged",
+  unheard: (leader: number) => `logged by a quorum, but leader S${leader} has not heard so`,
+  lostHere: "lost",
+  /** Sentences, of which the first words are zxids. */
+  carriedOn: (zxids: string, count: number, leader: number) =>
+    `${zxids} ${are(count)} committed now: leader S${leader} has ${form(count, "it", "them")} in its history.`,
+  lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
+    `${zxids} ${are(count)} lost: leader S${leader} serves without ${form(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${form(on, "has", "have")} ${form(count, "it", "them")}`}.`,
+  /** The same of what had been committed. */
+  undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
+    `${zxids} ${form(count, "was", "were")} committed and ${are(count)} lost: leader S${leader} serves without ${form(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${form(on, "has", "have")} ${form(count, "it", "them")}`}.`,
+  drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
+    `${servers(sids)} ${form(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
+  /** Of a TRUNC, which leaves that in the tree. */
+  logOnly: (zxid: string) => `${zxid}, off its log`,
+  keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
+    `${servers(sids)} ${form(sids, "cuts", "cut")} ${zxids} off ${form(sids, "its log", "their logs")} (TRUNC), but ${form(sids, "keeps", "keep")} ${form(count, "it", "them")} in ${form(sids, "its tree", "their trees")}: the last snapshot has ${form(count, "it", "them")}.`,
+  sendsSnapshot: (leader: number, sids: readonly number[]) =>
+    `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
+  onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
+    `${capital(transactions(count))} ${are(count)} only logged, on ${servers(sids)}: ${amount(support)}, ${needed(support)}; nothing is committed.`,
+  unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
+    `${capital(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${amount(support)}), but leader S${leader} has not heard so; nothing is committed.`,
+  /** What became of all that was proposed: how many, and the zxids of what is lost or open. */
+  fates: (
+    proposed: number,
+    committed: number,
+    lost: { readonly count: number; readonly zxids: string },
+    open: { readonly count: number; readonly zxids: string },
+    undone: { readonly count: number; readonly zxids: string },
+  ) => {
+    const parts = [
+      `${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`,
+      ...(undone.count > 0
+        ? [
+            `${undone.count} ${form(undone.count, "was", "were")} committed and ${are(undone.count)} lost (${undone.zxids})`,
+          ]
+        : []),
+      ...(lost.count > 0 ? [`${lost.count} ${are(lost.count)} lost (${lost.zxids})`] : []),
+      ...(open.count > 0 ? [`${open.count} ${are(open.count)} only logged (${open.zxids})`] : []),
+    ];
+    return `Of ${transactions(proposed)} proposed, ${list(parts)}.`;
+  },
+  /** Ranges of zxids, of very many only the first. */
+  zxids: (ranges: readonly string[], more: number) =>
+    more === 0 ? list(ranges) : `${ranges.join(", ")} and ${more} more`,
+};
+
+/** What a language must provide. */
+export type ZabMessages = typeof en;

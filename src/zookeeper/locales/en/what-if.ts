@@ -1,0 +1,178 @@
+import { capital, form, list, servers } from "../../../locales/en/grammar.ts";
+import type { ServerState } from "../../../trace/format/events.ts";
+import type { NoChange } from "../../what-if/facts.ts";
+
+/** One change, its values as they are written. */
+export interface ChangeText {
+  /** `stays`: up, where it was down for a while. */
+  readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
+  /** Another server than the one that is spoken of; undefined for that one. */
+  readonly other: number | undefined;
+  readonly value: string;
+  /** null where it had none. */
+  readonly was: string | null;
+}
+
+/** What a server did at the place where two outcomes part. */
+export type ActionText =
+  | { readonly kind: "votes"; readonly vote: string }
+  | { readonly kind: "changes"; readonly vote: string; readonly sign: string }
+  /** It went over to a newer election, in which it casts this vote. */
+  | { readonly kind: "election"; readonly epoch: number; readonly vote: string }
+  | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
+  /** It is down, or it did nothing where it voted, or decided, on the other side. */
+  | { readonly kind: "down" | "silent" | "undecided" };
+
+/** Where in the story that is; undefined where it is needless to say. */
+export interface PlaceText {
+  /** 1-based, or after how much time, when no step began that part. */
+  readonly step: number | undefined;
+  readonly afterMs: number | undefined;
+  readonly round: number | undefined;
+}
+
+const leads = (leader: number | null) => (leader === null ? "nobody leads" : `S${leader} leads`);
+
+const names = { zxid: "zxid", epoch: "epoch", electionEpoch: "electionEpoch", weight: "weight", group: "group" };
+
+/** "it has zxid 8 instead of 7", "it is up" */
+function changeText({ field, other, value, was }: ChangeText): string {
+  const who = other === undefined ? "it" : `S${other}`;
+  switch (field) {
+    case "up":
+    case "down":
+      return `${who} is ${field}`;
+    case "stays":
+      return `${who} stays up`;
+    case "role":
+      return `${who} is ${value === "observer" ? "an observer" : "a participant"}`;
+    case "start":
+      return `the start order is ${value} instead of ${was}`;
+    default:
+      return `${who} has ${names[field]} ${value}${was === null ? "" : ` instead of ${was}`}`;
+  }
+}
+
+/** The next smaller change in place of one, or none, as a condition. */
+function lesserText({ field, other, was }: ChangeText, instead: string | null): string {
+  const who = other === undefined ? "it" : `S${other}`;
+  switch (field) {
+    case "up":
+      return `if ${who} is not up`;
+    case "stays":
+      return `if ${who} goes down`;
+    case "down":
+      return `if ${who} is not down`;
+    case "role":
+      return `if ${who} stays an ${was}`;
+    case "start":
+      return instead === null ? "in the order given" : `in the order ${instead}`;
+    default:
+      return instead === null ? `with ${names[field]} ${was}, which it had` : `with ${names[field]} ${instead}`;
+  }
+}
+
+function actionText(deed: ActionText): string {
+  switch (deed.kind) {
+    case "votes":
+      return `votes ${deed.vote}`;
+    case "changes":
+      return `changes to ${deed.vote}${deed.sign === "" ? "" : `, ${deed.sign}`}`;
+    case "election":
+      return `joins election epoch ${deed.epoch} and votes ${deed.vote}`;
+    case "decides":
+      return `decides on S${deed.leader}`;
+    case "joins":
+      return `joins leader S${deed.leader}`;
+    case "keeps":
+      return `keeps its vote for S${deed.leader}`;
+    case "down":
+      return "is down";
+    case "silent":
+      return "casts no vote";
+    case "undecided":
+      return "does not decide";
+  }
+}
+
+function placeText({ step, afterMs, round }: PlaceText): string {
+  const of = step === undefined ? (afterMs === undefined ? "" : `after ${afterMs} ms`) : `step ${step}`;
+  const inRound = round === undefined ? "" : `round ${round}`;
+  if (of !== "" && inRound !== "") return step === undefined ? ` ${of}, in ${inRound}` : ` in ${inRound} of ${of}`;
+  if (of === "") return inRound === "" ? " in the decision" : ` in ${inRound}`;
+  return step === undefined ? ` ${of}, in the decision` : ` in the decision of ${of}`;
+}
+
+const noChange: Record<NoChange, string> = {
+  log: "What real servers did cannot be run again, so none is named.",
+  "no-election": "None: nobody was elected, so there was nothing to win.",
+  "cut-off": "None: no number of its own makes it heard.",
+  "no-quorum": "None: its vote would be the best, but no quorum can come to it.",
+  limit: "None: the winner's numbers are as high as they can be.",
+  "not-found": "None was found in its numbers, its role, being up, or the order of starting.",
+};
+
+/** What is said of changed scenarios, in English. The other languages have the same keys. */
+export const en = {
+  began: (sid: number, vote: string) => `S${sid} began with ${vote}.`,
+  had: (sid: number, vote: string) => `S${sid} had ${vote}.`,
+  leads: (sid: number) => `S${sid} did win.`,
+  lostTo: (leader: number, round: number | undefined, loss: string) =>
+    `It lost to S${leader}${round === undefined ? "" : ` in round ${round}`}: ${loss}.`,
+  lost: (loss: string) => `It did not win. ${capital(loss)}.`,
+  wasDown: "It was down.",
+  cameBack: (leader: number) =>
+    `It was down when S${leader} was elected. S${leader} led already when it came back, and a leader stays until it fails or loses its majority.`,
+
+  smallest: "Smallest change",
+  changes: (changes: readonly ChangeText[]) => `It wins if ${list(changes.map(changeText))}.`,
+  moreUp: (count: number) => `${count} more ${form(count, "server", "servers")} must be up.`,
+  each: "Each of these is needed.",
+  lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
+    `${capital(lesserText(change, instead))}, ${leads(leader)}.`,
+  none: (reason: NoChange) => noChange[reason],
+  tried: (changes: readonly ChangeText[], loss: string) =>
+    `Even if ${list(changes.map(changeText))}, it does not win. ${capital(loss)}.`,
+
+  /** Who leads with the changes, and who as it is. */
+  outcome: (changes: string, before: number | null, after: number | null) => {
+    if (before === after)
+      return `With ${changes}, ${after === null ? "still nobody leads" : `S${after} leads all the same`}.`;
+    if (before === null) return `With ${changes}, S${after} leads; as it is, nobody does.`;
+    return `With ${changes}, ${leads(after)}${after === null ? `; as it is, S${before} does` : ` instead of S${before}`}.`;
+  },
+  /** What is otherwise where the leader is not. */
+  differences: {
+    all: (texts: readonly string[]) => `What changes: ${texts.join("; ")}.`,
+    votes: (is: string, was: string) => `votes ${is}, not ${was}`,
+    by: (is: string, was: string) => `decided by ${is}, not ${was}`,
+    state: (sids: readonly number[], is: ServerState, was: ServerState) =>
+      `${servers(sids)} ${form(sids, "ends", "end")} ${is}, not ${was}`,
+    rounds: (is: string, was: string) => `${is} ${is === "1" ? "round" : "rounds"}, not ${was}`,
+    ms: (is: string, was: string) => `${is} ms to elect, not ${was}`,
+    noWrites: "No write is lost or left open.",
+  },
+  columns: {
+    asItIs: "as it is",
+    changed: (changes: string) => `with ${changes}`,
+    /** Where the changes are too long for the head of a column. */
+    long: "with that",
+  },
+  rows: {
+    leader: "leader",
+    by: "decided by",
+    votes: "votes",
+    rounds: "rounds",
+    ms: "ms",
+    server: (sid: number) => `S${sid}`,
+  },
+  by: { only: "nobody else", office: "leader at the start", told: "still followed" },
+  parting: (place: PlaceText, sid: number, here: ActionText, there: ActionText) =>
+    `They part${placeText(place)}: S${sid} ${actionText(here)}; with the change it ${actionText(there)}.`,
+  otherLeader: (here: number | null, there: number | null) =>
+    `Every server votes and decides alike, but ${leads(here)}, and with the change ${leads(there)}.`,
+  same: "They do not part: every server votes and decides as before.",
+};
+
+/** What a language must provide to tell of changed scenarios. */
+export type WhatIfMessages = typeof en;

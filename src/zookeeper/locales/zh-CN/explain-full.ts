@@ -1,0 +1,351 @@
+import { spanText } from "../../../locales/shared/numbers.ts";
+import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
+import { amount, list, servers, unknownNeed } from "../../../locales/zh-CN/grammar.ts";
+import { maxOf } from "../../../trace/cluster/extremes.ts";
+import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
+import type { Criterion, Loss } from "../../facts/explanation.ts";
+import type { ExplainMessages, Judged, Lost, Winner } from "../en/explain-full.ts";
+import { zab } from "./explain-phases.ts";
+
+const unitOf = ({ unit }: Support) => (unit === "votes" ? "票" : "组");
+
+function votes(support: Support): string {
+  const unit = unitOf(support);
+  if (support.guessed) return `${support.have} ${unit}`;
+  return `${support.of} ${unit}中的 ${support.have} ${unit}`;
+}
+
+function missing(support: Support): string {
+  const { have, need } = support;
+  const unit = unitOf(support);
+  return `需要 ${need} ${unit}，还差 ${need - have} ${unit}`;
+}
+
+function groupsText(groups: readonly GroupSupport[] | undefined): string {
+  if (!groups) return "";
+  const texts = groups.map(({ group, have, need, of }) => `组 ${group} 的权重为 ${have}/${of}，需要 ${need}`);
+  return `（${texts.join("；")}）`;
+}
+
+function judged({ vote, by, sign, to }: Judged): string {
+  const loses = to ? `${vote} 输给 ${to}` : `${vote} 落败`;
+  if (by === "weight") return `${loses}，权重为 0`;
+  return sign === "" ? loses : `${loses}，${sign}`;
+}
+
+function whyBest({ leader, field, epoch, zxid }: Winner, by: "peerEpoch" | "zxid" | "sid"): string {
+  const { sids, highestEpoch, highestZxid, everybody } = field;
+  const up = field.unable.length === 0 ? "当时在线的服务器中" : "当时在线、可以当选的服务器中";
+  const scope = everybody ? up : "投它的服务器中";
+  const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} 的 epoch 最大（${epoch}）` : "";
+  const largest = highestZxid.length === 2 ? "更大" : "最大";
+  switch (by) {
+    case "peerEpoch":
+      return `${scope}，它的 epoch 最大（${epoch}），zxid 和 sid 不起作用`;
+    case "zxid":
+      return `${scope}，${epochs ? `${epochs}，其中 S${leader} ` : "它"}的 zxid 最大（${zxid}）`;
+    case "sid":
+      if (highestZxid.length === sids.length) return `${scope}，epoch、zxid 都相同，它的 sid ${largest}`;
+      if (highestZxid.length === highestEpoch.length)
+        return `${scope}，${epochs}，zxid 也相同，其中 S${leader} 的 sid ${largest}`;
+      return `${scope}，${epochs ? `${epochs}，其中 ` : ""}${servers(highestZxid)} 的 zxid 最大（${zxid}），而 S${leader} 的 sid ${largest}`;
+  }
+}
+
+/** 「5 台都投给它，3 票即过半」 */
+function votedText({ voters, voted, support: { need } }: Winner): string {
+  if (voted.guessed) return `${servers(voters)} 投给它`;
+  if (voted.unit === "groups") return `${servers(voters)} 投给它，${votes(voted)}`;
+  const enough = voted.have > need ? `，${need} 票即过半` : "";
+  return voted.have === voted.of && voted.of > 2
+    ? `${voted.of} 台都投给它${enough}`
+    : `${servers(voters)} 投给它，${votes(voted)}${enough}`;
+}
+
+const pausedText = (paused: number) => (paused === 0 ? "" : `，另有 ${paused} 台暂停`);
+/** Why a larger number made no difference. */
+const undecisive = {
+  zxid: "zxid 虽更大，但 epoch 已分出高下，不再比较 zxid",
+  sid: "sid 虽更大，但前面已分出高下，不再比较 sid",
+};
+
+const leaderName = (lost: number | null) => (lost === null ? "Leader" : `Leader S${lost}`);
+
+const lookingBecause: Partial<Record<StateReason, (lost: number | null) => string>> = {
+  start: () => "启动",
+  restart: () => "重新启动",
+  "leader-lost": (lost) => `失去 ${leaderName(lost)}`,
+  "leader-silent": (lost) => `在 syncLimit 个 tick 内没有收到 ${leaderName(lost)} 的消息`,
+  "leader-unreachable": (lost) => `连不上 ${leaderName(lost)}`,
+  "quorum-lost": () => "身为 Leader，失去了过半的跟随者",
+  "quorum-never": () => "当选之后，在 initLimit 个 tick 内始终没有过半的跟随者",
+  "sync-timeout": () => "没有在限定时间内与 Leader 同步",
+  "leader-behind": (lost) => `不能跟随 ${leaderName(lost)}，因为它比自己旧`,
+  "zxid-rollover": () => "身为 Leader，这个 epoch 的 zxid 计数已经用完",
+  left: () => "放弃了原来的 Leader",
+  heard: () => "没有日志，从其他服务器收到的通知可知",
+};
+
+const cutOff: Record<NonNullable<Loss["how"]>, string> = {
+  partition: "网络分区把它隔开了",
+  link: "它发给 Leader 的消息无法送达",
+  pause: "它处于暂停",
+  loss: "选票在途中丢失",
+  away: "当时它没有在找 Leader，也联系不上",
+};
+
+function lossText({ loss, sign, ahead, votes: best, since, better }: Lost): string {
+  const aside = ahead ? `；${undecisive[ahead]}` : "";
+  const texts: Record<Criterion, () => string> = {
+    down: () => (since === undefined ? "已宕机" : since === "unstarted" ? "未启动" : "选举时已宕机，后来重新启动"),
+    member: () => "不是成员：没有投票权，也不能当选",
+    observer: () => "观察者：没有投票权，也不能当选",
+    weight: () => "权重为 0：无论如何都不能当选",
+    peerEpoch: () => `epoch 更小（${sign}）${aside}`,
+    zxid: () => `zxid 更小（${sign}）${aside}`,
+    sid: () => `epoch、zxid 都相同，sid 更小（${sign}）`,
+    late: () =>
+      !better
+        ? "来得太晚：它开始寻找 Leader 时，Leader 已经选定"
+        : loss.leaderBegan === undefined
+          ? `来得太晚：它的选票胜过当选的那张（${sign}），但${lateText(loss)}`
+          : `投得太早：它的选票胜过当选的那张（${sign}），但在 ${loss.began} ms 发出时，其他服务器还有 Leader，不统计选票；它要等一段时间才会重发`,
+    "cut-off": () =>
+      `没有收到它的选票${loss.how ? `：${cutOff[loss.how]}` : ""}${sign ? `（如果收到，它会${better ? "胜出" : "落败"}，${sign}）` : ""}`,
+    short: () => (best ? shortText(best) : "没有服务器投它"),
+    "no-election": () => "没有选出新的 Leader：开始时的 Leader 一直是 Leader",
+    unknown: () => (loss.own ? "trace 中没有 Leader 当选的经过" : "trace 中没有它最初的选票"),
+  };
+  return texts[loss.criterion]();
+}
+
+function shortText(best: Support): string {
+  if (best.guessed) return `选票最优，日志中获得 ${votes(best)}`;
+  return best.have >= best.need
+    ? `选票最优，获得 ${votes(best)}，但等待更优选票的时间还没有过去`
+    : `选票最优，但只获得 ${votes(best)}：${missing(best)}`;
+}
+
+function lateText({ began = 0, decided, latency }: Loss): string {
+  if (decided === undefined) return "它开始寻找 Leader 时，Leader 已经选定";
+  if (latency && began < decided) {
+    return `送到 Leader 需要 ${spanText(latency, " 至 ")} ms，而 Leader 已在 ${decided} ms 选定`;
+  }
+  return began >= decided
+    ? `它在 ${began} ms 开始寻找 Leader 时，Leader 已经选定`
+    : `它在 ${began} ms 才开始寻找 Leader，选票送到之前，Leader 已在 ${decided} ms 选定`;
+}
+
+/** A server of a log decided, though its supporters are no quorum of the members that are known. */
+function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
+  if (supporters.length === 0) return `${servers(sids)} 选定 ${vote}，但 trace 中看不出是谁的选票凑成过半。`;
+  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${amount(support)} 当作过半`;
+  return support.guessed ? `${takes}。` : `${takes}；按这里已知的成员，尚未过半。`;
+}
+
+/** Every sentence of an explanation, in simplified Chinese. */
+export const zhCN: ExplainMessages = {
+  headings: {
+    happened: frame.happened,
+    ownVotes: "各投自己",
+    arrive: "收到选票",
+    decision: "选定",
+    joining: "加入",
+    result: "结果",
+    whyNot: frame.whyNot,
+    whyNobody: "为什么没有 Leader",
+    unknown: frame.unknown,
+    way: "一条通知的路径",
+  },
+
+  paragraph: frame.sentences,
+  sentence: (text) => `${text}。`,
+
+  leads: (winner, by, inOffice) => {
+    const { leader, support, supporters } = winner;
+    const who = `S${leader} ${inOffice ? "当选 Leader" : "赢得选举"}`;
+    if (supporters.length === 0) return `${who}；trace 中没有投给它的选票。`;
+    const count = `${who}：${votedText(winner)}`;
+    if (support.guessed && (by === null || by === "only")) return `${count}（以日志所示为限）。`;
+    if (support.have < support.need) return `${count}；按这里已知的成员，尚未过半。`;
+    if (by === null) return `${count}；trace 中缺少一部分选票。`;
+    return by === "only" ? `${count}；除它之外没有可投的服务器。` : `${count}。${whyBest(winner, by)}。`;
+  },
+  leadsAgain: (leader, told) => `S${leader} 仍是 Leader：它恢复之后，${servers(told)} 还在跟随它。`,
+  inOffice: (leader, ofLog) =>
+    ofLog
+      ? `S${leader} 在 trace 开始之前就处于 LEADING；trace 中没有选举。`
+      : `S${leader} 是 Leader：开始时就是它，此后没有选出新的 Leader。`,
+  noElection: "这些日志中没有选举，也看不出谁是 Leader。",
+  unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,
+  tookOver: (leader) => `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
+  nobodyAtCut: "trace 中断时还没有 Leader。",
+  open: "日志结束时选举还在进行。",
+  nobodyUp: "没有 Leader：有投票权的服务器都不在线。",
+  tooFewUp: (up, support, groups) =>
+    support.unit === "votes"
+      ? `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`
+      : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${amount(support)}，需要 ${support.need} 组${groupsText(groups)}。`,
+  nobodyShort: (tied, support) =>
+    `没有 Leader：${list(tied)} ${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
+  nobodyKnown: (tied, support) =>
+    `没有 Leader：${list(tied)} ${tied.length === 1 ? "" : "各"}获得 ${votes(support)}；需要多少票，日志没有说明。`,
+  nobodyYet: (vote, support) => `尚无 Leader：${vote} 获得 ${votes(support)}，已过半，但等待更优选票的时间还没有过去。`,
+  nobody: (looking) =>
+    looking.length === 0 ? "没有 Leader，也没有服务器在找 Leader。" : `没有 Leader：${servers(looking)} 处于 LOOKING。`,
+
+  crashed: (leader, others) => {
+    if (leader === undefined) return `${servers(others)} 宕机。`;
+    return others.length === 0 ? `Leader S${leader} 宕机。` : `Leader S${leader} 宕机，${servers(others)} 也一同宕机。`;
+  },
+  unable: (sids) =>
+    `${servers(sids)} 无法启动：它的 currentEpoch 比最后一个 zxid 的 epoch 旧，服务器发现这一点就会立即退出。`,
+  crashedLater: (sids, afterMs) => `选定之后 ${spanText(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
+  repeated: (times, until) =>
+    times === 1 ? `同样的经过又重复了一次（${until}）。` : `同样的经过又重复了 ${times} 次，直到 ${until}。`,
+  goesLooking: (sids, epoch) => `${servers(sids)} 进入 LOOKING，${epoch}。`,
+  looking: (sids, reason, lost, epoch, afterMs, detail) => {
+    const why = lookingBecause[reason]?.(lost);
+    return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `${spanText(afterMs, " 至 ")} ms 之后` : ""}进入 LOOKING，${epoch}。${detail && `日志写道：${detail}。`}`;
+  },
+  stillLooking: (sids, vote, epoch) =>
+    `${servers(sids)} 仍在 LOOKING（选举轮次 ${epoch}）${vote === undefined ? "" : `，投 ${vote}`}。`,
+  needed: ({ need, of, unit, guessed }, up, paused) => {
+    if (guessed) return unknownNeed(of, guessed);
+    if (unit === "groups") return `共 ${of} 组，过半为 ${need} 组，每组都要有过半的权重。`;
+    const there = up < need ? `只有 ${up} 台` : up === need ? `正好 ${up} 台` : `${up} 台`;
+    return `${of} 台服务器有投票权，过半需要 ${need} 票；${there}在线${pausedText(paused)}。`;
+  },
+  up: ({ need, of, unit, guessed }, up, paused) =>
+    unit === "groups" || guessed ? "" : `${of} 台中有 ${up} 台在线${pausedText(paused)}，需要 ${need} 票。`,
+  epochNow: (epoch) => `它们的选票现在带有 epoch ${epoch}，即上一任 Leader 的 epoch。`,
+
+  ownVoteEach: (sids) => `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己。`,
+  ownVotes: (cast) => `${cast.map(({ sids, vote }) => `${servers(sids)} 投 ${vote}`).join("，")}。`,
+  noVote: (sids) => `${servers(sids)} 是观察者，没有投票权。`,
+  changes: (sids, steps, behind) => {
+    const [first, ...rest] = steps;
+    if (!first) return "";
+    const who = servers(sids);
+    const verb = first.sign ? "改投" : "采纳";
+    const aside = behind ? `自己的 ${undecisive[behind]}。` : "";
+    if (rest.length === 0) {
+      const equal = first.by === "sid" ? "epoch、zxid 都相同，" : "";
+      return `${who} ${verb} ${first.vote}${first.sign ? `：${equal}${first.sign}` : ""}。${aside}`;
+    }
+    const each = steps.map(({ vote, sign }) => `${vote}${sign ? `，${sign}` : ""}`);
+    const said = each.length === 2 ? `先${verb} ${each.join("；再改投 ")}` : `依次${verb} ${each.join("；")}`;
+    return `${who} ${said}。${aside}`;
+  },
+  keeps: (sids, vote, lost) => `${servers(sids)} 保持 ${vote}：${lost.map(judged).join("；")}。`,
+  alsoLost: (lost) => `${lost.map(judged).join("；")}。`,
+  agrees: (sids, from, vote) => `${servers(sids)} 得知 ${servers(from)} 也投 ${vote}。`,
+  electionJoined: (sids, from, epoch, received, vote, wins) => {
+    const who = servers(sids);
+    const sign = received.sign ? `，${received.sign}` : "";
+    const joins = `${who} 得知 S${from} 的选举轮次 ${epoch} 比自己的新，于是加入，先前统计的选票作废，并重新向所有服务器发出选票。`;
+    if (received.by === "equal") return `${joins}${who} 仍投 ${vote}。`;
+    const held = `与自己最初的选票相比，${received.vote}`;
+    return wins ? `${joins}${held} 胜出${sign}。` : `${joins}${held} 落败${sign}，所以 ${who} 投 ${vote}。`;
+  },
+  olderElection: (sids, from, epoch, answered) =>
+    `${servers(from)} 的选票还属于选举轮次 ${epoch}，${servers(sids)} 不计入${answered ? "，但用自己的选票回复" : ""}。`,
+  notCounted: (sids, from, reason, answered) => {
+    const senders = servers(from);
+    const why = {
+      observer: `${senders} 是观察者`,
+      member: `${senders} 的通知不在投票成员之间`,
+      "zxid-unknown": `与 ${senders} 比较时 zxid 未知`,
+    };
+    return `${why[reason]}，${servers(sids)} 不计入${answered ? "，但予以回复" : ""}。`;
+  },
+  reported: (sids, states) =>
+    `${servers(sids)} 得知 ${states
+      .map(({ from, state, leader }) => {
+        const follows = leader === null ? "，没有 Leader" : `，跟随 S${leader}`;
+        return `${servers(from)} 是 ${state}${state === "LEADING" ? "" : follows}`;
+      })
+      .join("；")}。`,
+  notYet: (reason) => {
+    if (reason === "quorum") return "还没有过半。";
+    return reason === "leader" ? "Leader 自己还没有报告 LEADING。" : "";
+  },
+  reached: (sids, vote, support) =>
+    `${servers(sids)} 统计到 ${vote} 获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
+  waitBroken: (sids, vote, better, waited) =>
+    `先前 ${servers(sids)} 统计到 ${vote} 已过半，等到 ${waited} ms 时却来了更优的 ${better}：等待正是为此。`,
+
+  waited: (sids, waits) => {
+    const [first = 0, second, ...rest] = waits;
+    const who = servers(sids);
+    if (second === undefined) return `${who} 在 ${first} ms 内没有收到新消息，于是再次尝试联系其他服务器。`;
+    const again = "每次都再次尝试联系其他服务器";
+    if (rest.length === 0) return `${who} 先后在 ${first} ms、${second} ms 内没有收到新消息，${again}。`;
+    const doubled = waits.every((ms, at) => at === 0 || ms === 2 * (waits[at - 1] ?? 0));
+    const more = `${doubled ? "此后每次加倍" : `此后又等了 ${rest.length + 1} 次`}，最长 ${maxOf(waits)} ms`;
+    return `${who} 没有收到新消息：先等 ${first} ms，${more}，${again}。`;
+  },
+  counted: (sids, vote, support, supporters) => {
+    if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
+    const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
+    const all = supporters.length === 1 ? "投" : "都投";
+    const result = `${vote}：${amount(support)}，过半。`;
+    return same
+      ? `${servers(sids)} ${all} ${result}`
+      : `${servers(sids)} 统计到 ${servers(supporters)} ${all} ${result}`;
+  },
+  voted: (voters, vote, voted) =>
+    `${servers(voters)} 都投 ${vote}：${amount(voted)}${voted.guessed ? "" : `；${voted.need} 票即过半`}。`,
+  stopped: (counts) =>
+    `${counts.map(({ sids, supporters }) => `${servers(sids)} 计到 ${servers(supporters)} 的选票`).join("，")}，就不再计票。`,
+  countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
+  toldObserver: "对观察者，服务器答复的是当前的选票，而不是在 LOOKING 中提议的。",
+  inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
+  waitsOut: (sids, ms) =>
+    `${sids.length === 1 ? "再等" : "各等"} ${spanText(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
+  joins: (sids, leader, told, isQuorum) => {
+    if (told.length === 0) return `${servers(sids)} 加入 Leader S${leader}；trace 中看不出是谁答复的。`;
+    if (!isQuorum)
+      return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}；按这里已知的成员，尚未过半。`;
+    return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}：答复已过半${told.includes(leader) ? "，Leader 也在其中" : ""}；没有新的选举。`;
+  },
+  wouldHaveWon: (sid, vote, leader, elected) =>
+    `S${sid} 自己的 ${vote} 胜过选出 S${leader} 的 ${elected}，但没有及时计入。`,
+  short: (sids, vote, support, groups) =>
+    `${vote} 获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
+  pending: (vote, support) =>
+    support.guessed
+      ? `${vote} 获得 ${votes(support)}；需要多少票，日志没有说明。`
+      : `${vote} 获得 ${votes(support)}，已过半；等待更优选票的时间还没有过去。`,
+  tooFew: ({ have, need, unit }) =>
+    unit === "votes"
+      ? `有投票权的只有 ${have} 台在线，哪张选票都得不到 ${need} 票。`
+      : `在线的服务器只能凑成 ${have} 组，需要 ${need} 组。`,
+
+  loss: lossText,
+  zab,
+
+  unknown: {
+    cut: frame.cut,
+    silent: (sids) => `${servers(sids)} 做了什么：只知道其他服务器从它那里收到的。`,
+    "no-sends": "发出了哪些通知，因此也不知道哪些在途中丢失。",
+    condensed: (count) => `每一条通知：${count} 台服务器合并讲述（逐条见 --json）。`,
+  },
+
+  way: [
+    ["FastLeaderElection.sendNotifications", "给每个投票成员各放一个 ToSend 到 sendqueue"],
+    ["Messenger.WorkerSender", "取出来，交给 QuorumCnxManager.toSend；发给自己的消息由它直接放入 recvQueue"],
+    ["queueSendMap", "给每台服务器只留一条未发出的消息，新的取代旧的"],
+    [
+      "QuorumCnxManager.SendWorker",
+      "写入 socket；连接由 sid 较大的一方建立。新建连接时，如果没有待发的消息，就重发最后一条（lastMessageSent）",
+    ],
+    ["QuorumCnxManager.RecvWorker", "在对方读出，放入 recvQueue"],
+    [
+      "Messenger.WorkerReceiver",
+      "LOOKING 时放入 recvqueue，较旧的选举还会回复；已选定的只回复 LOOKING 的一方；观察者一律只回复",
+    ],
+    ["FastLeaderElection.lookForLeader", "取出来，先由 totalOrderPredicate 比较，再由 quorum verifier 判断是否过半"],
+  ],
+};

@@ -1,0 +1,100 @@
+import type { Ensemble } from "../../logs/membership/ensemble.ts";
+import type { Member } from "../../logs/membership/members.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
+import type { Timed } from "../../logs/timeline/timed.ts";
+import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
+import { OutageTracker } from "../../trace/trackers/outages.ts";
+import { Replay } from "./replay.ts";
+import { type Placed, type SegmentSink, Segments } from "./segments/segments.ts";
+import type { Waits } from "./server/context.ts";
+import type { Divergence } from "./server/divergence.ts";
+import type { Snapshot } from "./snapshot.ts";
+import { Summary } from "./summary.ts";
+
+/** Who is told what logs say, stretch by stretch. */
+export interface ElectionListener {
+  /** A stretch begins, and what every server is then. */
+  begin(before: Snapshot): void;
+  /** Its events, with `t` in ms since 1970, and the lines that show them. */
+  event(event: TraceEvent, record: LogRecord): void;
+  /** It is over; without a summary when nobody was LOOKING in it. */
+  end(summary: ElectionSummary | undefined, after: Snapshot): void;
+  divergence(divergence: Divergence): void;
+  /** The logs pause in this stretch, and no election goes on: what is told of it so far. More may follow. */
+  pause?(summary: ElectionSummary | undefined): void;
+}
+
+/** Finds the elections in the records of all servers. */
+export class Elections implements SegmentSink {
+  readonly #audience: ElectionListener;
+  readonly #replay: Replay;
+  readonly #stretches: Segments;
+  #summary = new Summary();
+  #outages: OutageTracker | undefined;
+  #number = 0;
+  #begun = false;
+
+  constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: Waits, audience: ElectionListener) {
+    this.#audience = audience;
+    this.#stretches = new Segments(this, logged);
+    this.#replay = new Replay(ensemble, logged, waits, {
+      event: (event, record) => this.#tell(event, record),
+      divergence: (divergence) => audience.divergence(divergence),
+    });
+  }
+
+  /** @param records in the order of time */
+  add(records: readonly Timed[]): void {
+    for (const timed of records) this.#stretches.add(timed);
+  }
+
+  /** Nothing more comes for now. */
+  pause(): void {
+    if (this.#stretches.pause() && this.#begun)
+      this.#audience.pause?.(this.#summary.finish(this.#number + 1, undefined));
+  }
+
+  finish(): void {
+    this.#stretches.finish();
+    this.#begin();
+    this.#replay.finish();
+    this.cut();
+  }
+
+  piece(records: readonly Placed[]): void {
+    this.#begin();
+    this.#replay.run(records);
+  }
+
+  cut(): void {
+    if (!this.#begun) return;
+    this.#outages?.finish();
+    const outage = this.#outages?.take()[0];
+    const summary = this.#summary.finish(this.#number + 1, outage);
+    if (summary) this.#number++;
+    this.#audience.end(summary, this.#replay.results());
+    this.#begun = false;
+  }
+
+  #begin(): void {
+    if (this.#begun) return;
+    this.#begun = true;
+    const before = this.#replay.results();
+    this.#summary = new Summary(before.servers.find(({ state }) => state === "LEADING")?.sid);
+    const states = new Map(before.servers.map(({ sid, state }) => [sid, state]));
+    this.#outages ??= new OutageTracker({ servers: before.members.map(emptyServer) }, states);
+    this.#audience.begin(before);
+  }
+
+  #tell(event: TraceEvent, record: LogRecord): void {
+    this.#summary.add(event, record);
+    this.#outages?.add(event);
+    this.#audience.event(event, record);
+  }
+}
+
+/** A member as far as quorums are concerned. */
+function emptyServer({ inferred: _, ...member }: Member): TraceServer {
+  return { ...member, zxid: 0n, epoch: 0, electionEpoch: 0 };
+}

@@ -1,0 +1,68 @@
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
+import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { ElectionListener } from "./election-finder.ts";
+import { AllElections, SelectedElections } from "./selected-elections.ts";
+import type { Divergence } from "./server/divergence.ts";
+import type { Known, Snapshot } from "./snapshot.ts";
+
+/**
+ * Tells the last elections when the logs have ended. Where they are still being written, they are told as soon as the logs pause,
+ * and from then on everything as it comes.
+ */
+export class LiveElections implements ElectionListener {
+  readonly #known: Known;
+  readonly #write: (line: TraceLine) => void;
+  readonly #diverged: (divergence: Divergence) => void;
+  readonly #last: SelectedElections;
+  #all: AllElections | undefined;
+
+  constructor(known: Known, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
+    this.#known = known;
+    this.#write = write;
+    this.#diverged = diverged;
+    this.#last = new SelectedElections(null, diverged);
+  }
+
+  /** How many elections there are. */
+  get elections(): number {
+    return this.#last.elections + (this.#all?.elections ?? 0);
+  }
+
+  /** How many of them are told. */
+  get shown(): number {
+    return this.#all ? this.elections : this.#last.shown;
+  }
+
+  begin(before: Snapshot): void {
+    (this.#all ?? this.#last).begin(before);
+  }
+
+  event(event: TraceEvent, record: LogRecord): void {
+    (this.#all ?? this.#last).event(event, record);
+  }
+
+  end(summary: ElectionSummary | undefined, after: Snapshot): void {
+    (this.#all ?? this.#last).end(summary, after);
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#diverged(divergence);
+  }
+
+  pause(summary: ElectionSummary | undefined): void {
+    if (!this.#all && (summary || this.#last.shown > 0)) {
+      this.#all = new AllElections(this.#known, this.#write, this.#diverged);
+      const { before, events } = this.#last.soFar(summary);
+      this.#all.begin(before);
+      for (const { event, record } of events) this.#all.event(event, record);
+      this.#all.start();
+    }
+  }
+
+  /** Ends the trace. */
+  finish(): void {
+    if (this.#all) this.#all.finish();
+    else for (const line of this.#last.lines(this.#known)) this.#write(line);
+  }
+}

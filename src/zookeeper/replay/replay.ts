@@ -1,0 +1,279 @@
+import type { Ensemble } from "../../logs/membership/ensemble.ts";
+import type { Membership } from "../../logs/membership/history.ts";
+import type { Member } from "../../logs/membership/members.ts";
+import type { Entry, LogRecord } from "../../logs/model/record.ts";
+import type { Timed } from "../../logs/timeline/timed.ts";
+import { serversWith } from "../../trace/cluster/members.ts";
+import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
+import { QuorumVerifier } from "../election/quorum.ts";
+import type { Self } from "../election/server-state.ts";
+import { HeardServers } from "./inferred-servers.ts";
+import type { Placed } from "./segments/segments.ts";
+import { Casts, type Waits, type World } from "./server/context.ts";
+import type { Divergence } from "./server/divergence.ts";
+import { Ahead, ballotOf } from "./server/lookahead.ts";
+import { Replica } from "./server/replica.ts";
+import type { Snapshot } from "./snapshot.ts";
+
+/** How long a record waits for the vote that it must have come after, in ms. */
+const patienceMs = 1000;
+
+/** Only notifications tell of an election before the first: what a server did itself was in one. */
+function begun(event: TraceEvent): TraceEvent {
+  if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
+  return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
+}
+
+/** Who takes what a replay finds. */
+export interface Witness {
+  /** An event, its `t` in ms since 1970, and the line that shows it. */
+  readonly event: (event: TraceEvent, record: LogRecord) => void;
+  readonly divergence: (divergence: Divergence) => void;
+}
+
+/**
+ * Tells in trace events what logs say happened: it gives each server's own copy of the protocol what that server's log
+ * says it was given, and puts what the servers did in the order of cause and effect.
+ */
+export class Replay {
+  /** Of all that ever belong to the ensemble, with what they are in it now. */
+  #members: readonly Member[];
+  /** By the line from which on they hold. */
+  readonly #changes: ReadonlyMap<LogRecord, Membership>;
+  readonly #departures: ReadonlyMap<LogRecord, number>;
+  readonly #world: World;
+  readonly #heard: HeardServers;
+  /** By sid; those that only claim one by that and their number. */
+  readonly #replicas = new Map<number | string, Replica>();
+  readonly #logged: ReadonlySet<number>;
+  readonly #witness: Witness;
+  /** What a stretch has brought so far; it is handed on when it is over, in the order of time. */
+  #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
+  /** The lines of the stretch in which servers say that they lead. */
+  #leads: readonly Placed[] = [];
+  /** Nothing that is still to be told was before that. */
+  #floor = Number.NEGATIVE_INFINITY;
+  readonly #last = new Map<Replica, number>();
+
+  /** @param logged sids of the servers whose own logs are read */
+  constructor(
+    { members: all, history, departures }: Ensemble,
+    logged: ReadonlySet<number>,
+    waits: Waits,
+    witness: Witness,
+  ) {
+    const members = history ? serversWith(all, history.first) : all;
+    this.#members = members;
+    this.#departures = departures ?? new Map();
+    this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
+    this.#logged = logged;
+    this.#witness = witness;
+    this.#world = {
+      verifier: verifierOf(members),
+      electorateOf: (sid) => this.#electorateOf(sid),
+      timing: waits,
+      states: new Map(members.map(({ sid }) => [sid, "DOWN"])),
+      casts: new Casts(),
+      established: new Map(),
+      emit: (event, record) => {
+        const own = event.t;
+        const t = Math.max(own, this.#floor);
+        this.#events.push({ t, event: begun(t === own ? event : { ...event, t }), record });
+      },
+      leaderBesides: (sid, ms) => this.#leaderBesides(sid, ms),
+      handedOver: (sid, t, record) => this.#handOver(sid, t, record),
+      decided: (ballot, t, record) => this.#heard.follow(ballot, t, record),
+      diverge: witness.divergence,
+    };
+    this.#heard = new HeardServers(this.#world, members, logged);
+  }
+
+  get states(): ReadonlyMap<number, ServerState> {
+    return this.#world.states;
+  }
+
+  /** A stretch of what happened, in the order of time. */
+  run(records: readonly Placed[]): void {
+    this.#leads = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
+    const queues = new Map<Replica, Placed[]>();
+    for (const timed of records) {
+      const replica = this.#replicaOf(timed);
+      const queue = queues.get(replica);
+      if (queue) queue.push(timed);
+      else queues.set(replica, [timed]);
+    }
+    const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Ahead(queue) }));
+    for (let next = this.#next(all); next; next = this.#next(all)) {
+      const { head } = next.ahead;
+      if (!head) throw new Error("a replay went on after its records had ended");
+      const ms = this.#timeOf(head, next.replica);
+      const timed = ms === head.ms ? head : { ...head, ms };
+      this.#last.set(next.replica, timed.ms);
+      this.#noteHeard(timed);
+      this.#change(timed);
+      if (timed.died) for (const sid of timed.died) this.#die(sid, timed);
+      const departed = this.#departures.get(timed.record);
+      if (departed !== undefined) this.#die(departed, timed);
+      next.replica.handle(timed, next.ahead);
+      if (timed.record.entry.kind === "quorum") {
+        for (const replica of this.#replicas.values()) replica.established(timed.record.sid, timed.ms, timed.record);
+      }
+      next.ahead.next();
+    }
+    this.#heard.settle(records.at(-1)?.ms ?? 0);
+    this.#tell();
+  }
+
+  /** When it happened: not before what the same server did before, nor before its cause. */
+  #timeOf({ record: { sid, entry }, ms }: Timed, replica: Replica): number {
+    const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
+    if (entry.kind !== "notification" || entry.from === sid) return last;
+    return Math.max(last, this.#world.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
+  }
+
+  /** Servers were followed one by one, each as far as it could go; what they did is told in the order of time. */
+  #tell(): void {
+    const events = this.#events;
+    this.#events = [];
+    events.sort((a, b) => a.t - b.t);
+    for (const { event, record } of events) this.#witness.event(event, record);
+    this.#floor = events.at(-1)?.t ?? this.#floor;
+  }
+
+  /** The logs have come to their end. */
+  finish(): void {
+    for (const replica of this.#replicas.values()) replica.finish();
+    this.#tell();
+  }
+
+  /** Who led before has left the members, and the others follow the new leader. */
+  #handOver(leader: number, t: number, record: LogRecord): void {
+    for (const [sid, state] of this.states) {
+      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#heard.die(sid, t, record);
+    }
+    for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
+  }
+
+  /** The last that says so, up to a moment later; else who has led since before. */
+  #leaderBesides(sid: number, ms: number): number | undefined {
+    const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + patienceMs);
+    const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
+    return said?.record.sid ?? others[0]?.sid;
+  }
+
+  #electorateOf(sid: number): Pick<Self, "verifier" | "votes"> {
+    const { verifier } = this.#world;
+    const isStranger = this.#members.some((one) => one.sid === sid && one.member === false);
+    if (!isStranger) return { verifier, votes: verifier.indexOf(sid) !== undefined };
+    const own = this.#members.map((one) => (one.sid === sid ? { ...one, role: "participant" as const } : one));
+    return { verifier: verifierOf(own), votes: true };
+  }
+
+  /** A reconfiguration: others belong to the ensemble from now on. */
+  #change({ record, ms }: Timed): void {
+    const change = this.#changes.get(record);
+    if (!change) return;
+    const { voters, observers } = change;
+    this.#members = serversWith(this.#members, change);
+    this.#world.verifier = verifierOf(this.#members);
+    for (const replica of this.#replicas.values()) replica.learnMembers();
+    const event = { type: "members", t: ms, voters, ...(observers.length > 0 && { observers }) } as const;
+    this.#world.emit(event, record);
+  }
+
+  #die(sid: number, { ms, record }: Timed): void {
+    if (this.#logged.has(sid)) this.#replicas.get(sid)?.die(ms, record, "crash");
+    else this.#heard.die(sid, ms, record);
+  }
+
+  /** What every configured server has come to, and whether it is one still. */
+  results(): Snapshot {
+    return { members: this.#members, servers: this.#members.map((member) => this.#resultOf(member)) };
+  }
+
+  #resultOf({ sid, member }: Member): ServerResult {
+    const replica = this.#replicas.get(sid);
+    const fle = replica?.fle;
+    const looking = fle && this.states.get(sid) === "LOOKING";
+    const ballot = looking
+      ? { vote: fle.proposal, electionEpoch: fle.logicalClock }
+      : (replica?.decided ?? this.#heard.lastOf(sid));
+    const { leader = null, zxid = replica?.zxid ?? 0n, peerEpoch = replica?.currentEpoch ?? 0 } = ballot?.vote ?? {};
+    return {
+      sid,
+      state: this.states.get(sid) ?? "DOWN",
+      leader,
+      zxid,
+      peerEpoch: Math.max(0, peerEpoch),
+      electionEpoch: Math.max(0, ballot?.electionEpoch ?? 0),
+      currentEpoch: Math.max(0, replica?.currentEpoch ?? peerEpoch),
+      ...(member === false && { member }),
+    };
+  }
+
+  #replicaOf({ record: { sid }, claimant }: Timed): Replica {
+    const key = claimant === 0 ? sid : `${sid} ${claimant}`;
+    const known = this.#replicas.get(key);
+    if (known) return known;
+    const replica = new Replica(sid, this.#world, claimant > 0);
+    this.#replicas.set(key, replica);
+    return replica;
+  }
+
+  /** The earliest record that has its cause behind it; the earliest of all where every one waits for another. */
+  #next<T extends { replica: Replica; ahead: Ahead }>(all: readonly T[]): T | undefined {
+    const first = earliest(all);
+    if (!first || this.#isReady(first.ahead.head as Timed, all)) return first;
+    return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
+  }
+
+  /** Whether the vote that a notification carries has been cast, as far as its sender's log shows. */
+  #isReady({ record: { sid, entry }, ms }: Timed, all: readonly { replica: Replica; ahead: Ahead }[]): boolean {
+    if (entry.kind !== "notification" || entry.from === sid) return true;
+    const sender = all.find(({ replica }) => replica.sid === entry.from);
+    const head = sender?.ahead.head;
+    if (!head || head.ms > ms + patienceMs) return true;
+    const ballot = ballotOf(entry);
+    const { casts, verifier } = this.#world;
+    if (entry.state === "LOOKING") {
+      // Who may not vote is answered with the vote that was decided on last (FastLeaderElection.WorkerReceiver.run).
+      const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
+      return answer || casts.hasCast(entry.from, ballot);
+    }
+    // It may look again by now.
+    return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
+  }
+
+  #noteHeard({ record, ms, heard, claimant }: Placed): void {
+    const { entry, sid } = record;
+    if (entry.kind !== "notification" || claimant > 0 || this.#logged.has(entry.from)) return;
+    const told = heard && this.#replicas.get(sid)?.decided;
+    if (told) {
+      this.#heard.look(entry.from, ballotOf(entry), heard, told, ms, record);
+      return;
+    }
+    this.#heard.hear(entry.from, ballotOf(entry), entry.state, ms, record);
+  }
+}
+
+/** Of those that have a record left; of equals the first. */
+function earliest<T extends { ahead: Ahead }>(all: readonly T[]): T | undefined {
+  let first: T | undefined;
+  let firstMs = Number.POSITIVE_INFINITY;
+  for (const each of all) {
+    const ms = each.ahead.head?.ms ?? firstMs;
+    if (ms >= firstMs) continue;
+    first = each;
+    firstMs = ms;
+  }
+  return first;
+}
+
+function isLead(entry: Entry): boolean {
+  return (entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING";
+}
+
+function verifierOf(members: readonly Member[]): QuorumVerifier {
+  const voters = members.filter(({ role }) => role === "participant");
+  return new QuorumVerifier(voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group })));
+}

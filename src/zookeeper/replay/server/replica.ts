@@ -1,0 +1,516 @@
+import type { Entry, LogRecord } from "../../../logs/model/record.ts";
+import type { Timed } from "../../../logs/timeline/timed.ts";
+import { maskSecrets } from "../../../text/mask-secrets.ts";
+import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
+import { epochOf } from "../../../zxid.ts";
+import { step } from "../../election/fast-leader-election.ts";
+import type { Effect } from "../../election/inputs-and-effects.ts";
+import type { Notification } from "../../election/notification.ts";
+import { reportRules } from "../../election/release-rules.ts";
+import { newServer, proposalOf, type Self, type ServerState } from "../../election/server-state.ts";
+import { compareVotes, sameVote } from "../../election/vote.ts";
+import { AnsweredVotes } from "./answered-votes.ts";
+import type { Ballot, World } from "./context.ts";
+import type { Act } from "./divergence.ts";
+import { ExpectedVotes } from "./expected-votes.ts";
+import { reasonOf } from "./leave-reason.ts";
+import { type Decided, decisionByLog } from "./logged-decision.ts";
+import { type Ahead, ballotOf } from "./lookahead.ts";
+import { Phases } from "./phase-reporter.ts";
+import { ServerReporter } from "./server-reporter.ts";
+
+type Heard = Extract<Entry, { kind: "notification" }>;
+
+/**
+ * One server's process as its log tells of it: the protocol's own state machine is given what the log says the server
+ * was given, tells what the server made of it, and is held against what the log says it did then.
+ */
+export class Replica {
+  readonly sid: number;
+  self: Self;
+  /** Its election; null while nothing is known of the process. */
+  fle: ServerState | null = null;
+  /** The vote it decided on last, as it decided. */
+  decided: Ballot | null = null;
+  currentEpoch: number | undefined;
+  /** Last logged zxid, as it began to look. */
+  zxid: bigint | undefined;
+  readonly #world: World;
+  readonly #reporter: ServerReporter;
+  readonly #votes = new ExpectedVotes();
+  readonly #phases: Phases;
+  /** Whether its logical clock is known: it was seen to start, or to vote. */
+  #clockKnown = false;
+  /** It is in lookForLeader. */
+  #looking = false;
+  /** By its own rules it has joined a leader; its log is yet to say so. */
+  #joined: Decided | null = null;
+  /** Why it is on its way to a new election. */
+  #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
+  /** The last report of a leader that it heard while it was looking. */
+  #toldLeader: Ballot | null = null;
+  /** Heard before it began to look, and kept until then (FastLeaderElection.recvqueue). */
+  #early: Timed[] = [];
+  readonly #answered = new AnsweredVotes();
+  /** When it was last given a notification, in ms since 1970. */
+  #heardMs = Number.NEGATIVE_INFINITY;
+  /** Whether its log has any vote, its own too, since it began to look. */
+  #hasVotes = false;
+  /** Whether its log has only its states, and nobody knows what it votes. */
+  #isMute = false;
+  /** Whether the members that it knows have changed; what they are is not known from then on. */
+  #reconfigured = false;
+  /** By what its log says of notifications. */
+  #release: Heard["release"] = "3.6.0";
+  /** Whether reports of this election had versions: true, false or both. */
+  readonly #versioned = new Set<boolean>();
+  #isMixed = false;
+  #tellsPhases = false;
+  /** Where it does not tell phases: whether its leader has brought it up to date. */
+  #isSynchronized = false;
+
+  /** @param silent whether it only claims the sid of another server: then nothing but what it hears is told */
+  constructor(sid: number, world: World, silent: boolean) {
+    this.sid = sid;
+    this.#world = world;
+    this.self = { sid, ...world.electorateOf(sid), ...world.timing };
+    this.#reporter = new ServerReporter(sid, world, silent);
+    this.#phases = new Phases(sid, (event) => this.#reporter.event(event));
+  }
+
+  handle(timed: Timed, ahead: Ahead): void {
+    const { record, ms } = timed;
+    this.#reporter.at = record;
+    const { entry } = record;
+    switch (entry.kind) {
+      case "start":
+        this.#start(ms);
+        break;
+      case "look":
+        this.#look(entry.zxid, ms, ahead);
+        break;
+      case "notification":
+        this.#hear(timed, entry, ahead);
+        break;
+      case "timeout":
+        this.#timeOut(entry.next, ms);
+        break;
+      case "reconfigured":
+        this.#reconfigured = true;
+        if (this.fle) this.fle = { ...this.fle, logicalClock: 0 };
+        break;
+      case "state":
+        this.#takeState(entry.state, ms);
+        break;
+      case "phase":
+        this.#tellsPhases = true;
+        this.#takeState(entry.state, ms);
+        if (entry.phase) this.#enterPhase(entry.phase, entry.mode, ms);
+        break;
+      case "sync":
+        this.#phases.sync(entry.zxid);
+        if (this.#isSilentOnPhases) this.#synchronize(entry.mode, ms);
+        break;
+      case "loaded":
+        this.#phases.loaded(entry.zxid);
+        break;
+      case "quorum":
+        this.#world.established.set(this.sid, epochOf(entry.zxid));
+        if (this.#isSilentOnPhases) this.#enterPhase("broadcast", null, ms);
+        break;
+      case "left":
+        // Of several lines about it the first that says why counts.
+        if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
+          const { cause = "" } = record;
+          this.#leaving = {
+            reason: reasonOf(entry, cause, this.#phases.isServing),
+            detail: maskSecrets(cause || entry.reason),
+          };
+        }
+        break;
+      case "exit":
+        this.die(ms, record, "exited");
+        break;
+      case "sending":
+        this.#reporter.sending(entry, ms);
+        break;
+    }
+    if (this.#looking && !this.#isMute) this.#reporter.tally(ms, this);
+  }
+
+  /** The members have changed; who looks for a leader counts by those of before until it begins anew. */
+  learnMembers(): void {
+    if (this.#looking) return;
+    this.self = { ...this.self, ...this.#world.electorateOf(this.sid) };
+    if (this.fle) this.fle = { ...this.fle, self: this.self };
+  }
+
+  /** Whether its log has no line for each phase that follows an election, as before 3.6. */
+  get #isSilentOnPhases(): boolean {
+    return this.#release !== "3.6.0" && !this.#tellsPhases;
+  }
+
+  /** The process is gone, as that record shows. */
+  die(ms: number, record: LogRecord, reason: StateReason): void {
+    this.#tellEarly();
+    this.#reporter.at = record;
+    const from = this.#reporter.state;
+    const electionEpoch = this.fle?.logicalClock ?? 0;
+    this.fle = null;
+    this.#looking = false;
+    this.#joined = null;
+    this.#leaving = null;
+    this.#clockKnown = false;
+    this.#votes.forget();
+    if (from !== "DOWN") this.#reporter.changeState(ms, electionEpoch, from, "DOWN", reason);
+  }
+
+  #start(ms: number): void {
+    const { at } = this.#reporter;
+    if (at) this.die(ms, at, "crash");
+    this.fle = newServer(this.self, 0);
+    this.#clockKnown = true;
+  }
+
+  #look(logged: bigint | null, ms: number, ahead: Ahead): void {
+    this.#isMute = logged === null;
+    const zxid = logged ?? this.zxid ?? 0n;
+    const initial = ahead.initialVote(this.sid);
+    const from = this.#reporter.state;
+    const hasStarted = this.fle !== null;
+    this.self = { ...this.self, ...this.#world.electorateOf(this.sid) };
+    let before = this.fle ? { ...this.fle, self: this.self } : newServer(this.self, 0);
+    if (initial && !this.#clockKnown) before = { ...before, logicalClock: initial.electionEpoch - 1 };
+    this.#clockKnown ||= initial !== undefined;
+    const currentEpoch = initial?.vote.peerEpoch ?? this.currentEpoch ?? epochOf(zxid);
+    this.#votes.loosen();
+    this.#versioned.clear();
+    this.#reporter.forget(this);
+    this.zxid = this.self.votes && !this.#isMute ? zxid : undefined;
+    this.currentEpoch = currentEpoch;
+    const { state, effects } = step(before, { kind: "look", zxid, currentEpoch });
+    this.fle = state;
+    this.#looking = true;
+    this.#joined = null;
+    this.#toldLeader = null;
+    // Its process was seen to start or to end, or is in its first election.
+    const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
+    const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
+    this.#leaving = null;
+    if (from !== "LOOKING") this.#reporter.changeState(ms, state.logicalClock, from, "LOOKING", reason, detail);
+    if (!this.#isMute) this.#perform(ms, before, effects);
+    const early = this.#early;
+    this.#early = [];
+    this.#hasVotes = early.length > 0;
+    for (const { record, ...timed } of early) {
+      this.#reporter.at = record;
+      const entry = record.entry as Heard;
+      const cast = this.#world.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? ms;
+      this.#feed({ ...timed, record, ms: Math.max(ms, cast) }, entry);
+    }
+  }
+
+  #startReason(): StateReason {
+    return this.decided ? "restart" : "start";
+  }
+
+  #hear(timed: Timed, entry: Heard, ahead: Ahead): void {
+    this.#learnRules(entry);
+    this.#hasVotes = true;
+    if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
+    if (entry.myState !== "LOOKING") {
+      if (this.#looking && ahead.looksStill()) {
+        // Heard before it began to look; another thread wrote its line later.
+        this.#answered.add(entry, timed);
+        this.#answer(timed.ms, entry);
+        return;
+      }
+      if (this.#looking) this.#decide(timed.ms, entry.myState);
+      this.#answered.add(entry, timed);
+      this.#feed(timed, entry);
+    } else if (!this.#looking) {
+      if (this.#leaving || !this.fle || this.fle.round === 0 || ahead.looksNext()) this.#early.push(timed);
+      else this.#ignore(timed, entry);
+    } else if (this.#joined || this.#hasDecided(entry, ahead)) this.#ignore(timed, entry);
+    else this.#feed(timed, entry);
+  }
+
+  /** Whether its last wait was over before it could read this one, which would have changed its vote. */
+  #hasDecided({ vote, state }: Heard, ahead: Ahead): boolean {
+    if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
+    const index = this.self.verifier.indexOf(vote.leader);
+    const weight = index === undefined ? 0 : this.self.verifier.weightOf(index);
+    return compareVotes(vote, this.fle.proposal, weight).wins && ahead.decidesBefore(this.sid, vote.leader);
+  }
+
+  /**
+   * How it counts reports depends on its release, which the text of its notifications tells. Reports with and without a version
+   * are equal if they are for the same leader (Vote.equals): so it joins in the middle of an upgrade.
+   */
+  #learnRules({ release, state, unversioned }: Heard): void {
+    if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
+    const isMixed = this.#versioned.size > 1;
+    if (release === this.#release && isMixed === this.#isMixed) return;
+    this.#release = release;
+    this.#isMixed = isMixed;
+    const rules = reportRules[release];
+    this.self = { ...this.self, reports: isMixed ? { ...rules, outofelection: "leader" } : rules };
+    if (this.fle) this.fle = { ...this.fle, self: this.self };
+  }
+
+  /** Gives the notification to the protocol. */
+  #feed({ ms }: Timed, entry: Heard): void {
+    const notification = this.#notificationOf(entry);
+    const before = this.fle;
+    this.#heardMs = ms;
+    if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#toldLeader = notification;
+    if (!before) {
+      this.#answer(ms, entry);
+      return;
+    }
+    const { state, effects } = step(before, { kind: "receive", notification });
+    this.fle = state;
+    this.#joined = effects.find((effect) => effect.kind === "decided") ?? this.#joined;
+    const others = this.#joined ? effects.filter((effect) => effect.kind !== "decided") : effects;
+    this.#perform(ms, before, others, notification);
+  }
+
+  /** What a server does with it that is not LOOKING. */
+  #answer(ms: number, entry: Heard): void {
+    const replied = entry.state === "LOOKING";
+    const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
+    this.#reporter.receive(ms, this.#notificationOf(entry), outcome, by);
+  }
+
+  #notificationOf(heard: Heard): Notification {
+    const { from, state } = heard;
+    const ballot = ballotOf(heard);
+    const { casts } = this.#world;
+    const round = state === "LOOKING" ? casts.roundOf(from, ballot) : casts.roundOfDecision(from, ballot);
+    return { from, state, round, vote: ballot.vote, electionEpoch: ballot.electionEpoch };
+  }
+
+  #perform(ms: number, before: ServerState, effects: readonly Effect[], notification?: Notification): void {
+    this.#reporter.effects(ms, this, before, effects, notification);
+    for (const { kind } of effects) {
+      if (!this.fle || kind !== "broadcast") continue;
+      const proposal = proposalOf(this.fle);
+      const isNewer = notification && before.logicalClock < proposal.electionEpoch;
+      if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
+        // It may answer itself, about its vote of the earlier election, before it has made up its mind in the newer one
+        // (WorkerReceiver.run, while lookForLeader has set the clock and not yet the proposal).
+        this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
+      }
+      if (!this.#reporter.silent) this.#world.casts.cast(this.sid, proposal, proposal.round, ms);
+      if (this.self.votes) this.#votes.add(proposal, false);
+    }
+  }
+
+  /**
+   * Its own vote may show that it counted one though its log says that it was not LOOKING: it began to look between
+   * writing that line and asking for its state once more (FastLeaderElection.WorkerReceiver.run).
+   */
+  #hearLate(own: Ballot, ms: number): void {
+    const before = this.fle;
+    if (!before || !this.#looking || this.#joined || sameVote(own.vote, before.proposal)) return;
+    const late = this.#answered.take(own, ms);
+    if (!late) return;
+    const notification = this.#notificationOf(late);
+    const { state, effects } = step(before, { kind: "receive", notification });
+    this.fle = state;
+    // That it was heard is told already.
+    this.#perform(
+      ms,
+      before,
+      effects.filter(({ kind }) => kind !== "handled"),
+    );
+  }
+
+  /** It has decided, and has no use for it. */
+  #ignore({ ms }: Timed, entry: Heard): void {
+    this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
+  }
+
+  /** Holds the vote that the log shows against the one that the protocol has it cast. */
+  #checkVote({ record, ms }: Timed, entry: Heard): void {
+    const ballot = ballotOf(entry);
+    if (!this.fle || this.fle.round === 0) return;
+    this.#hearLate(ballot, ms);
+    const expected = this.#votes.found(ballot);
+    if (expected === undefined) return;
+    const act = expected ? voteAct(expected) : ({ kind: "none" } as const);
+    const unknown = this.#reconfigured;
+    this.#world.diverge({ sid: this.sid, record, expected: act, found: voteAct(ballot), unknown });
+    if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
+  }
+
+  /** From here on it holds what its log says. */
+  #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
+    const before = this.fle;
+    if (!before) return;
+    const { by } = compareVotes(vote, before.proposal, 1);
+    const round = before.round + 1;
+    this.fle = { ...before, proposal: vote, round, logicalClock: electionEpoch, finalizing: false };
+    this.#world.casts.cast(this.sid, { vote, electionEpoch }, round, t);
+    this.#reporter.event({ type: "vote", t, sid: this.sid, electionEpoch, round, vote, was: before.proposal, by });
+  }
+
+  #timeOut(next: number, ms: number): void {
+    if (!this.fle || !this.#looking || this.#joined) return;
+    // The wait in vain was over before it read what gave it a quorum; another thread wrote those lines first.
+    const isLate = this.fle.finalizing && ms - this.#heardMs < this.self.finalizeWait;
+    if (this.fle.finalizing && !isLate) {
+      const { proposal } = this.fle;
+      const state: PeerState = proposal.leader === this.sid ? "LEADING" : "FOLLOWING";
+      const expected = { kind: "decide", state, leader: proposal.leader } as const;
+      this.#reporter.diverge(expected, { kind: "none" }, this.#reconfigured);
+    }
+    this.fle = { ...this.fle, finalizing: false };
+    const { maxNotificationInterval } = this.self;
+    if (Math.min(this.fle.notTimeout * 2, maxNotificationInterval) !== next) {
+      this.fle = { ...this.fle, notTimeout: next / 2 };
+    }
+    const before = this.fle;
+    const { state, effects } = step(before, { kind: "timeout", delivered: false });
+    this.fle = { ...state, finalizing: isLate };
+    this.#perform(ms, before, effects);
+    if (this.self.votes) this.#votes.add(proposalOf(state), true);
+  }
+
+  #takeState(state: PeerState, ms: number): void {
+    if (state === "LOOKING") {
+      this.#leaving ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left", detail: "" };
+    } else if (this.#looking) this.#decide(ms, state);
+    else {
+      this.#tellEarly();
+      if (!this.fle) this.#adoptState(ms, state);
+      else if (this.decided && (state !== this.#reporter.state || this.#leaving)) this.#handOver(ms, state);
+    }
+  }
+
+  /**
+   * It leads or follows anew, and has not looked for a leader: the one it had was removed from the members, and named another
+   * (QuorumPeer.updateServerState).
+   */
+  #handOver(ms: number, state: PeerState): void {
+    const before = this.fle;
+    if (!before || !this.decided) return;
+    const leader =
+      state === "LEADING" ? this.sid : (this.#world.leaderBesides(this.sid, ms) ?? this.decided.vote.leader);
+    const vote = { ...this.decided.vote, leader };
+    this.decided = { ...this.decided, vote };
+    this.fle = { ...before, peerState: state, current: { ...before.current, vote } };
+    this.#leaving = null;
+    this.#phases.begin();
+    const from = this.#reporter.state;
+    if (from !== state) this.#reporter.changeState(ms, before.logicalClock, from, state, "reconfigured");
+    if (state === "LEADING" && this.#reporter.at) this.#world.handedOver(this.sid, ms, this.#reporter.at);
+  }
+
+  /** The leadership was handed to another, which it follows if it follows. */
+  follow(leader: number): void {
+    if (!this.decided || this.#looking || this.#reporter.state === "LEADING" || !this.fle) return;
+    const vote = { ...this.decided.vote, leader };
+    this.decided = { ...this.decided, vote };
+    this.fle = { ...this.fle, current: { ...this.fle.current, vote } };
+  }
+
+  /** The log has come to its end. */
+  finish(): void {
+    this.#tellEarly();
+  }
+
+  /** What it heard in an election whose beginning its log does not have: the next one has nothing to do with it. */
+  #tellEarly(): void {
+    const [now, early] = [this.#reporter.at, this.#early];
+    this.#early = [];
+    for (const timed of early) {
+      this.#reporter.at = timed.record;
+      this.#ignore(timed, timed.record.entry as Heard);
+    }
+    this.#reporter.at = now;
+  }
+
+  /** The log begins when it already follows or leads. */
+  #adoptState(ms: number, state: PeerState): void {
+    const from = this.#reporter.state;
+    if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
+  }
+
+  /** Its log says that it has decided. */
+  #decide(ms: number, state: PeerState): void {
+    const before = this.fle;
+    if (!before) return;
+    let decided = this.#joined;
+    if (!decided && before.finalizing) {
+      const result = step(before, { kind: "timeout", delivered: true });
+      this.fle = result.state;
+      decided = result.effects.find((effect) => effect.kind === "decided") ?? null;
+    }
+    if (!decided || this.fle?.peerState !== state) {
+      const expected = decided && this.fle ? this.fle.current.vote.leader : undefined;
+      this.#reporter.diverge(
+        expected === undefined || !this.fle
+          ? { kind: "none" }
+          : { kind: "decide", state: this.fle.peerState, leader: expected },
+        { kind: "decide", state, leader: state === "LEADING" ? this.sid : null },
+        this.#reconfigured || !this.#hasVotes,
+      );
+      const leading = this.#world.leaderBesides(this.sid, ms);
+      const forced = decisionByLog(this.sid, before, state, this.#toldLeader, leading, this.#hasVotes);
+      this.fle = forced.state;
+      decided = forced.decided;
+    }
+    this.#joined = null;
+    this.#looking = false;
+    this.#leaving = null;
+    this.#phases.begin();
+    this.#isSynchronized = false;
+    if (state === "LEADING") this.#world.established.delete(this.sid);
+    const { fle } = this;
+    if (!fle) return;
+    const { vote, electionEpoch, round } = fle.current;
+    this.decided = { vote, electionEpoch };
+    const { at, silent } = this.#reporter;
+    if (silent) return;
+    this.#world.casts.decide(this.sid, this.decided, round, ms);
+    if (at) this.#world.decided(this.decided, ms, at);
+    // Whom an observer follows that has heard of nobody is not known.
+    if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
+    const reason = decided.via === "quorum" ? "elected" : "joined";
+    this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
+  }
+
+  /** Its leader tells it how it is brought up to date; it serves as soon as the leader does, or at once. */
+  #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
+    this.#isSynchronized = true;
+    this.#enterPhase("synchronization", mode ?? null, ms);
+    const leader = this.fle?.current.vote.leader;
+    if (leader != null && this.#world.established.has(leader)) this.#enterPhase("broadcast", null, ms);
+  }
+
+  /** A quorum follows its leader, by that leader's log. */
+  established(leader: number, ms: number, record: LogRecord): void {
+    const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
+    if (!follows || !this.#isSilentOnPhases) return;
+    this.#reporter.at = record;
+    this.#enterPhase("broadcast", null, ms);
+  }
+
+  /** Phases of Zab, of which only the last makes a difference to the election: it raises the vote's peerEpoch. */
+  #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
+    const leader = this.fle?.current.vote.leader;
+    if (!this.fle || leader == null || this.#looking) return;
+    const epoch = this.#world.established.get(leader);
+    if (!this.#reporter.silent) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
+    if (phase !== "broadcast" || epoch === undefined) return;
+    this.currentEpoch = epoch;
+    // QuorumPeer.updateElectionVote came with 3.4.6.
+    if (this.#release !== "3.4.0") this.fle = step(this.fle, { kind: "established", epoch }).state;
+  }
+}
+
+/** Nothing else that the ballot may have with it. */
+function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
+  return { kind: "vote", vote, electionEpoch };
+}

@@ -1,0 +1,118 @@
+import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
+import { ascending } from "../../trace/cluster/sids.ts";
+import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
+import type { Outage } from "../../trace/trackers/outages.ts";
+
+/** Sums up one election from its events. */
+export class Summary {
+  readonly #looking = new Map<number, StateEvent>();
+  readonly #left = new Set<number>();
+  /** Who was elected in it and leads still, by its own log. */
+  readonly #leading = new Set<number>();
+  /** Who follows without having decided on anybody, as far as the logs show. */
+  readonly #astray = new Set<number>();
+  #start: LogPoint | undefined;
+  #end: LogPoint | undefined;
+  #established: LogPoint | null = null;
+  #electionEpoch = 0;
+  readonly #before: number | undefined;
+  #elected: DecideEvent | undefined;
+  #decided: LogPoint | null = null;
+  readonly #joined: DecideEvent[] = [];
+  #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
+
+  /** @param before the leader that was there already */
+  constructor(before?: number) {
+    this.#before = before;
+  }
+
+  /** @param event with its `t` in ms since 1970 */
+  add(event: TraceEvent, { at, file, line }: LogRecord): void {
+    const { type } = event;
+    if (type === "vote") this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
+    if (type !== "state" && type !== "decide" && type !== "phase") return;
+    const point = { ms: event.t, at, file, line };
+    if (type === "state") this.#become(event, point);
+    else if (type === "decide") this.#decide(event, point);
+    else if (event.phase === "broadcast" && event.detail.leader === event.sid) this.#established ??= point;
+  }
+
+  #become(event: StateEvent, point: LogPoint): void {
+    const { sid, to, reason } = event;
+    if (to === "LOOKING") {
+      this.#start ??= point;
+      if (!this.#looking.has(sid)) this.#looking.set(sid, event);
+      this.#left.add(sid);
+    } else if (this.#left.delete(sid)) this.#end = point;
+    if (reason === "reconfigured" && to === "LEADING") this.#handedOver = { leader: sid, point };
+    if (to !== "LEADING") this.#leading.delete(sid);
+    else if (reason === "elected" && !event.inferred) this.#leading.add(sid);
+    if (reason === "elected" && to !== "LEADING") this.#astray.add(sid);
+  }
+
+  /**
+   * Undefined where nobody was LOOKING.
+   *
+   * @param outage the time without service that ended in it
+   */
+  finish(number: number, outage: Outage | undefined): ElectionSummary | undefined {
+    if (!this.#start) return this.#handOver(number);
+    return {
+      number,
+      start: this.#start,
+      decided: this.#decided,
+      end: this.#left.size === 0 ? (this.#end ?? null) : null,
+      looking: [...this.#looking.values()].map(({ sid, reason, detail }) => {
+        return detail === undefined ? { sid, reason } : { sid, reason, detail };
+      }),
+      electionEpoch: this.#electionEpoch,
+      outcome: this.#outcome(),
+      established: this.#established,
+      ...(outage && { withoutServiceMs: outage.ms }),
+    };
+  }
+
+  #handOver(number: number): ElectionSummary | undefined {
+    if (!this.#handedOver) return undefined;
+    const { leader, point } = this.#handedOver;
+    return {
+      ...{ number, start: point, decided: point, end: point, looking: [], electionEpoch: this.#electionEpoch },
+      ...{ outcome: { kind: "handed-over", leader }, established: this.#established },
+    };
+  }
+
+  /** The leader's own decision counts most; without its log, that of any server. */
+  #decide(event: DecideEvent, point: LogPoint): void {
+    this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
+    if (event.via === "joined") this.#joined.push(event);
+    else if (event.sid === event.leader || this.#elected?.sid !== this.#elected?.leader || !this.#elected) {
+      this.#elected = event;
+      this.#decided = point;
+    }
+  }
+
+  #outcome(): ElectionSummary["outcome"] {
+    const elected = this.#elected;
+    if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
+      // Votes of when it was elected were enough for one that came late.
+      const sids = [elected, ...this.#joined].map(({ sid }) => sid);
+      return { kind: "joined", leader: elected.leader, sids: ascending(sids) };
+    }
+    if (elected) {
+      const rivals = ascending([...this.#leading].filter((sid) => sid !== elected.leader));
+      const isAlone = rivals.length === 0 || !this.#leading.has(elected.leader);
+      return {
+        kind: "elected",
+        leader: elected.leader,
+        supporters: elected.supporters,
+        ...(!isAlone && { rivals }),
+      };
+    }
+    const last = this.#joined.at(-1);
+    if (!last && this.#astray.size > 0) return { kind: "unknown", sids: ascending([...this.#astray]) };
+    if (!last) return { kind: "none" };
+    const sids = this.#joined.filter(({ leader }) => leader === last.leader).map(({ sid }) => sid);
+    return { kind: "joined", leader: last.leader, sids: ascending(sids) };
+  }
+}

@@ -1,0 +1,71 @@
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { TraceEvent } from "../../trace/format/events.ts";
+import type { ElectionListener } from "./election-finder.ts";
+import type { Divergence } from "./server/divergence.ts";
+
+/** Counts what is replayed of the elections that are wanted, and keeps where it differs. */
+export class Tally implements ElectionListener {
+  /** Those that are wanted, and how many there are. */
+  readonly elections: ElectionSummary[] = [];
+  all = 0;
+  notifications = 0;
+  votes = 0;
+  decisions = 0;
+  readonly divergences: Divergence[] = [];
+  /** Acts that cannot be held against the protocol, for it is not known what the server knew. */
+  unknown = 0;
+  readonly #wanted: (election: ElectionSummary) => boolean;
+  readonly #told: (election: ElectionSummary) => void;
+  /** Whether the logs have paused, and the last election that was told then. */
+  #isLive = false;
+  #last = 0;
+  /** Who has just decided, and nobody can say whether rightly. */
+  readonly #open = new Set<number>();
+  #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
+
+  /** @param told given each wanted election as soon as it is over, where the logs are still being written */
+  constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
+    this.#wanted = wanted;
+    this.#told = told;
+  }
+
+  pause(summary: ElectionSummary | undefined): void {
+    this.#isLive = true;
+    for (const each of [...this.elections, ...(summary && this.#wanted(summary) ? [summary] : [])]) this.#tell(each);
+  }
+
+  #tell(election: ElectionSummary): void {
+    if (election.number <= this.#last) return;
+    this.#last = election.number;
+    this.#told(election);
+  }
+
+  begin(): void {
+    this.#now = { notifications: 0, votes: 0, decisions: 0, divergences: [] };
+  }
+
+  event(event: TraceEvent): void {
+    const { type } = event;
+    if ((type !== "receive" && type !== "vote" && type !== "decide") || event.inferred) return;
+    if (type === "receive") this.#now.notifications++;
+    else if (type === "vote") this.#now.votes++;
+    else if (!this.#open.delete(event.sid)) this.#now.decisions++;
+  }
+
+  end(summary: ElectionSummary | undefined): void {
+    if (summary) this.all++;
+    if (summary && !this.#wanted(summary)) return;
+    if (summary) this.elections.push(summary);
+    if (summary && this.#isLive) this.#tell(summary);
+    this.notifications += this.#now.notifications;
+    this.votes += this.#now.votes;
+    this.decisions += this.#now.decisions;
+    this.divergences.push(...this.#now.divergences.filter(({ unknown }) => !unknown));
+    this.unknown += this.#now.divergences.filter(({ unknown }) => unknown).length;
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#now.divergences.push(divergence);
+    if (divergence.unknown && divergence.found.kind === "decide") this.#open.add(divergence.sid);
+  }
+}

@@ -1,0 +1,142 @@
+/** What is said of a source: a cluster that is simulated, or a trace. */
+import { inFile, TraceError } from "../../errors/trace-error.ts";
+import type { ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { type Path, placeOfPath } from "../../scenario/model/description.ts";
+import { traceHeader } from "../../simulation/header.ts";
+import { toJson } from "../../trace/format/encode.ts";
+import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import { TraceView } from "../../trace/view/trace-view.ts";
+import { BriefExplainer, Explainer } from "../explain/explainer.ts";
+import type { Explanation } from "../facts/explanation.ts";
+import { simulate } from "../simulation/simulate.ts";
+import type { Run } from "../what-if/facts.ts";
+
+/** Everything there is to say about a source. */
+export async function explained(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
+  let explainer: Explainer | undefined;
+  const end = await feed(source, (header) => {
+    explainer = new Explainer(header, options);
+    return explainer;
+  });
+  if (!explainer) throw new Error("a trace was read to its end without a header");
+  return explainer.finish(end.result, end.line);
+}
+
+/** The same, and a view of the trace without its notifications. */
+export async function explainedWithView(source: Source): Promise<{ explanation: Explanation; view: TraceView }> {
+  const events: TraceEvent[] = [];
+  let told: { readonly header: Header; readonly explainer: Explainer } | undefined;
+  const { result, line } = await feed(source, (header) => {
+    const explainer = new Explainer(header, { condenses: true });
+    told = { header, explainer };
+    return {
+      add: (event, at) => {
+        explainer.add(event, at);
+        if (event.type !== "send" && event.type !== "receive") events.push(event);
+      },
+    };
+  });
+  if (!told) throw new Error("a trace was read to its end without a header");
+  const { header, explainer } = told;
+  return { explanation: explainer.finish(result, line), view: new TraceView({ header, events, result }) };
+}
+
+/** A cluster simulated and explained, with its result. */
+export function simulated(cluster: Cluster): Run {
+  // Single notifications of a large ensemble tell nothing that two outcomes could be compared by.
+  const explainer = new Explainer(traceHeader(cluster), { condenses: true });
+  const { result, line } = feedCluster(cluster, explainer);
+  return { explanation: explainer.finish(result, line), result };
+}
+
+/**
+ * The cluster of a scenario or of a simulation's trace, to be run again; of a trace of real servers, which cannot be,
+ * what there is to say about it.
+ */
+export async function clusterOf(
+  source: Source,
+  { normalize, runsAgain }: Pick<ExplainTools, "normalize" | "runsAgain">,
+): Promise<Cluster | Explanation> {
+  if (source.kind === "cluster") return source.cluster;
+  let header: Header | undefined;
+  let explainer: Explainer | undefined;
+  const end = await feed(source, (first) => {
+    header = first;
+    explainer = new Explainer(first, { condenses: true });
+    return explainer;
+  });
+  if (!header || !explainer) throw new Error("a trace was read to its end without a header");
+  if (header.source === "log") return explainer.finish(end.result, end.line);
+  if (!end.result) runsAgain(end.line);
+  const { cluster } = toJson(header) as { cluster: unknown };
+  const place = (path: Path) => ({ file: source.name, line: 1, ...placeOfPath(["cluster", ...path]) });
+  return normalize({ data: cluster, faults: [], place });
+}
+
+/** The answer alone, and whether it is one of a trace that is cut short. */
+export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
+
+/** The same in brief: nothing is kept of what goes by. */
+export async function explainedBriefly(source: Source): Promise<BriefExplanation> {
+  let explainer: BriefExplainer | undefined;
+  const start = (header: Header) => {
+    explainer = new BriefExplainer(header);
+    return explainer;
+  };
+  const end = await feed(source, start);
+  if (!explainer) throw new Error("a trace was read to its end without a header");
+  return { ...explainer.finish(end.result, end.line), expect: end.result?.expect };
+}
+
+interface EventSink {
+  add(event: TraceEvent, line: number): void;
+}
+
+interface End {
+  /** Undefined when the trace is cut short. */
+  readonly result: ResultEvent | undefined;
+  /** Its line, or the last one. */
+  readonly line: number;
+}
+
+/** Hands every event over, with its line. */
+async function feed(source: Source, start: (header: Header) => EventSink): Promise<End> {
+  if (source.kind === "trace") return feedTrace(source, start);
+  return feedCluster(source.cluster, start(traceHeader(source.cluster)));
+}
+
+function feedCluster(cluster: Cluster, sink: EventSink): { result: ResultEvent; line: number } {
+  let line = 1;
+  const result = simulate(cluster, (event) => {
+    line++;
+    sink.add(event, line);
+  });
+  return { result, line: line + 1 };
+}
+
+async function feedTrace(
+  source: Extract<Source, { kind: "trace" }>,
+  start: (header: Header) => EventSink,
+): Promise<End> {
+  let sink: EventSink | undefined;
+  let last = 0;
+  let result: ResultEvent | undefined;
+  try {
+    for await (const batch of source.lines) {
+      for (const { line: any, place } of batch) {
+        const line = any as TraceLine;
+        last = place;
+        if (line.type === "trace") sink = start(line);
+        else if (line.type === "result") result = line;
+        else sink?.add(line, place);
+      }
+    }
+  } catch (error) {
+    // Up to where it is cut it can be told.
+    if (!(sink && error instanceof TraceError && error.cut)) throw inFile(source.name, error);
+    // Half a line is named itself; without one, the last that is whole.
+    last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
+  }
+  return { result, line: last };
+}

@@ -1,0 +1,31 @@
+import type { Tables } from "../../protocols/api/protocol-service.ts";
+import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { AnyEvent } from "../../trace/format/protocol-events.ts";
+import { TraceView } from "../../trace/view/trace-view.ts";
+
+/** The events that are shown, and where they stand. */
+interface Gathered {
+  readonly header: Header;
+  readonly events: AnyEvent[];
+  readonly lines: number[];
+}
+
+/** Prints a trace when its last line has come. */
+export function viewed(isShown: (type: TraceEvent["type"]) => boolean, print: (view: TraceView) => string): Tables {
+  let trace: Gathered | undefined;
+  let number = 0;
+  return {
+    add: (any) => {
+      const line = any as TraceLine;
+      number++;
+      if (line.type === "trace") trace = { header: line, events: [], lines: [] };
+      else if (line.type === "result") {
+        return trace && print(new TraceView({ header: trace.header, events: trace.events, result: line }, trace.lines));
+      } else if (isShown(line.type)) {
+        trace?.events.push(line);
+        trace?.lines.push(number);
+      }
+      return undefined;
+    },
+  };
+}

@@ -1,0 +1,83 @@
+import { boardWordsOf } from "../../locales/index.ts";
+import { checkStep } from "../../protocols/api/check-step.ts";
+import type { Explained, ExplainOptions, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import { blocksToMarkdown } from "../../render/markdown.ts";
+import { signsOf } from "../../render/style.ts";
+import { blocksToText } from "../../render/text.ts";
+import { roundOf } from "../explain/select.ts";
+import type { Explanation } from "../facts/explanation.ts";
+import { explainMessagesOf, sourceTextsOf, storyWordsOf } from "../locales/messages.ts";
+import { ranBlocks } from "../teaching/glossary/source-tour.ts";
+import { explanationBlocks, headline, unknownText } from "../views/explain-full/explanation.ts";
+import { storyBlocks } from "../views/explain-short/index.ts";
+import { explained, explainedBriefly, explainedWithView } from "./build-explanation.ts";
+import { checkRounds, checkServers } from "./check-options.ts";
+import { explanationJson } from "./explanation-json.ts";
+import { explainChanged } from "./what-if.ts";
+
+/** Says why an election ended as it did. */
+export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<Explained> {
+  // Its own shape is the one that all have.
+  const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
+  if (options.whyNot !== undefined || options.whatIf !== undefined) return explainChanged(source, options, tools);
+  if (options.brief) return brief(source, options, tools);
+  if (isShort(options)) return short(source, options, tools);
+  const explanation = await explained(source, { condenses: options.format !== "json" });
+  checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
+  checkServers(options.server ?? [], explanation.servers);
+  const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
+  checkRounds(options.round, rounds, "--round");
+  return { text: print(explanation, options, tools), met: explanation.expect?.met !== false };
+}
+
+/** Whether the story is told once through, not what single servers did and heard. */
+function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
+  return format !== "json" && !full && server === undefined && round === undefined && !source;
+}
+
+async function short(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<Explained> {
+  const { explanation, view } = await explainedWithView(source);
+  checkStep(options.step, view);
+  const look = style();
+  const { language } = look.messages;
+  const blocks = storyBlocks(view, explanation, {
+    words: storyWordsOf(language),
+    board: boardWordsOf(language),
+    step: options.step,
+    // That large ensembles are summed up is what a short story is for.
+    unknown: explanation.unknown.flatMap((what) =>
+      what.kind === "condensed" ? [] : [unknownText(what, explainMessagesOf(language))],
+    ),
+  });
+  const text = options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+  const { result } = view.trace;
+  return {
+    text,
+    met: explanation.expect?.met !== false,
+    ...(source.kind === "cluster" && result && { outcome: result }),
+  };
+}
+
+/** The answer alone: one line, and nothing kept of what goes by. */
+async function brief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<Explained> {
+  const { answer, unknown, expect } = await explainedBriefly(source);
+  const met = expect !== "failed";
+  if (options.format === "json") return { text: explanationJson({ answer, unknown }), met };
+  const { messages } = style();
+  const words = explainMessagesOf(messages.language);
+  const texts = [headline({ answer, unknown }, messages, words), ...unknown.map((what) => unknownText(what, words))];
+  return { text: `${words.paragraph(texts)}\n`, met };
+}
+
+function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): string {
+  const { format, server, round, step, source = false } = options;
+  if (format === "json") return explanationJson(explanation, { server, round, step, source });
+  const look = style();
+  const { messages } = look;
+  const words = explainMessagesOf(messages.language);
+  const blocks = [
+    ...explanationBlocks(explanation, { server, round, step, source }, messages, words, signsOf(look.ascii)),
+    ...(source && round === undefined ? ranBlocks(explanation, sourceTextsOf(messages.language)) : []),
+  ];
+  return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+}

@@ -1,0 +1,25 @@
+import { Measuring } from "../../compare/measure.ts";
+import type { MeasuredRuns } from "../../protocols/api/protocol-service.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { withSeed } from "../../scenario/normalize/network.ts";
+import { traceHeader } from "../../simulation/header.ts";
+import { simulate } from "../simulation/simulate.ts";
+import { ZooKeeperSummary } from "./summary.ts";
+
+/** Runs one cluster again and again, for comparisons. */
+export function measuredRuns(cluster: Cluster): MeasuredRuns {
+  const header = traceHeader(cluster);
+  const { latency, loss } = cluster.network;
+  return {
+    run: (seed) => {
+      const measuring = new Measuring(cluster.leader);
+      const summary = new ZooKeeperSummary(header);
+      const result = simulate(withSeed(cluster, seed), (event) => {
+        measuring.add(event);
+        summary.add(event);
+      });
+      // FastLeaderElection draws nothing; only the network may.
+      return { run: measuring.finish(result, summary.finish(result)), drawn: latency.min < latency.max || loss > 0 };
+    },
+  };
+}

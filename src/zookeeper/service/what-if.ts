@@ -1,0 +1,87 @@
+import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { summary } from "../../errors/quote.ts";
+import type { Explained, ExplainOptions, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import type { Block } from "../../render/blocks.ts";
+import { blocksToMarkdown } from "../../render/markdown.ts";
+import { blocksToText } from "../../render/text.ts";
+import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
+import { explainCommand } from "../../text/shell-quote.ts";
+import { explainMessagesOf, whatIfMessagesOf } from "../locales/messages.ts";
+import { whatIfBlocks } from "../views/what-if/what-if.ts";
+import { type Words, whyNotBlocks } from "../views/what-if/why-not.ts";
+import { whatIfData, whyNotData } from "../what-if/json.ts";
+import type { Runner } from "../what-if/trials.ts";
+import { whatIf } from "../what-if/what-if.ts";
+import { whyNot } from "../what-if/why-not.ts";
+import { clusterOf, simulated } from "./build-explanation.ts";
+import { explanationJson } from "./explanation-json.ts";
+
+/** Answers `--why-not` and `--what-if`: the scenario is run again with changes. */
+export async function explainChanged(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<Explained> {
+  checkOptions(options);
+  return options.whatIf === undefined
+    ? explainWhyNot(source, options.whyNot ?? -1, options, tools)
+    : explainWhatIf(source, options.whatIf, options, tools);
+}
+
+async function explainWhyNot(
+  source: Source,
+  sid: number,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<Explained> {
+  const found = await clusterOf(source, tools);
+  const what = "others" in found ? found : { cluster: found, before: simulated(found), ...runnerOf(tools) };
+  const { servers, expect } = "others" in what ? what : what.before.explanation;
+  const known = servers.map((server) => server.sid);
+  if (!known.includes(sid)) throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summary(known)] }]);
+  const answer = whyNot(what, sid);
+  const again = "others" in found ? [] : tools.argumentsFor(found);
+  const blocks = (words: Words) => whyNotBlocks(answer, (changes) => explainCommand(again, changes), words);
+  const json = () => explanationJson(answer.before, {}, { whyNot: whyNotData(answer) });
+  return { text: print(json, blocks, options, tools), met: expect?.met !== false };
+}
+
+async function explainWhatIf(
+  source: Source,
+  text: string,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<Explained> {
+  const changes = parseChanges(text);
+  const found = await clusterOf(source, tools);
+  if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
+  const answer = whatIf(found, changes, runnerOf(tools));
+  const blocks = (words: Words) => whatIfBlocks(answer, words);
+  const { explanation } = answer.before;
+  const json = () => explanationJson(explanation, {}, { whatIf: whatIfData(answer) });
+  return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
+}
+
+function runnerOf({ applyChanges }: ExplainTools): Runner {
+  return { change: applyChanges, run: simulated };
+}
+
+/** One question at a time: the other options narrow the whole story, which is not told here. */
+function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
+  const asked = whyNot === undefined ? "--what-if" : "--why-not";
+  const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };
+  const given = Object.entries({ ...others, "--brief": brief, "--source": source })
+    .filter(([, value]) => value !== undefined)
+    .map(([path]): PlacedFault => ({ path, fault: ["goesNotWith", asked] }));
+  if (given.length > 0) throw new InputError(given);
+}
+
+function print(
+  json: () => string,
+  blocks: (words: Words) => Block[],
+  { format }: ExplainOptions,
+  { style }: ExplainTools,
+): string {
+  if (format === "json") return json();
+  const look = style();
+  const { messages } = look;
+  const { language } = messages;
+  const words = { tables: messages, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
+  return format === "markdown" ? blocksToMarkdown(blocks(words)) : blocksToText(blocks(words), look);
+}

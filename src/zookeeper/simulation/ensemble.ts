@@ -1,0 +1,375 @@
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { Links } from "../../simulation/links.ts";
+import type { StateReason } from "../../trace/format/events.ts";
+import type { QuorumVerifier } from "../election/quorum.ts";
+import { isEstablished, type LeaderSide, type Leadership, newLeadership, type Side } from "./leadership.ts";
+import type { Node } from "./node.ts";
+import type { Clock } from "./processes.ts";
+import { type Link, QuorumNetwork } from "./quorum-network.ts";
+import { Limits } from "./tick-limits.ts";
+import type { Reporter } from "./trace-reporter.ts";
+import { Serving } from "./zab-runner.ts";
+
+/** What the ensemble asks of the simulation. */
+export interface EnsembleEvents {
+  /** The server looks for a leader again. */
+  look(node: Node, reason: StateReason): void;
+  /** The server has come to where it is to crash. */
+  stops(node: Node): void;
+  /** The server serves in that epoch. */
+  serves(node: Node, epoch: number): void;
+}
+
+/**
+ * Who follows whom once elections have decided, and when they lose each other: connections, ticks and limits. A broken
+ * connection is noticed at once, silence after syncLimit ticks; a leader acts on it when it next looks. What goes through the connections is Zab's.
+ */
+export class Ensemble {
+  readonly #nodes: readonly Node[];
+  readonly #verifier: QuorumVerifier;
+  readonly #limits: Limits;
+  readonly #establishes: boolean;
+  readonly #clock: Clock;
+  readonly #carries: (from: number, to: number) => boolean;
+  readonly #events: EnsembleEvents;
+  readonly #bySid: ReadonlyMap<number, Node>;
+  readonly #leaderships = new Map<Node, Leadership>();
+  readonly #links: QuorumNetwork;
+  readonly #serving: Serving;
+  /** Whether leaders have dropped learners that do not know it yet. */
+  #hasDropped = false;
+  /** From which zxid on a step holds back what a leader proposes; null when none does. */
+  #heldFrom: bigint | null = null;
+
+  constructor(
+    nodes: readonly Node[],
+    verifier: QuorumVerifier,
+    cluster: Cluster,
+    clock: Clock,
+    carries: (from: number, to: number) => boolean,
+    report: Reporter | undefined,
+    events: EnsembleEvents,
+  ) {
+    this.#nodes = nodes;
+    this.#bySid = new Map(nodes.map((node) => [node.sid, node]));
+    this.#verifier = verifier;
+    this.#limits = new Limits(cluster, (node) => this.#isRefused(node));
+    this.#establishes = cluster.until === "established";
+    this.#clock = clock;
+    this.#carries = carries;
+    this.#events = events;
+    const links = Links.of(cluster);
+    const conditionsOf = links ? (from: Node, to: Node) => links.conditions(from.sid, to.sid) : undefined;
+    this.#links = new QuorumNetwork(cluster.network, (from, to) => this.#cut(from, to), conditionsOf);
+    this.#serving = new Serving(verifier, cluster, clock, this.#links, report, {
+      linkTo: (leader, learner) => this.#sideOf(leader, learner)?.link,
+      linkFrom: (learner) => this.#leaderships.get(learner)?.leader?.link,
+      refuse: (leader, learner) => this.#refuse(leader, learner),
+      leave: (node, reason) => {
+        this.#leadershipOf(node).leaving = reason;
+      },
+      stops: (node) => events.stops(node),
+      serves: (node, epoch) => events.serves(node, epoch),
+    });
+  }
+
+  /** The server has decided to lead or to follow. */
+  decided(node: Node): void {
+    this.#leaderships.set(node, newLeadership(this.#clock.now));
+    if (this.#establishes) this.#serving.begin(node, node.fle?.current.vote.leader ?? -1);
+  }
+
+  /** The server looks for a leader again, or its process is gone: it closes all its connections. */
+  left(node: Node): void {
+    const leadership = this.#leaderships.get(node);
+    if (!leadership) return;
+    if (leadership.leader) this.#links.close(leadership.leader.link);
+    for (const { link } of leadership.learners.values()) this.#links.close(link);
+    this.#leaderships.delete(node);
+    this.#serving.end(node);
+  }
+
+  /** Makes a server the leader before the simulation begins, with its followers. */
+  install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
+    for (const node of [leader, ...learners]) this.#leaderships.set(node, newLeadership(0));
+    for (const node of learners) this.#attach(node, leader);
+    this.#leadershipOf(leader).established = true;
+    this.#serving.install(leader, learners, committed);
+  }
+
+  /** Makes and breaks connections until nothing changes at this instant. */
+  update(): void {
+    this.#links.unblock(this.#clock.now);
+    // What has waited is heard before anybody gives up for silence.
+    if (this.nextArrival() <= this.#clock.now) return;
+    let changed = true;
+    while (changed) {
+      changed = false;
+      for (const node of this.#nodes) {
+        const reason = node.paused ? undefined : this.#reasonToLook(node);
+        if (reason) {
+          this.#events.look(node, reason);
+          changed = true;
+        }
+      }
+      // Learners that it has dropped may have had their turn already.
+      if (this.#hasDropped) changed = true;
+      this.#hasDropped = false;
+      for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
+      for (const node of this.#nodes) if (this.#tryToServe(node)) changed = true;
+    }
+  }
+
+  /** When the next packet arrives; Infinity when none is on its way. */
+  nextArrival(): number {
+    return this.#links.nextArrival();
+  }
+
+  /** Hands out the packets that arrive next. */
+  deliver(): void {
+    this.#serving.tell();
+    for (const { link, to, packet } of this.#links.arrivals()) {
+      // What came just before may have closed it, or stopped the server.
+      if (!link.open || to.paused) continue;
+      const leadership = this.#leadershipOf(to);
+      if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
+      const stage = to.leader?.stage;
+      this.#serving.receive(link, to, packet);
+      if (to.leader?.stage !== stage) leadership.since = this.#clock.now;
+    }
+  }
+
+  /** The instant is over: what was committed in it is told. */
+  tell(): void {
+    this.#serving.tell();
+  }
+
+  /** When silence or a vain wait next makes somebody act, in virtual ms; Infinity when nothing of it is pending. */
+  nextDeadline(): number {
+    let next = Number.POSITIVE_INFINITY;
+    for (const [node, leadership] of this.#leaderships) {
+      if (!node.paused) next = Math.min(next, this.#limits.next(node, leadership));
+    }
+    return next;
+  }
+
+  /** In how many ms silence or a vain wait makes that server act, unless something happens before; Infinity: never. */
+  patienceOf(node: Node): number {
+    const leadership = this.#leaderships.get(node);
+    return leadership ? this.#limits.next(node, leadership) - this.#clock.now : Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * When a leader next drops a learner for want of an acknowledgement, in virtual ms. Only a step that holds them back
+   * brings that about, and the next one lets them go: nobody waits for it.
+   */
+  nextAckLimit(): number {
+    let next = Number.POSITIVE_INFINITY;
+    if (this.#heldFrom === null) return next;
+    for (const [node, { learners }] of this.#leaderships) {
+      if (node.paused) continue;
+      for (const { ackUntil = next } of learners.values()) next = Math.min(next, ackUntil);
+    }
+    return next;
+  }
+
+  /** The server that leads with a quorum following it; null when none does. */
+  leader(): Node | null {
+    for (const [node, leadership] of this.#leaderships) {
+      if (isEstablished(node, leadership) && !node.paused && this.#isQuorum(node, this.#heard(node, leadership)))
+        return node;
+    }
+    return null;
+  }
+
+  /**
+   * Clients want so many transactions of the leader. Where none has a quorum, one that has lost it and does
+   * not know yet logs them, and waits for acknowledgements.
+   *
+   * @param reach those who get the proposals before the next step; without it, all do who can
+   */
+  write(count: number, reach: readonly number[] | undefined): void {
+    const leader = this.leader() ?? this.#nodes.find((node) => !node.paused && node.leader?.stage === "broadcast");
+    if (!leader) return;
+    if (reach && leader.leader) this.#hold(leader, leader.leader.proposed + 1n, reach);
+    this.#serving.write(leader, count, reach);
+    if (reach) this.#expectAcks(leader);
+  }
+
+  /** Nothing but a step that holds them back keeps acknowledgements away for long from a leader that hears its learners. */
+  #expectAcks(leader: Node): void {
+    const leadership = this.#leadershipOf(leader);
+    for (const [learner, side] of leadership.learners) {
+      const view = leader.leader?.learners.get(learner.sid);
+      if (view?.votes && view.stage === "ready") side.ackUntil ??= this.#limits.ackUntil(leadership, this.#clock.now);
+    }
+  }
+
+  /**
+   * Transactions from that zxid on get only to those of `reach`, and no acknowledgement of them back. Who is being
+   * brought up to date gets them with that, whoever it is, but is not heard either.
+   */
+  #hold(leader: Node, from: bigint, reach: readonly number[]): void {
+    this.#heldFrom = from;
+    for (const [learner, { link }] of this.#leadershipOf(leader).learners) {
+      this.#links.hold(link, leader, from);
+      const serves = leader.leader?.learners.get(learner.sid)?.stage === "ready";
+      if (serves && !reach.includes(learner.sid)) this.#links.hold(link, learner, from);
+    }
+  }
+
+  /** What a step has held back goes on its way. */
+  release(): void {
+    if (this.#heldFrom === null) return;
+    this.#heldFrom = null;
+    for (const { learners } of this.#leaderships.values()) {
+      for (const side of learners.values()) {
+        const { link } = side;
+        side.ackUntil = undefined;
+        this.#links.hold(link, link.learner, null);
+        this.#links.hold(link, link.leader, null);
+      }
+    }
+  }
+
+  #leadershipOf(node: Node): Leadership {
+    const leadership = this.#leaderships.get(node);
+    if (!leadership) throw new Error(`server ${node.sid} has not decided on a leader`);
+    return leadership;
+  }
+
+  #sideOf(leader: Node, learner: number): Side | undefined {
+    const node = this.#bySid.get(learner);
+    return node && this.#leaderships.get(leader)?.learners.get(node);
+  }
+
+  #cut(from: Node, to: Node): boolean {
+    return to.paused || !this.#carries(from.index, to.index);
+  }
+
+  /** Whether nothing comes back from the other: it is paused, or the link is cut in one direction at least. */
+  #apart(node: Node, other: Node): boolean {
+    return this.#cut(node, other) || !this.#carries(other.index, node.index);
+  }
+
+  /** Learners that the leader still hears. */
+  #heard(leader: Node, leadership: Leadership): Node[] {
+    return [...leadership.learners.keys()].filter((learner) => !this.#apart(leader, learner));
+  }
+
+  #isQuorum(leader: Node, learners: Iterable<Node>): boolean {
+    let support = this.#verifier.none;
+    for (const node of [leader, ...learners]) {
+      if (node.voter !== undefined) support = this.#verifier.add(support, node.voter);
+    }
+    return this.#verifier.isQuorum(support);
+  }
+
+  #reasonToLook(node: Node): StateReason | undefined {
+    const leadership = this.#leaderships.get(node);
+    if (!leadership) return undefined;
+    if (node.fle?.peerState === "LEADING") return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaving;
+    if (leadership.leader) return leadership.leaving ?? this.#learnerLosesLeader(node, leadership.leader);
+    return this.#clock.now >= this.#limits.connectUntil(node, leadership) ? "leader-unreachable" : undefined;
+  }
+
+  #whyLeaderGivesUp(node: Node, leadership: Leadership): StateReason | undefined {
+    for (const [learner, side] of leadership.learners) {
+      const isLate = side.ackUntil !== undefined && this.#clock.now >= side.ackUntil;
+      const isLost = isLate || this.#losesOther(node, learner, side, this.#limits.silenceOf(learner, node));
+      if (!isLost) continue;
+      this.#drop(node, learner, side);
+      this.#hasDropped = true;
+    }
+    if (isEstablished(node, leadership)) {
+      if (this.#isQuorum(node, leadership.learners.keys())) {
+        leadership.givesUpAt = Number.POSITIVE_INFINITY;
+        return undefined;
+      }
+      // It does not notice before it looks, and goes on proposing.
+      if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
+        leadership.givesUpAt = this.#limits.nextLook(leadership, this.#clock.now);
+      }
+      return this.#clock.now >= leadership.givesUpAt ? "quorum-lost" : undefined;
+    }
+    return this.#clock.now >= this.#limits.quorumUntil(leadership) ? "quorum-never" : undefined;
+  }
+
+  #drop(leader: Node, learner: Node, { link }: Side): void {
+    this.#leadershipOf(leader).learners.delete(learner);
+    this.#links.close(link);
+    this.#serving.gone(leader, learner.sid);
+  }
+
+  #refuse(leader: Node, sid: number): void {
+    const side = this.#sideOf(leader, sid);
+    if (!side) return;
+    this.#drop(leader, side.link.learner, side);
+    const leadership = this.#leaderships.get(side.link.learner);
+    if (leadership) leadership.leaving = "leader-behind";
+  }
+
+  #learnerLosesLeader(node: Node, side: LeaderSide): StateReason | undefined {
+    if (this.#clock.now >= this.#limits.syncUntil(node, side)) return "sync-timeout";
+    if (!this.#losesOther(node, side.link.leader, side, this.#limits.silenceOfLeader(node))) return undefined;
+    return side.silentSince === undefined ? "leader-lost" : "leader-silent";
+  }
+
+  /** Whether this side gives the connection up: it is closed over there and that can be seen, or silent for too long. */
+  #losesOther(node: Node, other: Node, side: Side, limitMs: number): boolean {
+    if (this.#isSilent(node, other)) {
+      side.silentSince ??= this.#clock.now;
+      return this.#clock.now >= side.silentSince + limitMs;
+    }
+    side.silentSince = undefined;
+    return !side.link.open;
+  }
+
+  /** A leader hears only answers to what it sends; a learner hears its leader, whether or not it answers. */
+  #isSilent(node: Node, other: Node): boolean {
+    if (node.fle?.peerState === "LEADING") return this.#apart(node, other);
+    return other.paused || !this.#carries(other.index, node.index);
+  }
+
+  /** The server that it has decided on is there, but does not listen as its leader. */
+  #isRefused(node: Node): boolean {
+    const leader = this.#chosen(node);
+    return leader !== undefined && !this.#apart(node, leader);
+  }
+
+  #chosen(node: Node): Node | undefined {
+    return this.#bySid.get(node.fle?.current.vote.leader ?? -1);
+  }
+
+  #tryAttach(node: Node): boolean {
+    const leadership = this.#leaderships.get(node);
+    if (!leadership || leadership.leader || node.paused || node.fle?.peerState === "LEADING") return false;
+    const leader = this.#chosen(node);
+    if (leader?.fle?.peerState !== "LEADING" || this.#apart(node, leader)) return false;
+    if (!this.#leaderships.has(leader)) return false;
+    this.#serving.introduce(this.#attach(node, leader));
+    return true;
+  }
+
+  #attach(node: Node, leader: Node): Link {
+    const { learners } = this.#leadershipOf(leader);
+    const old = learners.get(node);
+    if (old) this.#drop(leader, node, old);
+    const link = this.#links.open(leader, node);
+    this.#links.hold(link, leader, this.#heldFrom);
+    this.#leadershipOf(node).leader = { link, silentSince: undefined, heardAt: this.#clock.now };
+    learners.set(node, { link, silentSince: undefined });
+    return link;
+  }
+
+  /** Where elections are followed to the decisions only, a leader leads when a quorum has connected to it. */
+  #tryToServe(node: Node): boolean {
+    const leadership = this.#leaderships.get(node);
+    if (this.#establishes || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")
+      return false;
+    if (!this.#isQuorum(node, this.#heard(node, leadership))) return false;
+    leadership.established = true;
+    leadership.since = this.#clock.now;
+    return true;
+  }
+}

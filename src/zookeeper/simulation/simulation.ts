@@ -1,0 +1,379 @@
+import { InputError } from "../../errors/input-error.ts";
+import type { Action, Cluster, Moment, Step } from "../../scenario/model/cluster.ts";
+import { actionJson } from "../../scenario/normalize/serialize.ts";
+import { Links } from "../../simulation/links.ts";
+import { WaitForecast } from "../../simulation/wait-forecast.ts";
+import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
+import { epochOf } from "../../zxid.ts";
+import type { Notification } from "../election/notification.ts";
+import { QuorumVerifier } from "../election/quorum.ts";
+import { initialServer } from "../election/server-state.ts";
+import { type History, load } from "../zab/history.ts";
+import { lastOf } from "../zab/log.ts";
+import { Ensemble } from "./ensemble.ts";
+import { emptyHistory, historiesOf } from "./histories.ts";
+import { Recurrence } from "./livelock-detector.ts";
+import { Network } from "./network.ts";
+import { boot, type Node, newNode, reportedVote } from "./node.ts";
+import { type Clock, Processes } from "./processes.ts";
+import { Reporter } from "./trace-reporter.ts";
+
+/** A step is looked at for what comes again once servers have given up so often, on average. */
+const patience = 1;
+
+/** A cluster under a virtual clock: its servers, the network between them, and what the steps do to both. */
+export class Simulation {
+  readonly #cluster: Cluster;
+  readonly #nodes: readonly Node[];
+  readonly #bySid: ReadonlyMap<number, Node>;
+  readonly #network: Network;
+  readonly #ensemble: Ensemble;
+  readonly #report: Reporter | undefined;
+  readonly #clock: Clock = { now: 0 };
+  readonly #processes: Processes;
+  #ensembleStirred = false;
+  /** Whether the server that the next step fails in the middle of this one has come that far. */
+  #isOver = false;
+  /** How often in this step somebody has given up whom it had chosen. */
+  #givenUp = 0;
+  /** Servers that have been turned away by a leader which serves in too low an epoch. */
+  readonly #resting = new Set<Node>();
+
+  constructor(cluster: Cluster, emit?: (event: TraceEvent) => void) {
+    this.#cluster = cluster;
+    const participants = cluster.servers
+      .filter((server) => server.role === "participant")
+      .map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
+    const verifier = new QuorumVerifier(participants);
+    const histories = historiesOf(cluster);
+    this.#nodes = cluster.servers.map((server, index) => {
+      return newNode(index, server, histories.get(server.sid) as History, verifier, cluster.timing);
+    });
+    this.#bySid = new Map(this.#nodes.map((node) => [node.sid, node]));
+    const voters = this.#nodes.filter((node) => node.voter !== undefined).map((node) => node.index);
+    const sids = this.#nodes.map(({ sid }) => sid);
+    this.#network = new Network(sids, voters, cluster.network, Links.of(cluster));
+    this.#report = emit && new Reporter(emit);
+    this.#processes = new Processes(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
+      this.#ensemble.decided(node);
+      this.#ensembleStirred = true;
+    });
+    const carries = (from: number, to: number) => this.#network.carries(from, to);
+    this.#ensemble = new Ensemble(this.#nodes, verifier, cluster, this.#clock, carries, this.#report, {
+      look: (node, reason) => this.#look(node, reason),
+      stops: (node) => {
+        this.#processes.pause(node);
+        this.#isOver = true;
+      },
+      serves: (node, epoch) => this.#processes.establish(node, epoch),
+    });
+    if (cluster.leader !== null) this.#putInOffice(cluster.leader);
+  }
+
+  /** Runs one step: what it does, then until the cluster settles or for the time the step allows. */
+  run(step: Step, index: number): void {
+    const { action, forMs } = step;
+    this.#report?.event({ type: "step", t: this.#clock.now, index, action: actionJson(this.#asItIs(step)) });
+    this.#isOver = false;
+    const begin = this.#clock.now;
+    const next = this.#cluster.steps[index + 1]?.action;
+    this.#doom(next, next?.kind === "fail" ? next.at : undefined);
+    this.#processes.beginStep(action.kind !== "write" && action.kind !== "wait");
+    this.#ensembleStirred = true;
+    this.#givenUp = 0;
+    this.#wake(action.kind === "pause" || action.kind === "fail" ? action.sids : []);
+    this.#begin(action);
+    this.#instant();
+    if (action.kind === "wait") this.#advance(index, begin, action.ms);
+    if (forMs !== undefined) this.#advance(index, begin, forMs);
+    else this.#settle();
+    this.#doom(next, undefined);
+  }
+
+  /** A failure in the middle of the step before, if that has come so far. */
+  #asItIs(step: Step): Step {
+    const { action } = step;
+    if (action.kind !== "fail" || this.#isOver) return step;
+    return { ...step, action: { kind: "fail", sids: action.sids } };
+  }
+
+  /** Whom the next step fails comes only so far in this one. */
+  #doom(next: Action | undefined, at: Moment | undefined): void {
+    if (next?.kind !== "fail") return;
+    for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
+  }
+
+  /** What everything came to. */
+  result(): ResultEvent {
+    const leader = this.#ensemble.leader()?.sid ?? null;
+    const { expect } = this.#cluster;
+    const electionEpoch = this.#lastElection(leader);
+    return {
+      type: "result",
+      leader,
+      electionEpoch,
+      rounds: this.#processes.highestRound(electionEpoch),
+      notifications: this.#processes.notifications,
+      t: this.#clock.now,
+      ...(expect && { expect: expect.leader === leader ? "met" : "failed" }),
+      servers: this.#nodes.map((node) => {
+        const { vote, electionEpoch } = reportedVote(node);
+        const state = node.fle?.peerState ?? "DOWN";
+        return { sid: node.sid, state, ...vote, electionEpoch, ...diskOf(node) };
+      }),
+    };
+  }
+
+  #lastElection(leader: number | null): number {
+    if (leader !== null) return this.#bySid.get(leader)?.decided?.electionEpoch ?? 0;
+    return Math.max(0, ...this.#nodes.map((node) => node.fle?.logicalClock ?? 0));
+  }
+
+  #putInOffice(sid: number): void {
+    const late = new Set(this.#cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
+    const leader = this.#node(sid);
+    const up = this.#nodes.filter((node) => !late.has(node.sid));
+    for (const node of up) {
+      const vote = { leader: sid, zxid: leader.history.zxid, peerEpoch: leader.history.currentEpoch };
+      const current = { vote, electionEpoch: node.startClock, round: 1 };
+      node.fle = initialServer(node.self, current);
+      node.decided = current;
+      // It has been running for some time: it goes on in the file that it logs to, if that is not full.
+      const { log, snapshot } = node.history;
+      node.history = { ...node.history, beginsFile: lastOf(log) <= snapshot };
+      this.#network.open(node.index);
+    }
+    this.#ensemble.install(
+      leader,
+      up.filter((node) => node !== leader),
+      this.#cluster.committed,
+    );
+  }
+
+  #node(sid: number): Node {
+    const node = this.#bySid.get(sid);
+    if (!node) throw new Error(`no server ${sid}`);
+    return node;
+  }
+
+  /** What the step before held back goes on, but for what this step takes away. */
+  #begin(action: Action): void {
+    if (action.kind !== "write") {
+      this.#act(action);
+      this.#ensemble.release();
+      return;
+    }
+    this.#ensemble.release();
+    this.#instant();
+    this.#act(action);
+    // A leader whose epoch is full gives up.
+    this.#ensembleStirred = true;
+  }
+
+  #act(action: Action): void {
+    const network = this.#network;
+    switch (action.kind) {
+      case "start":
+      case "restart":
+        for (const sid of action.sids) this.#start(this.#node(sid), action.kind);
+        break;
+      case "fail":
+        for (const node of this.#running(action.sids)) this.#crash(node);
+        break;
+      case "wipe":
+        for (const sid of action.sids) this.#wipe(this.#node(sid));
+        break;
+      case "pause":
+        for (const node of this.#running(action.sids)) this.#processes.pause(node);
+        break;
+      case "resume":
+        for (const node of this.#running(action.sids)) this.#processes.resume(node);
+        break;
+      case "partition":
+        network.partition(action.groups.map((group) => new Set(group.map((sid) => this.#node(sid).index))));
+        break;
+      case "cut":
+        network.cut(action.links);
+        break;
+      case "heal":
+        network.heal();
+        break;
+      case "write":
+        this.#ensemble.write(action.count, action.reach);
+        break;
+      case "wait":
+      // No command is ZooKeeper's.
+      case "command":
+        break;
+    }
+  }
+
+  /** A server that was to start may not have been able to. */
+  #running(sids: readonly number[]): Node[] {
+    return sids.map((sid) => this.#node(sid)).filter(({ fle }) => fle !== null);
+  }
+
+  #start(node: Node, reason: "start" | "restart"): void {
+    // A command that ZooKeeper does not know was to take it down.
+    if (node.fle) this.#crash(node);
+    const { zxid, currentEpoch } = node.history;
+    if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
+      // QuorumPeer.loadDataBase: "The current epoch, 1, is older than the last zxid, …", and the process ends.
+      this.#report?.state(this.#clock.now, node, node.startClock, "DOWN", "epoch-behind", zxid);
+      return;
+    }
+    boot(node);
+    this.#network.open(node.index);
+    this.#look(node, reason);
+  }
+
+  #crash(node: Node): void {
+    this.#ensemble.left(node);
+    this.#processes.crash(node);
+    node.history = load(node.history, this.#cluster.commitLogCount);
+  }
+
+  #wipe(node: Node): void {
+    // A command that ZooKeeper does not know was to take it down.
+    if (node.fle) this.#crash(node);
+    node.history = emptyHistory(this.#cluster.commitLogCount);
+    node.decided = null;
+    node.startClock = 0;
+  }
+
+  #look(node: Node, reason: StateReason): void {
+    if (reason !== "start" && reason !== "restart") this.#givenUp++;
+    const isFutile = reason === "leader-behind" && this.#serves(node.learner?.leader);
+    this.#ensemble.left(node);
+    this.#ensembleStirred = true;
+    this.#processes.look(node, reason);
+    if (isFutile) this.#rest(node);
+    else this.#wake([]);
+  }
+
+  #serves(sid: number | undefined): boolean {
+    return sid !== undefined && this.#node(sid).leader?.stage === "broadcast";
+  }
+
+  /**
+   * A server that has accepted a higher epoch than that of the leader finds it, and leaves it, for ever. When
+   * that is all that happens nothing happens any more: it rests until the next step, or until somebody else looks.
+   */
+  #rest(node: Node): void {
+    this.#resting.add(node);
+    this.#processes.pause(node);
+  }
+
+  #wake(butNot: readonly number[]): void {
+    for (const node of this.#resting) {
+      if (node.paused && !butNot.includes(node.sid)) this.#processes.resume(node);
+    }
+    this.#resting.clear();
+  }
+
+  /** Handles all that is due now and all that follows from it without time passing; then tells the tallies. */
+  #instant(): void {
+    const onSend =
+      this.#report &&
+      ((to: number, notification: Notification, lost: boolean) =>
+        this.#report?.send(this.#clock.now, this.#nodes[to]?.sid ?? -1, notification, lost));
+    let again = true;
+    while (again) {
+      if (this.#network.nextArrival() <= this.#clock.now) this.#processes.arrive();
+      this.#processes.expire();
+      if (this.#network.hasUnsent) this.#network.flush(this.#clock.now, onSend);
+      this.#processes.loop();
+      if (this.#ensemble.nextArrival() <= this.#clock.now) {
+        this.#ensemble.deliver();
+        this.#ensembleStirred = true;
+      }
+      this.#stirEnsemble();
+      again = this.#network.hasUnsent || this.#processes.hasOwnMail || this.#nextArrival() <= this.#clock.now;
+    }
+    this.#ensemble.tell();
+    if (this.#report) for (const node of this.#nodes) this.#report.tally(this.#clock.now, node);
+  }
+
+  #stirEnsemble(): void {
+    const { now } = this.#clock;
+    if (!this.#ensembleStirred && this.#ensemble.nextDeadline() > now && this.#ensemble.nextAckLimit() > now) return;
+    this.#ensembleStirred = false;
+    this.#ensemble.update();
+  }
+
+  #nextArrival(): number {
+    return Math.min(this.#network.nextArrival(), this.#ensemble.nextArrival());
+  }
+
+  #nextTime(): number {
+    const limit = Math.min(this.#ensemble.nextDeadline(), this.#ensemble.nextAckLimit());
+    return Math.min(this.#nextArrival(), limit, this.#processes.nextTimeout());
+  }
+
+  /**
+   * Advances the clock to `ms` after the beginning of the step with this index.
+   *
+   * @throws InputError as soon as it is clear that the wait exceeds the limit on events
+   */
+  #advance(index: number, begin: number, ms: number): void {
+    const until = begin + ms;
+    const processes = this.#processes;
+    const { tickTime, initLimit, syncLimit, maxNotificationInterval } = this.#cluster.timing;
+    const quietMs = 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
+    const forecast = new WaitForecast(this.#clock.now, until, quietMs, processes.maxInputs);
+    for (let next = this.#nextTime(); next <= until && !this.#isOver; next = this.#nextTime()) {
+      this.#clock.now = next;
+      this.#instant();
+      if (forecast.exceedsLimit(next, processes.inputs, processes.lastNews)) {
+        throw new InputError([{ fault: ["waitTooLong", index + 1, ms, processes.maxInputs] }]);
+      }
+    }
+    if (this.#isOver) return;
+    this.#clock.now = Math.max(this.#clock.now, until);
+  }
+
+  /** Lets virtual time pass until nothing but doubling waits is left, or the same comes again and again. */
+  #settle(): void {
+    let recurrence: Recurrence | undefined;
+    let repeats: number | undefined;
+    let givenUp = this.#givenUp;
+    while (!this.#isOver && repeats === undefined && !this.#settled()) {
+      this.#clock.now = this.#nextTime();
+      this.#instant();
+      if (this.#givenUp === givenUp) continue;
+      givenUp = this.#givenUp;
+      // Who is short of a leader looks for one once, or a few times: of that nothing is kept.
+      if (givenUp <= patience * this.#nodes.length) continue;
+      recurrence ??= this.#recurrence();
+      repeats = recurrence.look(this.#clock.now);
+    }
+    if (this.#isOver) return;
+    const leader = this.#ensemble.leader()?.sid ?? null;
+    this.#report?.event({ type: "settled", t: this.#clock.now, leader, ...(repeats !== undefined && { repeats }) });
+  }
+
+  #recurrence(): Recurrence {
+    const { latency, loss, slow = [] } = this.#cluster.network;
+    const isDrawn = [{ latency, loss }, ...slow].some(
+      (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
+    );
+    const { tickTime, initLimit, syncLimit } = this.#cluster.timing;
+    const longestMs = tickTime * Math.max(initLimit, syncLimit);
+    const carries = (from: Node, to: Node) => this.#network.carries(from.index, to.index);
+    return new Recurrence(
+      this.#nodes,
+      (a, b) => carries(a, b) || carries(b, a),
+      (node) => this.#ensemble.patienceOf(node),
+      isDrawn ? 2 * longestMs : undefined,
+    );
+  }
+
+  #settled(): boolean {
+    if (this.#nextArrival() < Number.POSITIVE_INFINITY) return false;
+    return this.#ensemble.nextDeadline() === Number.POSITIVE_INFINITY && this.#processes.settled();
+  }
+}
+
+function diskOf({ history: { currentEpoch, acceptedEpoch, zxid } }: Node) {
+  return { currentEpoch, acceptedEpoch, lastZxid: zxid };
+}

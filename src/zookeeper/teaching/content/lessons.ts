@@ -1,0 +1,116 @@
+/** The lessons: which election each shows, and which others it asks about. The words are in `lessons.ts` of each language. */
+import type { ScenarioFlags } from "../../../scenario/flags/parse-flags.ts";
+import type { Mistake, Question } from "../questions/question.ts";
+import type { MythId } from "./myths.ts";
+
+/** Questions about an election, of these kinds; or which of two statements is right. */
+export type Ask =
+  | {
+      readonly election: string | ScenarioFlags;
+      readonly kinds: readonly Question["kind"][];
+      /** Only questions in which somebody can make it. */
+      readonly mistake?: Mistake;
+    }
+  | { readonly myth: MythId };
+
+interface Lesson {
+  /** The built-in scenario that is shown. */
+  readonly shows: string;
+  /** What to type to see more of it. */
+  readonly more: string;
+  readonly asks: readonly Ask[];
+}
+
+/** S2 leads and fails; S3 has the newest write of those that are left, and not the largest id. */
+const leaderFails: ScenarioFlags = {
+  ...{ servers: "5", zxid: "7,9,9,8,8", epoch: "1", leader: "2" },
+  steps: [{ flag: "fail", text: "2" }],
+};
+
+/** In their order. */
+export const lessons = {
+  majority: {
+    shows: "no-quorum",
+    more: "zk-elect simulate partition",
+    asks: [
+      { election: "four-servers", kinds: ["needed"] },
+      { election: { servers: "3", steps: [{ flag: "start", text: "1" }] }, kinds: ["leader"] },
+    ],
+  },
+  vote: {
+    shows: "five-server-zxid-wins",
+    more: "zk-elect explain five-server-zxid-wins --why-not 5",
+    asks: [
+      { election: "three-server-same-zxid", kinds: ["vote"] },
+      { election: "three-server-leader-fails", kinds: ["vote"] },
+    ],
+  },
+  rounds: {
+    shows: "five-server-restart",
+    more: "zk-elect simulate --play",
+    asks: [{ election: leaderFails, kinds: ["leader", "vote", "needed"] }],
+  },
+  start: {
+    shows: "five-server-cold-start",
+    more: "zk-elect explain five-server-cold-start",
+    asks: [
+      { election: "three-server-first-pair", kinds: ["leader"] },
+      { election: "late-joiner", kinds: ["leader"], mistake: "takeover" },
+    ],
+  },
+  epoch: {
+    shows: "old-epoch-loses",
+    more: "zk-elect rules epoch",
+    asks: [
+      { election: "epoch-beats-zxid", kinds: ["leader"] },
+      { election: "higher-clock-loses", kinds: ["leader", "clock"] },
+    ],
+  },
+  wait: {
+    shows: "better-vote-in-time",
+    more: "zk-elect simulate late-vote",
+    asks: [{ election: "five-server-restart", kinds: ["decision"] }, { myth: "majority-ends-it" }],
+  },
+  return: {
+    shows: "deposed-leader",
+    more: "zk-elect simulate deposed-leader-late",
+    asks: [{ election: "late-joiner", kinds: ["data"] }, { myth: "every-failure-elects" }],
+  },
+  serving: {
+    shows: "far-behind",
+    more: "zk-elect simulate far-behind --phases",
+    asks: [{ election: "five-server-restart", kinds: ["epoch", "data"] }],
+  },
+  writes: {
+    shows: "leader-fails-before-commit",
+    more: "zk-elect explain leader-fails-before-commit",
+    asks: [{ election: "leader-fails-while-committing", kinds: ["last-write"] }, { myth: "minority-writes-go" }],
+  },
+  pause: {
+    shows: "paused-leader",
+    more: "zk-elect explain paused-leader",
+    asks: [{ election: "partition", kinds: ["leader"] }, { myth: "last-one-goes-on" }],
+  },
+  java: {
+    shows: "five-server-restart",
+    more: "zk-elect rules --source",
+    asks: [{ myth: "held-vote-stays" }, { myth: "result-is-sent" }, { myth: "read-only" }],
+  },
+  others: {
+    shows: "raft-leader-fails",
+    more: "zk-elect compare five-server-restart",
+    asks: [{ myth: "only-candidates" }, { myth: "kafka-no-split-brain" }, { myth: "offline-preferred" }],
+  },
+  logs: {
+    shows: "five-server-restart",
+    more: "zk-elect help diagnose",
+    asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }],
+  },
+} as const satisfies Record<string, Lesson>;
+
+export type LessonId = keyof typeof lessons;
+export const lessonIds = Object.keys(lessons) as readonly LessonId[];
+
+export function lessonCalled(id: LessonId): Lesson {
+  return lessons[id];
+}

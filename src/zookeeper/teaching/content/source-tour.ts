@@ -1,0 +1,137 @@
+/**
+ * The way through ZooKeeper's source from its start to the end of an election, in the order in which it runs. The words are in `source.ts`
+ * of each language; a test holds the names against those of the real classes.
+ */
+import type { Branch } from "../../explain/java-branches.ts";
+
+interface Step {
+  /** As it is printed. */
+  readonly name: string;
+  /** Classes and members that it speaks of, beside its name, for those who look them up. */
+  readonly java: readonly string[];
+}
+
+const steps = {
+  // QuorumPeerMain
+  main: { name: "main", java: ["QuorumPeerMain.main"] },
+  initializeAndRun: {
+    name: "initializeAndRun",
+    java: ["QuorumPeerMain.initializeAndRun", "QuorumPeerConfig.parse", "QuorumPeerConfig.isDistributed"],
+  },
+  runFromConfig: {
+    name: "runFromConfig",
+    java: ["QuorumPeerMain.runFromConfig", "QuorumPeerMain.quorumPeer", "QuorumPeer.start"],
+  },
+  // QuorumPeer.start
+  loadDataBase: { name: "loadDataBase", java: ["QuorumPeer.loadDataBase", "ZKDatabase.loadDataBase"] },
+  startServerCnxnFactory: {
+    name: "startServerCnxnFactory",
+    java: ["QuorumPeer.startServerCnxnFactory", "QuorumPeer.cnxnFactory", "ServerCnxnFactory.start"],
+  },
+  adminServer: { name: "adminServer.start", java: ["QuorumPeer.adminServer", "AdminServer.start"] },
+  startLeaderElection: {
+    name: "startLeaderElection",
+    java: ["QuorumPeer.startLeaderElection", "QuorumPeer.currentVote"],
+  },
+  createElectionAlgorithm: {
+    name: "createElectionAlgorithm",
+    java: [
+      ...["QuorumPeer.createElectionAlgorithm", "QuorumPeer.electionAlg", "QuorumCnxManager.Listener"],
+      ...["FastLeaderElection.start", "FastLeaderElection.Messenger.start"],
+    ],
+  },
+  superStart: { name: "super.start", java: ["QuorumPeer.run"] },
+  // QuorumPeer.run
+  looking: {
+    name: "LOOKING",
+    java: [
+      ...["QuorumPeer.makeLEStrategy", "QuorumPeer.setCurrentVote", "FastLeaderElection.lookForLeader"],
+      ...["ReadOnlyZooKeeperServer.startup"],
+    ],
+  },
+  following: {
+    name: "FOLLOWING",
+    java: ["QuorumPeer.makeFollower", "Follower.followLeader", "QuorumPeer.setFollower"],
+  },
+  leading: {
+    name: "LEADING",
+    java: ["QuorumPeer.makeLeader", "Leader.lead", "QuorumPeer.setLeader", "LeaderZooKeeperServer"],
+  },
+  observing: {
+    name: "OBSERVING",
+    java: ["QuorumPeer.makeObserver", "Observer.observeLeader", "QuorumPeer.setObserver"],
+  },
+} as const satisfies Record<string, Step>;
+
+export type StepId = keyof typeof steps;
+
+/** The branches of lookForLeader: where they begin in version 3.8.0, and what they call. */
+export const branchSteps: Record<Branch, { readonly line: number; readonly java: readonly string[] }> = {
+  begin: {
+    line: 942,
+    java: [
+      "FastLeaderElection.logicalclock",
+      "FastLeaderElection.updateProposal",
+      "FastLeaderElection.sendNotifications",
+    ],
+  },
+  timeout: { line: 969, java: ["QuorumCnxManager.haveDelivered", "QuorumCnxManager.connectAll"] },
+  invalid: { line: 998, java: ["FastLeaderElection.validVoter"] },
+  newer: { line: 1014, java: ["FastLeaderElection.totalOrderPredicate"] },
+  older: { line: 1023, java: ["FastLeaderElection.Messenger.WorkerReceiver.run"] },
+  better: { line: 1029, java: ["FastLeaderElection.totalOrderPredicate", "FastLeaderElection.updateProposal"] },
+  count: { line: 1042, java: ["FastLeaderElection.getVoteTracker"] },
+  wait: { line: 1046, java: ["SyncedLearnerTracker.hasAllQuorums", "FastLeaderElection.finalizeWait"] },
+  decide: { line: 1060, java: ["FastLeaderElection.setPeerState", "FastLeaderElection.leaveInstance"] },
+  report: {
+    line: 1097,
+    java: [
+      ...["FastLeaderElection.receivedFollowingNotification", "FastLeaderElection.receivedLeadingNotification"],
+      ...["FastLeaderElection.checkLeader"],
+    ],
+  },
+};
+
+/** The methods in which the steps stand. */
+export const walk: readonly { readonly method: string; readonly steps: readonly StepId[] }[] = [
+  { method: "QuorumPeerMain", steps: ["main", "initializeAndRun", "runFromConfig"] },
+  {
+    method: "QuorumPeer.start",
+    steps: [
+      ...(["loadDataBase", "startServerCnxnFactory", "adminServer", "startLeaderElection"] as const),
+      ...(["createElectionAlgorithm", "superStart"] as const),
+    ],
+  },
+  { method: "QuorumPeer.run", steps: ["looking", "following", "leading", "observing"] },
+];
+
+export function stepOf(id: StepId): Step {
+  return steps[id];
+}
+
+/** Every name of the source that the walk speaks of. */
+export const walkedNames: readonly string[] = [
+  ...Object.values(steps).flatMap(({ java }) => [...java]),
+  ...Object.values(branchSteps).flatMap(({ java }) => [...java]),
+];
+
+/** A place of the walk: a step before the loop of lookForLeader, one of its branches, or all of them. */
+export type Place = { readonly step: StepId } | { readonly branch: Branch } | "loop";
+
+/** Where a class or a member is spoken of, by its own name or with its class before it. */
+export function walkedAt(name: string): Place | undefined {
+  const asked = name.replace(/\(\)$/, "").toLowerCase();
+  if (asked.endsWith("lookforleader")) return "loop";
+  const fits = (java: readonly string[]) =>
+    java.some((one) => one.toLowerCase() === asked || one.toLowerCase().endsWith(`.${asked}`));
+  const isOwn = (one: string) => one.toLowerCase() === asked;
+  const ids = Object.keys(steps) as StepId[];
+  const step = ids.find((id) => isOwn(stepOf(id).name)) ?? ids.find((id) => fits(stepOf(id).java));
+  if (step) return { step };
+  const isClass = ({ java }: { readonly java: readonly string[] }) =>
+    java.some((one) => one.toLowerCase().startsWith(`${asked}.`));
+  const branch = (Object.keys(branchSteps) as Branch[]).find((one) => fits(branchSteps[one].java));
+  if (branch) return { branch };
+  const ofClass = ids.find((id) => isClass(stepOf(id)));
+  return ofClass && { step: ofClass };
+}

@@ -1,0 +1,112 @@
+/**
+ * Other systems that elect. The name of one in a question decides: its other words mean what they mean there, and
+ * nothing of ZooKeeper's own answers it.
+ */
+import type { AskedTexts } from "../../locales/en/faq.ts";
+import type { TermId } from "../content/terms.ts";
+import type { Card, QuestionId } from "./answers.ts";
+import { dictionaryOf, type Entry, wordsIn } from "./tokenize.ts";
+
+export interface OtherSystem {
+  readonly names: readonly string[];
+  /** How it elects: what answers where none of its terms is named. */
+  readonly elects: readonly TermId[];
+  /** What tells it from ZooKeeper. */
+  readonly differs?: QuestionId;
+  /** Its terms, each with what else means it there. */
+  readonly terms: Partial<Record<TermId, readonly string[]>>;
+}
+
+const systems: readonly OtherSystem[] = [
+  {
+    names: ["kafka"],
+    elects: ["controller", "ISR"],
+    terms: {
+      controller: ["epoch", "split brain", "broker", "master", "脑裂", "腦裂"],
+      ISR: ["partition", "partition leader", "replica", "分区", "分區", "副本"],
+      PartitionLeaderSelector: ["selector"],
+    },
+  },
+  {
+    names: ["kraft", "kafka raft", "kafka without zookeeper"],
+    elects: ["KRaft"],
+    differs: "zab-raft",
+    terms: { KRaft: ["controller", "quorum", "mode", "kafka", "控制器"], ISR: ["partition", "分区", "分區"] },
+  },
+  {
+    names: ["raft", "etcd", "consul"],
+    elects: ["candidate"],
+    differs: "zab-raft",
+    terms: { candidate: ["term", "log", "任期", "日志", "日誌"], "pre-vote": [] },
+  },
+  {
+    names: ["elasticsearch", "elastic search", "es"],
+    elects: ["zen-discovery"],
+    terms: {
+      "zen-discovery": ["master"],
+      minimum_master_nodes: ["quorum", "split brain", "脑裂", "腦裂", "过半", "過半"],
+    },
+  },
+  { names: ["curator"], elects: ["LeaderLatch", "LeaderSelector"], terms: { LeaderLatch: [], LeaderSelector: [] } },
+];
+
+/** What a question may speak of besides, since its terms answer that, too: not how long it takes, nor what becomes of data. */
+const answered: readonly (keyof AskedTexts | TermId)[] = [
+  ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
+  ...(["elects", "joins", "fails", "handles", "prevents"] as const),
+  ...(["election", "server", "ensemble", "leader", "follower", "role", "vote", "majority", "split-brain"] as const),
+];
+
+/** Systems of which nothing is told here: what is so of ZooKeeper would answer wrongly. */
+const untold =
+  /\b(?:redis|sentinel|nacos|eureka|hbase|hadoop|hdfs|namenode|yarn|spark|flink|storm|solr|mongo(?:db)?|mysql|mariadb|galera|postgres(?:ql)?|patroni|cassandra|rocketmq|rabbitmq|activemq|pulsar|nats|dubbo|kubernetes|k8s|vault|nomad|cockroach(?:db)?|tidb|tikv|clickhouse|doris|chubby|ceph|akka|hazelcast|ignite|bookkeeper)\b/i;
+
+/** Whether a phrase is about a system of which nothing is told here. */
+export function isUntold(phrase: string): boolean {
+  return untold.test(phrase);
+}
+
+/** Whether it is the name of another system, and nothing else. */
+export function isOtherSystem(name: string): boolean {
+  return systems.some(({ names }) => names.includes(name.trim().toLowerCase()));
+}
+
+/** The systems that a phrase names. */
+export function systemsIn(phrase: string): readonly OtherSystem[] {
+  const names = systems.flatMap((system) => system.names.map((name) => [name, system.elects.join()] as const));
+  const named = wordsIn(phrase, dictionaryOf(names, [])).flatMap(({ means }) => [...means]);
+  return systems.filter(({ elects }) => named.includes(elects.join()));
+}
+
+/**
+ * What answers a question about other systems; undefined where nothing does.
+ *
+ * @param termNames what each term is called
+ * @param others all other words that are known
+ */
+export function answerAbout(
+  asked: readonly OtherSystem[],
+  phrase: string,
+  termNames: readonly Entry[],
+  others: readonly Entry[],
+): Card | undefined {
+  const terms = Object.assign({}, ...asked.map((system) => system.terms)) as OtherSystem["terms"];
+  const own: Entry[] = [
+    ...asked.flatMap(({ names }) => names.map((name) => [name, "filler"] as const)),
+    ...["zookeeper", "zk", "zab", "paxos"].map((name) => [name, "Zab"] as const),
+    ...termNames.filter(([, id]) => Object.hasOwn(terms, id)),
+    ...Object.entries(terms).flatMap(([id, words = []]) => words.map((word) => [word, id] as const)),
+  ];
+  const words = wordsIn(phrase, dictionaryOf(own, others));
+  const means = (ids: readonly string[]) => words.filter((word) => ids.some((id) => word.means.has(id)));
+  const ids = Object.keys(terms);
+  const versions = words.filter(({ text }) => /^\d/.test(text));
+  if (new Set([...means([...answered, ...ids, "Zab"]), ...versions]).size < words.length) return undefined;
+  const named = ids.filter((id) => means([id]).length > 0);
+  const isCompared = means(["Zab"]).length > 0 && means(["differ", "and"]).length > 0;
+  const question = isCompared ? asked.find(({ differs }) => differs !== undefined)?.differs : undefined;
+  return {
+    terms: [...(isCompared ? ["Zab"] : []), ...(named.length > 0 ? named : asked.flatMap(({ elects }) => elects))],
+    ...(question && { question }),
+  };
+}

@@ -1,0 +1,111 @@
+/** Questions with counts of servers, and what follows from the counts: "how many of 7 may fail", 「3台挂了2台还能用吗」. */
+
+import type { Counts } from "../../locales/en/quorum-answers.ts";
+
+const numerals: readonly (readonly string[])[] = [
+  ...[
+    ["one", "一"],
+    ["two", "二", "两", "兩"],
+    ["three", "三"],
+    ["four", "四"],
+    ["five", "五"],
+    ["six", "六"],
+  ],
+  ...[
+    ["seven", "七"],
+    ["eight", "八"],
+    ["nine", "九"],
+    ["ten", "十"],
+    ["eleven", "十一"],
+  ],
+];
+
+const measure = String.raw`\s*(?:台|臺|个|個)?(?:的)?`;
+const noun = `(?:[- ]*(?:zookeeper|zk|voting|more|other|of them|of the))?[- ]*(?:servers?|nodes?|machines?|members?|instances?|hosts?|peers?|voters?|服务器|伺服器|节点|節點|机器|機器|实例|執行個體)`;
+/** "5 servers", "5-node", 「5 台」 */
+const counted = new RegExp(String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`);
+const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
+/** What fails may be counted behind the word: 「3 台挂了 2 台」. */
+const failure =
+  `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
+  String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;
+/** Behind a number that counts what fails. One without a noun, and with a verb for one, is the id of a server: "3 is down". */
+const fails = new RegExp(
+  String.raw`^${outOf}(?:(?:${measure}${noun}|\s*[台臺])\s*(?:is|are|has|have|were|go|goes|both|all|都|同时|同時|已经|已經)?\s*${failure}` +
+    String.raw`|\s+(?:(?:are|have|go|both|all)\s+(?:down|failed|crashed|dead|offline|lost)|(?:fail|crash|die|failed|crashed|died|down|failures|crashes)\b|failure\b))`,
+);
+/** Before a number that counts what fails. */
+const failing =
+  /(?:\b(?:los(?:e|es|ing|t)|loss of|tolerat(?:e|es|ing)|surviv(?:e|es|ing)|withstand|handle|kill|stop|without)(?: up to| the (?:loss|failure|crash) of| any)?|(?:容忍|容许|容許|允许|允許|承受|宕|挂|掛|坏|壞|故障|停|死|失去)(?:机|機|掉|了|其中|任意)*)\s*$/;
+const isLatin = /[a-z]\s*$/;
+const left = new RegExp(
+  String.raw`^${outOf}${measure}(?:${noun})?\s*(?:is|are|还|還)?\s*(?:still )?(?:left|alive|up\b|running|remain|online|available|healthy|存活|在线|在線|活着|正常)`,
+);
+const leaving = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
+/** "of 7", "a cluster of 5" */
+const ofAll =
+  /(?:\b(?:of|than)(?: (?:a|the|my|our|all))?|(?:节点|節點|服务器|伺服器|机器|機器)?(?:数|數|数量|數量)[是为為]?)\s*$/;
+/** The number of one server, or a part of a name, a version or a formula. */
+const named = /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
+/** A part of a version, a formula or an address. */
+const goesOn = /^(?:[a-z+*/]|[.:]\d)/;
+
+/** Servers without a vote, or with more than one: the counts do not say how many votes there are. */
+const isUneven = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
+const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾|多少|需要|至少/;
+
+/** More servers than anybody has. */
+const most = 1000;
+
+/** What follows from the counts of servers in a question: for each number of servers one; nothing where none is counted. */
+export function countsIn(question: string): readonly Counts[] {
+  const text = inDigits(question.toLowerCase());
+  if (isUneven.test(text)) return [];
+  const found = { all: new Set<number>(), failed: new Set<number>(), left: new Set<number>() };
+  for (const { 0: digits, index } of text.matchAll(/\d+/g)) {
+    const kind = kindOf(text.slice(0, index), text.slice(index + digits.length));
+    if (kind && Number(digits) <= most) found[kind].add(Number(digits));
+  }
+  return [...countsOf(found, asksHowMany.test(text))];
+}
+
+function kindOf(before: string, after: string): "all" | "failed" | "left" | undefined {
+  if (named.test(before) || goesOn.test(after)) return undefined;
+  if (failing.test(before) && (isLatin.test(before) || counted.test(after))) return "failed";
+  if (ofAll.test(before)) return "all";
+  if (fails.test(after)) return "failed";
+  if (leaving.test(before) || left.test(after)) return "left";
+  return counted.test(after) ? "all" : undefined;
+}
+
+function* countsOf(
+  { all, failed, left }: Readonly<Record<"all" | "failed" | "left", ReadonlySet<number>>>,
+  isHowMany: boolean,
+): Generator<Counts> {
+  const [lost, others] = [[...failed][0], [...left][0]];
+  if (all.size === 0 && lost !== undefined && isHowMany && lost > 0) {
+    yield { ...needsOf(2 * lost + 1), isSought: true };
+  }
+  for (const servers of [...all].filter((count) => count > 0)) {
+    const gone = lost ?? (others === undefined ? undefined : servers - others);
+    const isGone = all.size === 1 && gone !== undefined && gone > 0 && gone <= servers;
+    yield { ...needsOf(servers), ...(isGone && { failed: gone }) };
+  }
+}
+
+function needsOf(servers: number): Counts {
+  const needed = Math.floor(servers / 2) + 1;
+  return { servers, needed, mayFail: servers - needed };
+}
+
+/** With small numbers as digits, where they count something. */
+function inDigits(text: string): string {
+  return numerals.reduceRight((all, [english = "", ...chinese], at) => {
+    const digits = String(at + 1);
+    const signs = new RegExp(
+      `(?<![第十一二三四五六七八九])(?:${chinese.join("|")})(?=\\s*(?:[台臺]|[个個]?(?:服|伺|节|節|机器|機器)))`,
+      "g",
+    );
+    return all.replace(new RegExp(`\\b${english}\\b`, "g"), digits).replace(signs, digits);
+  }, text);
+}

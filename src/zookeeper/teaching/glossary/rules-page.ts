@@ -1,0 +1,233 @@
+import type { Block } from "../../../render/blocks.ts";
+import type { RulesTexts } from "../../locales/en/rules.ts";
+import { plain } from "../content/terms.ts";
+
+/** The built-in scenario that shows each misunderstanding to be one. */
+const shownBy: Record<keyof RulesTexts["misunderstandings"], string> = {
+  "lowest-znode": "latch-without-herd",
+  "clock-decides": "higher-clock-loses",
+  "zxid-and-sid-only": "old-epoch-loses",
+  "epoch-per-vote": "five-server-cold-start",
+  "largest-sid": "five-server-zxid-wins",
+  "late-takeover": "late-joiner",
+  "even-number": "four-servers",
+};
+
+/** The built-in scenario that shows the answer to each question; none shows what is no matter of an election. */
+const answeredBy: Record<keyof RulesTexts["questions"], string | undefined> = {
+  majority: "partition",
+  odd: "split-in-half",
+  "split-brain": "paused-leader",
+  service: "rolling-restart",
+  winner: "five-server-zxid-wins",
+  when: "repeated-failures",
+  duration: "five-server-restart",
+  "why-leader": "deposed-leader",
+  "epoch-use": "paused-leader",
+  kept: "leader-fails-while-committing",
+  disks: "empty-disks",
+  "first-start": "five-server-cold-start",
+  "epoch-change": "old-epoch-loses",
+  tie: "split-in-half",
+  during: "leader-dies-in-discovery",
+  noticed: "paused-leader",
+  "for-clients": "five-server-restart",
+  consistency: "leader-fails-after-commit",
+  "zab-raft": "raft-leader-fails",
+  "zab-paxos": "leader-fails-while-committing",
+  older: "late-joiner",
+  choose: "five-server-zxid-wins",
+  "who-leads": undefined,
+  requests: "leader-fails-after-commit",
+  "more-servers": "observer",
+  "two-sites": "hierarchical-groups",
+  grow: undefined,
+  uneven: "hierarchical-groups",
+  "same-id": undefined,
+};
+
+const clockNames = ["logicalclock", "logical clock", "n.round", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"];
+
+/** The epoch of a leader; texts in Chinese translate the word in many ways. */
+const epochNames = [
+  ...[
+    "epoch",
+    "leader epoch",
+    "纪元",
+    "紀元",
+    "任期",
+    "任期编号",
+    "任期編號",
+    "任期号",
+    "任期號",
+    "朝代",
+    "时期",
+    "時期",
+  ],
+  ...["周期", "週期", "leader 周期", "leader 週期"],
+];
+
+/** Other names by which people look for a rule, a question or a misunderstanding, in every language. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  majority: ["quorum", "more than half", "过半", "過半"],
+  odd: ["even", "odd number", "even number", "奇数", "奇數", "偶数", "偶數", "单数", "單數", "双数", "雙數"],
+  "even-number": ["odd", "even", "奇数", "奇數", "偶数", "偶數"],
+  "split-brain": ["split brain", "partition", "脑裂", "腦裂"],
+  service: ["服务", "服務"],
+  disks: ["disk", "data loss", "wipe", "磁盘", "磁碟"],
+  kept: ["history", "truncate", "历史", "歷史"],
+  "lowest-znode": ["znode", "client", "clients", "客户端", "客戶端"],
+  "clock-decides": ["epoch", "electionEpoch", ...clockNames],
+  "zxid-and-sid-only": ["epoch", "peerEpoch", "zxid"],
+  "epoch-per-vote": ["epoch"],
+  "largest-sid": ["sid", "myid"],
+  sid: ["myid", "server id"],
+  electionEpoch: clockNames,
+};
+
+/** What the page leaves to those who ask for it. */
+const belowTerms: readonly string[] = [
+  ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
+  ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
+  ...["older", "choose", "who-leads", "requests", "more-servers", "two-sites", "grow", "uneven", "same-id"],
+  ...["zxid-and-sid-only", "epoch-per-vote", "even-number"],
+];
+
+interface Question {
+  readonly id: string;
+  readonly question: string;
+  readonly answer: string;
+  readonly scenario?: string;
+  readonly command?: string;
+}
+
+interface Rule {
+  readonly id: string;
+  readonly section: string;
+  readonly term: string;
+  readonly text: string;
+}
+
+interface Misunderstanding {
+  readonly id: string;
+  readonly claim: string;
+  readonly truth: string;
+  readonly scenario: string;
+  /** What to run to see it. */
+  readonly command: string;
+}
+
+/** In this order in JSON. */
+export interface RulesData {
+  readonly rules: readonly Rule[];
+  readonly misunderstandings: readonly Misunderstanding[];
+  readonly questions: readonly Question[];
+  readonly epochs: readonly { readonly id: string; readonly text: string }[];
+}
+
+/** The rules of the election as data: ids, scenarios and commands are the same in every language. */
+export function rulesData(texts: RulesTexts): RulesData {
+  return {
+    rules: Object.entries(texts.sections).flatMap(([section, { rules }]) =>
+      Object.entries(rules).map(([id, { term, text }]) => ({ id, section, term, text })),
+    ),
+    misunderstandings: Object.entries(shownBy).map(([id, scenario]) => {
+      const { claim, truth } = texts.misunderstandings[id as keyof typeof shownBy];
+      return { id, claim, truth, scenario, command: commandOf(scenario) };
+    }),
+    questions: Object.entries(answeredBy).map(([id, scenario]) => {
+      const { question, answer } = texts.questions[id as keyof typeof answeredBy];
+      return { id, question, answer, ...(scenario && { scenario, command: commandOf(scenario) }) };
+    }),
+    epochs: Object.entries(texts.epochs.kinds).map(([id, text]) => ({ id, text })),
+  };
+}
+
+function commandOf(scenario: string): string {
+  return `zk-elect simulate ${scenario}`;
+}
+
+/** The rules as a page: what a beginner needs, what is often asked, and what is often said and wrong. */
+export function rulesBlocks(texts: RulesTexts): Block[] {
+  const { questions, misunderstandings } = rulesData(texts);
+  return [
+    { kind: "title", text: texts.title },
+    ...texts.first.map((text): Block => ({ kind: "entry", text })),
+    { kind: "heading", text: texts.asked, note: texts.notTrue.note },
+    ...questions.filter(({ id }) => !belowTerms.includes(id)).flatMap(questionBlocks),
+    ...epochBlocks(texts),
+    { kind: "heading", text: texts.notTrue.title, note: "zk-elect rules --myths" },
+    ...misunderstandings.filter(({ id }) => !belowTerms.includes(id)).flatMap((one) => wrongBlocks(one, texts)),
+    { kind: "heading", text: texts.more, note: "zk-elect rules epoch" },
+  ];
+}
+
+/**
+ * What of the rules belongs to a term, by any name that people use for it; all lists are empty where nobody knows it.
+ *
+ * @param names by which it is asked for
+ */
+export function rulesAbout(texts: RulesTexts, ...names: readonly string[]): RulesData {
+  const given = names.map(plain);
+  const isEpoch = given.some((name) => epochNames.includes(name));
+  const asked = isEpoch ? [...given, "epoch"] : given;
+  const isAsked = ({ id, term: own = id }: { readonly id: string; readonly term?: string }) =>
+    [id, own, ...(otherNames[id] ?? [])].map(plain).some((name) => asked.includes(name));
+  const { rules, questions, misunderstandings, epochs } = rulesData(texts);
+  return {
+    epochs: isEpoch || epochs.some(isAsked) ? epochs : [],
+    rules: rules.filter(isAsked),
+    questions: questions.filter(isAsked),
+    misunderstandings: misunderstandings.filter(isAsked),
+  };
+}
+
+/** The same to be read. */
+export function termBlocks(texts: RulesTexts, { epochs, rules, questions, misunderstandings }: RulesData): Block[] {
+  return [
+    ...(questions.length > 0 ? [{ kind: "heading", text: texts.asked } as const] : []),
+    ...questions.flatMap(questionBlocks),
+    ...rules.map(({ term: label, text }): Block => ({ kind: "entry", label, text })),
+    ...(epochs.length > 0 ? epochBlocks(texts) : []),
+    ...(misunderstandings.length > 0 ? [{ kind: "heading", text: texts.notTrue.title } as const] : []),
+    ...misunderstandings.flatMap((one) => wrongBlocks(one, texts)),
+  ];
+}
+
+/** What everything here is called, and what else it is found by, with its id. */
+export function namesOfRules(texts: RulesTexts) {
+  const { rules, questions, epochs } = rulesData(texts);
+  return {
+    called: [
+      ...epochNames.map((name) => [name, "epoch"] as const),
+      ...[...rules, ...epochs].map(({ id }) => [id, id] as const),
+    ],
+    found: [
+      ...rules.map(({ id, term }) => [id, [term]] as const),
+      // An id of several words is no word of anybody's question.
+      ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
+      ...Object.entries(otherNames),
+    ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),
+  };
+}
+
+function questionBlocks({ question, answer, command }: Question): Block[] {
+  return [
+    { kind: "subheading", text: question, ...(command && { note: command }) },
+    { kind: "line", text: answer },
+  ];
+}
+
+function wrongBlocks({ claim, truth, command }: Misunderstanding, { quoted }: RulesTexts): Block[] {
+  return [
+    { kind: "subheading", text: quoted(claim), note: command },
+    { kind: "line", text: truth },
+  ];
+}
+
+function epochBlocks(texts: RulesTexts): Block[] {
+  return [
+    { kind: "heading", text: texts.epochs.title, note: commandOf("old-epoch-loses") },
+    ...rulesData(texts).epochs.map(({ id, text }): Block => ({ kind: "entry", label: id, text })),
+  ];
+}

@@ -1,0 +1,87 @@
+/** Two numbers that are taken for each other: the epoch that a leader begins, and the election that servers are in. */
+import type {
+  DecideEvent,
+  EpochEvent,
+  ReceiveEvent,
+  StateEvent,
+  TraceEvent,
+  VoteEvent,
+} from "../../../trace/format/events.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { type ClockQuestion, choicesOf, type EpochQuestion } from "./question.ts";
+
+const ascending = (a: number, b: number) => a - b;
+
+export function epochQuestions(view: TraceView): EpochQuestion[] {
+  return view.ofType("epoch").flatMap(({ event: any, index, line }) => {
+    const { sid, leader, file, epoch, heard } = any as unknown as EpochEvent;
+    if (sid !== leader || file !== "acceptedEpoch" || !heard) return [];
+    const accepted = Math.max(...heard.map((one) => one.epoch));
+    const decisions = view.ofType("decide", { from: 0, to: index });
+    const decision = decisions.findLast(({ event }) => (event as unknown as DecideEvent).sid === sid);
+    const election = (decision?.event as unknown as DecideEvent | undefined)?.electionEpoch;
+    const choices = choicesOf<number>(
+      epoch,
+      [
+        ["epoch-is-clock", election],
+        ["epoch-stays", accepted],
+      ],
+      ascending,
+    );
+    return choices ? [{ kind: "epoch", leader, accepted, choices, before: index, lines: [line] }] : [];
+  });
+}
+
+/** One server, since it began to look for a leader. */
+interface Search {
+  readonly was: number;
+  changes: number;
+  clock: number;
+  newer: ClockQuestion["newer"];
+  /** Into the events: its last vote, which tells its clock. */
+  last: number;
+}
+
+export function clockQuestions(view: TraceView): ClockQuestion[] {
+  const questions: ClockQuestion[] = [];
+  const searches = new Map<number, Search>();
+  view.trace.events.forEach((any, index) => {
+    const event = any as unknown as TraceEvent;
+    if (event.type === "state") begin(event, index);
+    if (event.type === "vote" && event.by !== "initial") change(event, index);
+    if (event.type === "receive" && event.by === "electionEpoch" && event.outcome !== "replied") hear(event);
+    if (event.type === "decide" && event.via === "quorum") ask(event, index);
+  });
+  return questions;
+
+  function begin({ sid, to, electionEpoch: clock }: StateEvent, last: number): void {
+    if (to === "LOOKING") searches.set(sid, { was: clock - 1, changes: 0, clock, newer: undefined, last });
+    else searches.delete(sid);
+  }
+
+  function change({ sid, electionEpoch }: VoteEvent, index: number): void {
+    const search = searches.get(sid);
+    if (!search) return;
+    search.clock = electionEpoch;
+    search.changes++;
+    search.last = index;
+  }
+
+  function hear({ sid, from, electionEpoch }: ReceiveEvent): void {
+    const search = searches.get(sid);
+    if (search) search.newer = { sid: from, electionEpoch };
+  }
+
+  function ask({ sid }: DecideEvent, before: number): void {
+    const search = searches.get(sid);
+    if (!search || search.changes === 0) return;
+    const { was, changes, clock, newer, last } = search;
+    const choices = choicesOf<number>(
+      clock,
+      [newer ? ["clock-counts-up", was + 1] : ["epoch-per-vote", was + 1 + changes], ["clock-stays", was]],
+      ascending,
+    );
+    const asked = { before, lines: [view.lineOf(last)] };
+    if (choices) questions.push({ kind: "clock", sid, was, changes, newer, choices, ...asked });
+  }
+}

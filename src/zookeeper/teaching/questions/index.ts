@@ -1,0 +1,78 @@
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
+import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
+import type { Question } from "./question.ts";
+import { voteQuestions } from "./vote-questions.ts";
+import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
+
+/**
+ * Everything that can be asked about an election, in the order in which it happens.
+ *
+ * @param view of a whole trace of ZooKeeper's, with its notifications
+ */
+export function questionsOf(view: TraceView): Question[] {
+  const all: Question[] = [
+    ...leaderQuestions(view),
+    ...voteQuestions(view),
+    ...decisionQuestions(view),
+    ...clockQuestions(view),
+    ...epochQuestions(view),
+    ...lastWriteQuestions(view),
+    ...dataQuestions(view),
+  ];
+  return all
+    .map((question, at) => ({ question, at }))
+    .sort(byTime)
+    .map(({ question }) => question);
+}
+
+interface Placed {
+  readonly question: Question;
+  readonly at: number;
+}
+
+function byTime(a: Placed, b: Placed): number {
+  return a.question.before - b.question.before || a.at - b.at;
+}
+
+/** How often each kind of question, and each mistake, has been asked about. */
+export type Asked = Map<string, number>;
+
+/**
+ * The few that teach most: of each kind and each mistake one before a second one.
+ *
+ * @param most how many
+ * @param asked what was asked before, about other elections; these are added
+ */
+export function selected(questions: readonly Question[], most: number, asked: Asked = new Map()): Question[] {
+  const left = new Set(questions);
+  const chosen: Question[] = [];
+  while (chosen.length < most && left.size > 0) {
+    const next = [...left].reduce((best, one) => (worthOf(one, asked) > worthOf(best, asked) ? one : best));
+    left.delete(next);
+    // The same question at another server teaches nothing.
+    if (chosen.some((other) => kindOf(other) === kindOf(next))) continue;
+    for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
+    chosen.push(next);
+  }
+  return questions.filter((question) => chosen.includes(question));
+}
+
+function kindOf({ kind, choices }: Question): string {
+  return [kind, ...choices.map(({ mistake }) => mistake ?? "")].sort().join();
+}
+
+function keysOf(question: Question): string[] {
+  return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), kindOf(question)];
+}
+
+/** What matters most about an election. */
+const weights: Record<Question["kind"], number> = {
+  ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
+};
+
+function worthOf(question: Question, asked: ReadonlyMap<string, number>): number {
+  const isNew = (key: string) => 1 / (1 + (asked.get(key) ?? 0));
+  const mistakes = question.choices.flatMap(({ mistake }) => mistake ?? []);
+  return weights[question.kind] * isNew(question.kind) + mistakes.reduce((sum, mistake) => sum + isNew(mistake), 0);
+}

@@ -1,0 +1,170 @@
+/** Who comes to lead, with how many votes, and when that is decided. */
+
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { DecideEvent, SettledEvent, TallyEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
+import { isBetter } from "../../explain/trackers/vote-comparison.ts";
+import {
+  choicesOf,
+  type DecisionQuestion,
+  type LeaderQuestion,
+  type Mistake,
+  type Moment,
+  type NeededQuestion,
+} from "./question.ts";
+import { best, bySid, byZxid, byZxidAndSid } from "./vote-rules.ts";
+
+/** Who may win, with the vote for itself that it cast last. */
+interface Candidate {
+  readonly sid: number;
+  readonly vote: Vote;
+  readonly electionEpoch: number;
+  readonly isLooking: boolean;
+}
+
+/** Who leads at the end of each step, and how many votes that takes. */
+export function leaderQuestions(view: TraceView): (LeaderQuestion | NeededQuestion)[] {
+  const own = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
+  const reached = new Map<number, Vote>();
+  return view.segments.flatMap((segment) => {
+    const decided = [...reached.values()].at(-1);
+    for (const any of segment.events) {
+      const event = any as unknown as TraceEvent;
+      if (event.type === "state") reached.delete(event.sid);
+      if (event.type === "tally" && event.quorum) reached.set(event.sid, event.vote);
+      if (event.type !== "vote" || event.by !== "initial" || event.vote.leader === null) continue;
+      own.set(event.sid, { vote: event.vote, electionEpoch: event.electionEpoch });
+    }
+    const before = opening(segment);
+    const settled = segment.settled;
+    if (before === undefined || !settled || settled.event.repeats !== undefined) return [];
+    const candidates = [...own].flatMap(([sid, vote]) => {
+      const { presence, state } = view.servers.of(sid, before) ?? {};
+      return presence === "up" ? [{ sid, ...vote, isLooking: state === "LOOKING" }] : [];
+    });
+    const asked = { before, lines: [settled.line] };
+    const leads = view.leadersAt(before)[0]?.sid;
+    return [...neededIn(view, segment, before), ...leaderIn(view, settled, { ...asked, leads }, candidates, decided)];
+  });
+}
+
+/** The first thing that others than the servers themselves bring about: until then nothing is given away. */
+function opening({ events, from }: Segment): number | undefined {
+  const isOwn = (any: (typeof events)[number]) => {
+    const event = any as unknown as TraceEvent;
+    if (event.type === "receive") return event.from === event.sid;
+    if (event.type === "vote") return event.by === "initial";
+    return ["step", "state", "send", "tally", "timeout"].includes(event.type);
+  };
+  const looks = events.findIndex((any) => {
+    const event = any as unknown as TraceEvent;
+    return event.type === "vote" && event.by === "initial" && event.vote.leader !== null;
+  });
+  if (looks < 0) return undefined;
+  const next = events.findIndex((event, at) => at > looks && !isOwn(event));
+  return next < 0 ? undefined : from + next;
+}
+
+const bySidOrNobody = (a: number | null, b: number | null) => (a ?? Infinity) - (b ?? Infinity) || (a === b ? 0 : 1);
+
+function leaderIn(
+  view: TraceView,
+  settled: Occurrence<SettledEvent>,
+  asked: Pick<LeaderQuestion, "before" | "lines" | "leads">,
+  candidates: readonly Candidate[],
+  decided: Vote | undefined,
+): LeaderQuestion[] {
+  const { leader } = settled.event;
+  // A leader that is paused at the end may lead again, or not.
+  if (leader === null && view.leadersAt(settled.index).length > 0) return [];
+  const looking = candidates.filter(({ isLooking }) => isLooking);
+  const [first, ...others] = looking.map(({ vote }) => vote);
+  if (!first) return [];
+  const stays = asked.leads !== undefined && asked.leads === leader;
+  const all = view.trace.header.cluster.servers.filter(({ role }) => role === "participant");
+  const clocks = [...looking].sort((a, b) => b.electionEpoch - a.electionEpoch);
+  const [latest, second] = clocks;
+  const winner = (wins: typeof isBetter) => best(wins, first, others).leader;
+  const epochs = new Set(looking.map(({ vote }) => vote.peerEpoch));
+  const wrong: (readonly [Mistake, number | null | undefined])[] = stays
+    ? [["takeover", winner(isBetter)]]
+    : [
+        ["old-leader-stays", asked.leads],
+        ["at-once", decided?.leader ?? undefined],
+        ["those-up", leader === null ? winner(isBetter) : undefined],
+        ["clock", latest && second && latest.electionEpoch > second.electionEpoch ? latest.sid : undefined],
+        ["epoch-ignored", epochs.size > 1 ? winner(byZxidAndSid) : undefined],
+        ["largest-sid", winner(bySid)],
+        ["zxid-alone", winner(byZxid)],
+        ["all-needed", leader !== null && candidates.length < all.length ? null : undefined],
+      ];
+  const choices = choicesOf(leader, wrong, bySidOrNobody);
+  const elected = looking.find(({ sid }) => sid === leader);
+  const canWin = (sid: number) => all.some((server) => server.sid === sid && server.weight !== 0);
+  const unheard = looking.filter(({ sid, vote }) => elected && canWin(sid) && isBetter(vote, elected.vote));
+  return choices
+    ? [
+        {
+          kind: "leader",
+          ...asked,
+          votes: looking.map(({ vote }) => vote),
+          choices,
+          unheard: elected && sidsOf(unheard),
+        },
+      ]
+    : [];
+}
+
+/** Where some are down: more than half of whom? */
+function neededIn(view: TraceView, segment: Segment, before: number): NeededQuestion[] {
+  const { cluster } = view.trace.header;
+  const { unit, need, of } = supportOf(cluster, []);
+  const tally = view.ofType("tally", segment)[0];
+  const voters = cluster.servers.filter(({ role }) => role === "participant");
+  const up = voters.filter(({ sid }) => view.servers.of(sid, before)?.presence === "up").length;
+  if (unit !== "votes" || !tally || up === of || view.leadersAt(before).length > 0) return [];
+  const choices = choicesOf<number>(
+    need,
+    [
+      ["half-is-enough", of % 2 === 0 ? of / 2 : undefined],
+      ["those-up", Math.floor(up / 2) + 1],
+      ["all-needed", of],
+    ],
+    (a, b) => a - b,
+  );
+  return choices ? [{ kind: "needed", voters: of, up, choices, before, lines: [tally.line] }] : [];
+}
+
+const moments: readonly Moment[] = ["at-once", "after-wait", "all-voted"];
+
+/** When a server that counts enough votes decides: only where no better vote came in between. */
+export function decisionQuestions(view: TraceView): DecisionQuestion[] {
+  const { cluster } = view.trace.header;
+  return view.ofType("decide").flatMap(({ event: any, index, line }) => {
+    const decision = any as unknown as DecideEvent;
+    const { sid, leader, via, t } = decision;
+    if (via !== "quorum" || sid !== leader) return [];
+    const tallies = view.ofType("tally", { from: 0, to: index }).filter(({ event }) => tallyOf(event).sid === sid);
+    const last = tallies.at(-1);
+    if (!last || !tallyOf(last.event).quorum || t <= tallyOf(last.event).t) return [];
+    const support = supportOf(cluster, tallyOf(last.event).supporters);
+    const order = (a: Moment, b: Moment) => moments.indexOf(a) - moments.indexOf(b);
+    const choices = choicesOf<Moment>(
+      "after-wait",
+      [
+        ["at-once", "at-once"],
+        ["all-needed", support.have < support.of ? "all-voted" : undefined],
+      ],
+      order,
+    );
+    if (!choices) return [];
+    const waitMs = t - tallyOf(last.event).t;
+    const asked = { before: last.index + 1, lines: [last.line, line] };
+    const voters = cluster.servers.filter(({ role }) => role === "participant").length;
+    return [{ kind: "decision", sid, leader, support, voters, waitMs, choices, ...asked }];
+  });
+}
+
+const tallyOf = (event: unknown) => event as TallyEvent;

@@ -1,0 +1,129 @@
+import type { ReceiveEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { sameVote } from "../../explain/trackers/vote-comparison.ts";
+import { choicesOf, type Heard, type VoteQuestion } from "./question.ts";
+import { mistakenVotes } from "./vote-rules.ts";
+
+/** A question names no more votes. */
+const mostHeard = 3;
+
+/** What one server has come to, and what it hears since a moment from which on nobody has changed a vote. */
+class Listener {
+  readonly sid: number;
+  readonly #initial: Vote;
+  #held: Vote;
+  #clock: number;
+  #hasQuorum = false;
+  #since: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
+  #heard: (Heard & { readonly index: number })[] = [];
+  /** Into the events: the first vote that anybody has changed since then. */
+  #changedAt: number | undefined;
+
+  constructor(sid: number, vote: Vote, clock: number) {
+    this.sid = sid;
+    this.#initial = vote;
+    this.#held = vote;
+    this.#clock = clock;
+    this.begin();
+  }
+
+  begin(): void {
+    this.#since = { holds: this.#held, clock: this.#clock, hasQuorum: this.#hasQuorum };
+    this.#heard = [];
+    this.#changedAt = undefined;
+  }
+
+  /** Somebody has changed a vote. */
+  notes(index: number): void {
+    this.#changedAt ??= index;
+  }
+
+  counts(quorum: boolean): void {
+    this.#hasQuorum = quorum;
+  }
+
+  votes(vote: Vote, clock: number): void {
+    this.#held = vote;
+    this.#clock = clock;
+    this.#hasQuorum = false;
+  }
+
+  /** @returns whether it listens on for the same question */
+  hears({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
+    if (!this.#since || this.#heard.length === mostHeard || this.#heard.some((one) => one.from === from)) return false;
+    this.#heard.push({ from, vote, electionEpoch, index });
+    return true;
+  }
+
+  /** The question of what it has heard, once that is complete. */
+  end(lineOf: (index: number) => number): VoteQuestion | undefined {
+    const [since, heard] = [this.#since, this.#heard];
+    this.#since = undefined;
+    this.#heard = [];
+    const last = heard.at(-1);
+    if (!since || !last) return undefined;
+    const { holds, clock: electionEpoch, hasQuorum } = since;
+    const heardVotes = heard.map(({ from, vote, electionEpoch }) => ({ from, vote, electionEpoch }));
+    const asked = { initial: this.#initial, holds, electionEpoch, hasQuorum, heard: heardVotes };
+    const choices = choicesOf(this.#held, mistakenVotes(asked), voteOrder);
+    if (!choices) return undefined;
+    return {
+      ...{ kind: "vote", sid: this.sid, ...asked, choices },
+      before: Math.min(this.#changedAt ?? last.index, last.index),
+      lines: heard.map(({ index }) => lineOf(index)),
+    };
+  }
+}
+
+/** What each server votes once it has heard a few others. */
+export function voteQuestions(view: TraceView): VoteQuestion[] {
+  const { events, header } = view.trace;
+  const voters = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
+  const listeners = new Map<number, Listener>();
+  const questions: VoteQuestion[] = [];
+  const end = (sid: number) => {
+    const question = listeners.get(sid)?.end((index) => view.lineOf(index));
+    if (question) questions.push(question);
+  };
+  events.forEach((any, index) => {
+    const event = any as unknown as TraceEvent;
+    if (event.type === "step") {
+      for (const [sid, listener] of listeners) {
+        end(sid);
+        listener.begin();
+      }
+      return;
+    }
+    if (!("sid" in event) || !voters.has(event.sid)) return;
+    const { sid } = event;
+    const listener = listeners.get(sid);
+    if (event.type === "state") {
+      end(sid);
+      listeners.delete(sid);
+    } else if (event.type === "vote") {
+      if (event.by === "initial" && event.vote.leader !== null) {
+        listeners.set(sid, new Listener(sid, event.vote, event.electionEpoch));
+      } else {
+        listener?.votes(event.vote, event.electionEpoch);
+        for (const each of listeners.values()) each.notes(index);
+      }
+    } else if (event.type === "tally") listener?.counts(event.quorum);
+    else if (event.type === "receive" && event.from !== sid && isCompared(event)) {
+      // What came too late, from one that has decided since, would look like a vote of now.
+      const isNow = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
+      if (!isNow || !listener?.hears(event, index)) end(sid);
+    }
+  });
+  for (const sid of listeners.keys()) end(sid);
+  return questions;
+}
+
+/** Whether the loop of lookForLeader takes it for a vote. */
+function isCompared({ by }: ReceiveEvent): boolean {
+  return by !== "observer" && by !== "member" && by !== "zxid-unknown";
+}
+
+function voteOrder(a: Vote, b: Vote): number {
+  if (sameVote(a, b)) return 0;
+  return (a.leader ?? -1) - (b.leader ?? -1) || (a.zxid < b.zxid ? -1 : 1);
+}

@@ -1,0 +1,95 @@
+/** What becomes of the writes that servers have when a new leader comes. */
+import type { CommitEvent, PhaseEvent, StateEvent, SyncReason } from "../../../trace/format/events.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { lastWritesOf } from "../../explain/trackers/last-writes.ts";
+import { choicesOf, type DataQuestion, type Fate, type LastWriteQuestion, type Mistake } from "./question.ts";
+
+const fates: readonly Fate[] = ["gets", "copies", "drops", "keeps", "gives"];
+
+/** By how a learner is brought up to date: what happens, and what people take it for. */
+const asked: Partial<Record<SyncReason, readonly [Fate, readonly (readonly [Mistake, Fate])[]]>> = {
+  behind: [
+    "gets",
+    [
+      ["all-copied", "copies"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+  ahead: [
+    "drops",
+    [
+      ["learner-gives", "gives"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+  diverged: [
+    "drops",
+    [
+      ["learner-gives", "gives"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+  "too-far": [
+    "copies",
+    [
+      ["one-by-one", "gets"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+};
+
+export function dataQuestions(view: TraceView): DataQuestion[] {
+  const writes = lastWritesOf(view);
+  return view.ofType("phase").flatMap(({ event: any, index, line }) => {
+    const { sid, phase, detail } = any as unknown as PhaseEvent;
+    const { leader, why, from } = detail;
+    const [right, wrong] = (phase === "synchronization" && why && asked[why]) || [];
+    const leaderZxid = writes.of(leader, index)?.zxid;
+    // What is cut off the log may stay in the data (ZOOKEEPER-1549): that is another story.
+    if (right === "drops" && !detail.discarded?.length) return [];
+    if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
+    const order = (a: Fate, b: Fate) => fates.indexOf(a) - fates.indexOf(b);
+    const choices = choicesOf(right, wrong, order);
+    if (!choices) return [];
+    return [{ kind: "data", sid, leader, zxid: from, leaderZxid, choices, before: index, lines: [line] }];
+  });
+}
+
+/** What was committed at a moment: the last commit, or else what more than half had at the beginning. */
+function committedAt(view: TraceView, index: number): bigint {
+  const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event as unknown as CommitEvent | undefined;
+  if (commit) return commit.zxid;
+  const { cluster } = view.trace.header;
+  const voters = cluster.servers.filter(({ role }) => role === "participant");
+  const had = voters.map(({ zxid }) => zxid).sort((a, b) => (a > b ? -1 : 1));
+  return cluster.committed ?? had[Math.floor(voters.length / 2)] ?? 0n;
+}
+
+/** Where a leader fails while servers differ in their last writes. */
+export function lastWriteQuestions(view: TraceView): LastWriteQuestion[] {
+  const writes = lastWritesOf(view);
+  return view.segments.flatMap((segment) => {
+    const { from, to, settled } = segment;
+    const [before] = view.leadersAt(from);
+    const after = settled?.event.leader;
+    const crash = view.ofType("state", segment).find(({ event }) => {
+      const { sid, to: state } = event as unknown as StateEvent;
+      return sid === before?.sid && state === "DOWN";
+    });
+    if (!before || !crash || !settled || after == null) return [];
+    const had = [...writes.at(from)].map(([sid, { zxid }]) => ({ sid, zxid })).sort((a, b) => a.sid - b.sid);
+    const left = writes.of(after, to)?.zxid ?? 0n;
+    const largest = had.reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
+    const choices = choicesOf<bigint>(
+      left,
+      [
+        ["newest-write-stays", largest],
+        ["only-committed-stay", committedAt(view, from)],
+      ],
+      (a, b) => (a < b ? -1 : a > b ? 1 : 0),
+    );
+    if (!choices) return [];
+    const question = { failed: before.sid, leader: after, writes: had, choices };
+    return [{ kind: "last-write", ...question, before: settled.index, lines: [crash.line, settled.line] }];
+  });
+}

@@ -1,0 +1,58 @@
+import type { BoardWords } from "../../../locales/en/board.ts";
+import type { Block } from "../../../render/blocks.ts";
+import type { Signs } from "../../../render/style.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { TraceView } from "../../../trace/view/trace-view.ts";
+import { chaptersOf, type Frame } from "../../views/board/frames.ts";
+import { voteSentences } from "../../views/board/header.ts";
+import { joinHeads, only } from "../../views/board/index.ts";
+import { boardOf } from "../../views/board/rows.ts";
+import { type Notation, needsEpochs, notationOf } from "../../views/common/notation.ts";
+import type { Question } from "../questions/question.ts";
+
+/** With more rows, only those of the last step are shown: a question and its board fit one screen. */
+const mostRows = 8;
+
+/** How votes are written in all questions about an election. */
+export function notationIn(view: TraceView, questions: readonly Question[]): Notation {
+  const { split, withEpoch } = notationOf(
+    view,
+    chaptersOf(view).flatMap(({ frames }) => frames),
+  );
+  const zxids = view.trace.header.cluster.servers.map(({ zxid }) => zxid);
+  const asked = questions.flatMap((question) => {
+    if (question.kind === "vote") return question.choices.map(({ value }) => value.zxid);
+    return question.kind === "data" ? [question.zxid, question.leaderZxid] : [];
+  });
+  return { split: split || needsEpochs([...zxids, ...asked]), withEpoch };
+}
+
+interface BoardWordsAndSigns {
+  readonly words: BoardWords;
+  readonly signs: Signs;
+  readonly notation: Notation;
+}
+
+/** The board up to a moment, and what its votes mean: its next row would be the answer. */
+export function boardBefore(view: TraceView, index: number, context: BoardWordsAndSigns): Block[] {
+  const { header, events } = view.trace;
+  const chapters = chaptersOf(new TraceView({ header, events: events.slice(0, index), result: undefined }));
+  const isShown = ({ cause }: Frame) => cause.kind !== "nobody";
+  const all = chapters.map((chapter) => ({ ...chapter, frames: chapter.frames.filter(isShown) }));
+  const rows = all.reduce((sum, { frames }) => sum + frames.length, 0);
+  const shown = rows <= mostRows ? all : only(all.at(-1)?.segment.number ?? 0, all);
+  const frames = shown.flatMap((chapter) => chapter.frames);
+  if (frames.length === 0) return [];
+  const { words } = context;
+  const legend = words.sentences(voteSentences(firstVoteIn(frames), context));
+  const board: Block = { kind: "board", board: boardOf(frames, context), join: joinHeads(words) };
+  return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
+}
+
+/** Any vote explains how votes are written, and the first one does not tell who wins. */
+function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
+  for (const { holdings } of frames) {
+    for (const holding of holdings.values()) if (holding.kind === "vote") return holding.vote;
+  }
+  return undefined;
+}

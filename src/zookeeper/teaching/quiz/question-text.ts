@@ -1,0 +1,213 @@
+/** Questions in words. */
+import type { BoardWords } from "../../../locales/en/board.ts";
+import type { Block } from "../../../render/blocks.ts";
+import type { Signs } from "../../../render/style.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { firstDifference, isBetter, sameVote } from "../../explain/trackers/vote-comparison.ts";
+import type { QuizWords } from "../../locales/en/quiz.ts";
+import { type Notation, voteText, zxidText } from "../../views/common/notation.ts";
+import { type Mistake, type Question, refutedBy, type VoteQuestion } from "../questions/question.ts";
+import { boardBefore, notationIn } from "./board.ts";
+
+export interface ToldChoice {
+  /** What is typed for it: a, b, c, d. */
+  readonly key: string;
+  readonly text: string;
+  /** The mistake that leads to it, and what runs to show it to be one; the right one has neither. */
+  readonly mistake?: string;
+  readonly command?: string;
+  /** Why it is not the answer, and what whoever chose it has mistaken. */
+  readonly why?: string;
+}
+
+export interface ToldQuestion {
+  readonly kind: Question["kind"] | "myth";
+  readonly board: readonly Block[];
+  readonly text: string;
+  readonly choices: readonly ToldChoice[];
+  /** The key of the right choice, and why it is right. */
+  readonly answer: string;
+  readonly because?: string;
+  /** Lines of the trace that prove it. */
+  readonly lines: readonly number[];
+}
+
+interface Words {
+  readonly quiz: QuizWords;
+  readonly board: BoardWords;
+  readonly signs: Signs;
+}
+
+const keys = ["a", "b", "c", "d"];
+/** So many servers fit side by side with such votes. */
+const widestWithEpochs = 4;
+
+export function toldQuestions(view: TraceView, questions: readonly Question[], words: Words): ToldQuestion[] {
+  const notation = notationIn(view, questions);
+  return questions.map((asked) => {
+    const question = turned(asked);
+    const texts = textsOf(question, view, notation, words.quiz);
+    const right = question.choices.findIndex(({ mistake }) => mistake === undefined);
+    const why = (mistake: Mistake, at: number) =>
+      words.board.sentences([words.board.ends(texts.against?.[at] ?? texts.because), words.quiz.mistakes[mistake]]);
+    return {
+      kind: question.kind,
+      board: boardBefore(view, question.before, { words: words.board, signs: words.signs, notation }),
+      text: texts.text,
+      choices: question.choices.map(({ mistake }, at) => ({
+        key: keys[at] ?? "",
+        text: texts.choices[at] ?? "",
+        ...(mistake && { mistake, why: why(mistake, at), command: `zk-elect simulate ${refutedBy[mistake]}` }),
+      })),
+      answer: keys[right] ?? "",
+      because: texts.because,
+      lines: question.lines,
+    };
+  });
+}
+
+/** With another choice first: in their own order the right one would often stand in the middle. */
+function turned<Q extends Question>(question: Q): Q {
+  const { choices, before } = question;
+  const first = before % choices.length;
+  return { ...question, choices: [...choices.slice(first), ...choices.slice(0, first)] };
+}
+
+interface Texts {
+  readonly text: string;
+  readonly choices: readonly string[];
+  readonly because: string;
+  /** Why the answer wins over each choice, where that can be said. */
+  readonly against?: readonly (string | undefined)[];
+}
+
+function textsOf(question: Question, view: TraceView, notation: Notation, words: QuizWords): Texts {
+  const { because } = words;
+  const zxid = (value: bigint) => zxidText(value, notation);
+  const numbers = (choices: readonly { readonly value: number }[]) => choices.map(({ value }) => String(value));
+  switch (question.kind) {
+    case "vote":
+      return voteTexts(question, notation, words);
+    case "leader": {
+      const { leads, votes, choices } = question;
+      // With epochs they are too wide for the board of many servers, which then leaves them out.
+      const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > widestWithEpochs;
+      const told = isWide ? votes.map((vote) => voteText(vote, notation)) : [];
+      return {
+        text: words.leader(leads, told),
+        choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
+        because: leaderBecause(question, view, notation, words),
+      };
+    }
+    case "needed": {
+      const { voters, up, choices } = question;
+      const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? 0;
+      return { text: words.needed(voters, up), choices: numbers(choices), because: because.needed(right, voters) };
+    }
+    case "decision": {
+      const { sid, support, voters, choices, waitMs } = question;
+      return {
+        text: words.decision(sid, support),
+        choices: choices.map(({ value }) => words.moment(value, voters, waitMs)),
+        because: because.decision(waitMs),
+      };
+    }
+    case "epoch": {
+      const { leader, accepted, choices } = question;
+      return {
+        text: words.epoch(leader, accepted),
+        choices: numbers(choices),
+        because: because.epoch(accepted),
+      };
+    }
+    case "clock": {
+      const { sid, was, changes, newer, choices } = question;
+      return {
+        text: words.clock(sid, was, changes, newer),
+        choices: numbers(choices),
+        because: because.clock(newer !== undefined),
+      };
+    }
+    case "data": {
+      const { sid, leader, choices } = question;
+      const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? "gets";
+      return {
+        text: words.data(sid, leader, zxid(question.zxid), zxid(question.leaderZxid)),
+        choices: choices.map(({ value }) => words.fate(value, sid, leader)),
+        because: because.data(right, leader),
+      };
+    }
+    case "last-write": {
+      const { failed, leader, writes, choices } = question;
+      const groups = groupBy(writes, (write) => String(write.zxid));
+      const told = groups.map((group) => ({ sids: sidsOf(group), zxid: zxid(group[0].zxid) }));
+      return {
+        text: words.lastWrite(failed, leader, told),
+        choices: choices.map(({ value }) => zxid(value)),
+        because: because.lastWrite,
+      };
+    }
+  }
+}
+
+function voteTexts(question: VoteQuestion, notation: Notation, words: QuizWords): Texts {
+  const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
+  const write = (vote: Vote) => voteText(vote, notation);
+  const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
+  const told = heard.map(({ from, vote, electionEpoch: epoch }) => ({
+    ...{ from, vote: write(vote) },
+    election: epoch === electionEpoch ? undefined : { epoch, isNewer: epoch > electionEpoch },
+  }));
+  const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? holds;
+  const newest = Math.max(...heard.map((one) => one.electionEpoch));
+  const anew = newest > electionEpoch ? [words.anew(sid, newest, write(initial))] : [];
+  const over = (votes: readonly Vote[]) => {
+    const worse = distinct(votes).filter((vote) => isBetter(right, vote));
+    const texts = worse.map((vote) => ({ vote: write(vote), sign: signOf(right, vote, notation) }));
+    return worse.length === 0 ? undefined : words.wins(anew.length > 0 ? write(right) : undefined, texts);
+  };
+  const wins = over([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
+  return {
+    text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, told),
+    choices: choices.map(({ value }) => write(value)),
+    because: words.reasons([...anew, wins]),
+    against: choices.map(({ value }) => (isOneElection ? over([value]) : undefined)),
+  };
+}
+
+function distinct(votes: readonly Vote[]): Vote[] {
+  return votes.filter((vote, at) => votes.findIndex((other) => sameVote(other, vote)) === at);
+}
+
+/** `zxid 8 > 7` */
+function signOf(better: Vote, worse: Vote, notation: Notation): string {
+  const field = firstDifference(better, worse);
+  if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
+  if (field === "zxid") return `zxid ${zxidText(better.zxid, notation)} > ${zxidText(worse.zxid, notation)}`;
+  return `sid ${better.leader} > ${worse.leader}`;
+}
+
+function leaderBecause(
+  { choices, leads, before, unheard }: Extract<Question, { kind: "leader" }>,
+  view: TraceView,
+  notation: Notation,
+  { because }: QuizWords,
+): string {
+  const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
+  if (right === null) {
+    const { need, of } = supportOf(view.trace.header.cluster, []);
+    return because.noMajority(need, of);
+  }
+  if (right === leads) return because.stays(right);
+  if (unheard === undefined) return because.enough(right);
+  if (unheard.length > 0) return because.unheard(right, unheard);
+  const decision = view
+    .ofType("decide", { from: before, to: view.trace.events.length })
+    .map(({ event }) => event as unknown as { sid: number; leader: number; vote: Vote })
+    .find(({ sid, leader }) => sid === right && leader === right);
+  return decision ? because.elected(voteText(decision.vote, notation)) : because.stays(right);
+}

@@ -1,0 +1,100 @@
+/** Questions and answers to be read: one by one, as a sheet with its key, or marked. */
+import type { BoardWords } from "../../../locales/en/board.ts";
+import type { Block } from "../../../render/blocks.ts";
+import type { QuizWords } from "../../locales/en/quiz.ts";
+import type { ToldChoice, ToldQuestion } from "./question-text.ts";
+
+interface Words {
+  readonly quiz: QuizWords;
+  readonly board: BoardWords;
+}
+
+/** The board so far, the question, and what there is to choose from. */
+export function questionBlocks({ board, text, choices }: ToldQuestion, progress: string): Block[] {
+  return [
+    { kind: "heading", text: progress },
+    ...board,
+    { kind: "line", text, tone: "strong" },
+    ...choices.map((choice): Block => ({ kind: "entry", label: `${choice.key})`, text: choice.text })),
+  ];
+}
+
+/** The right choice, as a part of a sentence. */
+function rightOf({ choices, answer }: ToldQuestion): string {
+  return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
+}
+
+/** Why the answer is right, said to whoever chose this. */
+function whyOf({ because }: ToldQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
+  if (chosen?.why !== undefined) return [chosen.why];
+  return because === undefined ? [] : [board.ends(because)];
+}
+
+/** What is said to whoever chose this; without a key, the answer alone. */
+export function feedbackBlocks(question: ToldQuestion, key: string | undefined, words: Words): Block[] {
+  const { answer, choices } = question;
+  const chosen = choices.find((choice) => choice.key === key);
+  const say = chosen === undefined ? words.quiz.shown : key === answer ? words.quiz.right : words.quiz.wrong;
+  const command = chosen?.command;
+  return [
+    {
+      kind: "line",
+      text: words.board.sentences([say(rightOf(question)), ...whyOf(question, chosen, words)]),
+    },
+    ...(command === undefined ? [] : [{ kind: "line", text: words.quiz.see(command), tone: "quiet" } as const]),
+  ];
+}
+
+/**
+ * All questions, and the answers below them.
+ *
+ * @param open which server is to lead after one change, and a change that does it
+ */
+export function sheetBlocks(
+  questions: readonly ToldQuestion[],
+  open: { readonly sid: number; readonly other: number; readonly smallest: string } | undefined,
+  words: Words,
+): Block[] {
+  const { quiz, board } = words;
+  if (questions.length === 0) return [{ kind: "line", text: quiz.nothing }];
+  return [
+    ...questions.flatMap((question, at) => {
+      const before = questions[at - 1];
+      const isSame = before && JSON.stringify(before.board) === JSON.stringify(question.board);
+      return questionBlocks(
+        isSame ? { ...question, board: [] } : question,
+        quiz.progress(at + 1, undefined, undefined),
+      );
+    }),
+    ...(open ? [{ kind: "line", text: quiz.open(open.sid, open.other), tone: "strong" } as const] : []),
+    { kind: "heading", text: quiz.key },
+    ...questions.map((question, at): Block => {
+      const { answer, because } = question;
+      const why = because === undefined ? [] : [board.ends(because)];
+      return {
+        kind: "entry",
+        label: `${at + 1} ${answer}`,
+        text: board.sentences([board.ends(rightOf(question)), ...why]),
+      };
+    }),
+    ...(open ? [{ kind: "entry", text: quiz.openSmallest(open.sid, open.smallest) } as const] : []),
+  ];
+}
+
+/** Answers that were given, marked; what was left out is not right. */
+export function markedBlocks(
+  questions: readonly ToldQuestion[],
+  given: readonly (string | undefined)[],
+  words: Words,
+): Block[] {
+  const right = questions.filter(({ answer }, at) => given[at] === answer).length;
+  return [
+    ...questions.map((question, at): Block => {
+      const key = given[at];
+      const [first] = feedbackBlocks(question, key, words);
+      const text = first && "text" in first ? String(first.text) : "";
+      return { kind: "entry", label: `${at + 1} ${key ?? "-"}`, text };
+    }),
+    { kind: "line", text: words.quiz.score(right, questions.length), tone: "strong" },
+  ];
+}

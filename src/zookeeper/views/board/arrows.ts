@@ -1,0 +1,88 @@
+/** What a picture draws between two rows of the board: whose vote was taken over, and whose votes elected. */
+import type { BoardWords } from "../../../locales/en/board.ts";
+import type { ElectedBy, TakenVote } from "../../../render/board/board.ts";
+import { isQuorum } from "../../../trace/cluster/quorum.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { type Notation, zxidText } from "../common/notation.ts";
+import { isSame } from "./cell-state.ts";
+import type { Change, Frame } from "./frames.ts";
+import { ruleOf } from "./reasons.ts";
+
+interface Wording {
+  readonly words: BoardWords;
+  readonly notation: Notation;
+}
+
+interface Arrows {
+  readonly taken?: readonly TakenVote[];
+  readonly elected?: ElectedBy;
+}
+
+export function arrowsOf(frame: Frame, before: Frame | undefined, { words, notation }: Wording): Arrows {
+  const columns = new Map([...frame.holdings.keys()].map((sid, column) => [sid, column]));
+  const taken = takenIn(frame.changes, columns, notation);
+  const elected = before && electedBy(frame, before, columns, words);
+  return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
+}
+
+/** From the server that a vote is for to those that took it over: the votes in the cells above and below differ so. */
+function takenIn(
+  changes: readonly Change[],
+  columns: ReadonlyMap<number, number>,
+  notation: Notation,
+): readonly TakenVote[] {
+  const compared = changes.flatMap((change) => {
+    const [from, to] = [columns.get(change.vote.leader ?? -1), columns.get(change.sid)];
+    const rule = ruleOf(change);
+    return from === undefined || to === undefined || from === to || rule === "restart"
+      ? []
+      : [{ from, to, rule, was: change.was, vote: change.vote }];
+  });
+  return compared.map(({ from, to, rule, was, vote }) => {
+    const rivals = compared.filter((other) => other.rule === rule && other.from === from);
+    const isBeaten = rivals.some((other) => fieldOf(other.was, rule) > fieldOf(was, rule));
+    return { from, to, why: comparison(rule, vote, was, notation), closest: !isBeaten };
+  });
+}
+
+type Rule = Exclude<ReturnType<typeof ruleOf>, "restart">;
+
+function fieldOf(vote: Vote, rule: Rule): bigint {
+  if (rule === "zxid") return vote.zxid;
+  return BigInt((rule === "sid" ? vote.leader : vote.peerEpoch) ?? -1);
+}
+
+/** By the names that logs and articles have for them, in every language. */
+function comparison(rule: Rule, better: Vote, worse: Vote, notation: Notation): string {
+  if (rule === "zxid") return `zxid ${zxidText(better.zxid, notation)} > ${zxidText(worse.zxid, notation)}`;
+  const name = rule === "sid" ? "sid" : "epoch";
+  return `${name} ${fieldOf(better, rule)} > ${fieldOf(worse, rule)}`;
+}
+
+function electedBy(
+  { cause, election }: Frame,
+  { holdings, counts }: Frame,
+  columns: ReadonlyMap<number, number>,
+  words: BoardWords,
+): ElectedBy | undefined {
+  if (cause.kind !== "elected") return undefined;
+  const own = holdings.get(cause.leader);
+  const support = counts.find(isQuorum);
+  const leader = columns.get(cause.leader);
+  if (own?.kind !== "vote" || !support || leader === undefined) return undefined;
+  const voters = [...holdings].flatMap(([sid, holding]) => (isSame(own, holding) ? [columns.get(sid) ?? leader] : []));
+  const decided = election?.decisions.find(({ sid }) => sid === cause.leader);
+  const counted = election?.quorumAt.get(cause.leader);
+  const waitMs = decided && counted !== undefined ? decided.t - counted : 0;
+  const isWait = waitMs >= shownMs;
+  return {
+    leader,
+    voters,
+    count: words.votes(support),
+    wait: isWait ? words.waited(waitMs) : [],
+    waitMs: isWait ? waitMs : 0,
+  };
+}
+
+/** A shorter wait is no wait for better votes. */
+const shownMs = 20;

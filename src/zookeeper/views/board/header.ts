@@ -1,0 +1,162 @@
+/** What stands above the board: what happened and who leads, what a vote is, and the rule. */
+
+import type { BoardWords } from "../../../locales/en/board.ts";
+import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { beginsEpoch, hexZxid } from "../../../zxid.ts";
+import { isBetter } from "../../explain/trackers/vote-comparison.ts";
+import { isOpen } from "../../explain/unfinished-election.ts";
+import { type Notation, voteText, zxidText } from "../common/notation.ts";
+import { electedIn, isJoining } from "./elections.ts";
+import type { Chapter, Frame } from "./frames.ts";
+import { type Trigger, triggerOf } from "./trigger.ts";
+
+interface Context {
+  readonly words: BoardWords;
+  readonly notation: Notation;
+}
+
+/** How it ended, as a clause without a capital or a full stop. */
+export function outcomeText(view: TraceView, chapters: readonly Chapter[], words: BoardWords): string {
+  const { header, result } = view.trace;
+  const leader = result ? result.leader : (view.leadersAt(view.trace.events.length)[0]?.sid ?? null);
+  if (leader === null) return isOpen(view) ? words.endsOpen : words.nobodyLeads;
+  const elections = chapters.map((chapter) => chapter.elections.flatMap((election) => electedIn(election) ?? []));
+  const elected = elections.flat();
+  if (elected.length === 0) return words.stays(leader);
+  if (elected.length > 1) return words.leadsAtTheEnd(leader);
+  const won = chapters.flatMap((chapter) => chapter.elections).find((one) => electedIn(one) === leader);
+  const trigger = won && triggerOf(won, view);
+  if (trigger && "leader" in trigger && trigger.leader === leader) return words.becomesAgain(leader);
+  const wasThere = header.cluster.leader != null;
+  return wasThere || elections.at(-1)?.length || chapters.length < 2
+    ? words.becomes(leader)
+    : words.becomesAndStays(leader);
+}
+
+/** What the story is about where it has no title: its step, if it has only one. */
+export function subjectOf(view: TraceView, chapters: readonly Chapter[], words: BoardWords): string | undefined {
+  // In logs: what brought about the one election that somebody won, or the last one that nobody has won.
+  const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoining(one));
+  const [won, ...others] = elections.filter((one) => electedIn(one) !== undefined);
+  const told = view.trace.result?.leader === null ? elections.at(-1) : others.length === 0 ? won : undefined;
+  const trigger = told && triggerOf(told, view);
+  if (trigger) return triggerText(trigger, words);
+  const steps = chapters.filter(({ segment }) => segment.step);
+  return steps.length === 1 && steps[0] ? stepSubject(view, steps[0], words) : undefined;
+}
+
+/** Why there was an election, as a clause. */
+export function triggerText(trigger: Trigger, words: BoardWords): string {
+  if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
+  const { kind, leader } = trigger;
+  return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
+}
+
+/** A step as the subject of a sentence; of a leader that fails it says so. */
+export function stepSubject(view: TraceView, { segment }: Chapter, words: BoardWords): string | undefined {
+  if (!segment.step) return undefined;
+  const { action } = segment.step;
+  const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
+  const failed = sidsIn(action, "fail");
+  const leader = failed.find((sid) => leaders.includes(sid));
+  if (leader === undefined) return words.subject(words.step(action, leaders[0]));
+  return words.failsWithLeader(
+    leader,
+    failed.filter((sid) => sid !== leader),
+  );
+}
+
+function sidsIn(action: StepAction, name: string): number[] {
+  const value = action[name];
+  return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
+}
+
+/** How many votes are needed, and a vote of this board in words. */
+export function legendText(view: TraceView, frames: readonly Frame[], { words, notation }: Context): string {
+  const { cluster } = view.trace.header;
+  const participants = cluster.servers.filter(({ role }) => role === "participant");
+  const voters = participants.filter(({ weight }) => weight !== 0);
+  const groups = (groupSupportOf(cluster, []) ?? []).map(({ group }) =>
+    voters.flatMap((server) => ((server.group ?? 0) === group ? [server.sid] : [])),
+  );
+  const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
+  const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
+  const example = exampleIn(frames);
+  const highest = highestZxid(frames);
+  const needed = words.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
+  return words.sentences([
+    needed,
+    ...memberSentences(view, words),
+    ...voteSentences(example, { words, notation }),
+    // An example without a write does not show how one is written.
+    ...(example?.zxid === 0n && notation.split && highest > 0n
+      ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
+      : []),
+  ]);
+}
+
+function highestZxid(frames: readonly Frame[]): bigint {
+  const zxids = frames.flatMap(({ holdings }) =>
+    [...holdings.values()].map((holding) => (holding.kind === "vote" ? holding.vote.zxid : 0n)),
+  );
+  return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
+}
+
+/** Who votes in the end, where the members have changed, and who runs without being one. */
+function memberSentences(view: TraceView, words: BoardWords): string[] {
+  const end = view.trace.events.length;
+  const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
+  const voters = last.servers.filter(({ role }) => role === "participant");
+  const strangers = last.servers.filter(
+    ({ sid, member }) => member === false && view.servers.of(sid, end)?.presence === "up",
+  );
+  return [
+    ...(first === last ? [] : [words.neededSince(sidsOf(voters), supportOf(last, []))]),
+    ...(strangers.length === 0 ? [] : [words.strangers(sidsOf(strangers))]),
+  ];
+}
+
+/** What a vote is, by an example: as the board writes it, and in words. */
+export function voteSentences(vote: Vote | undefined, { words, notation }: Context): string[] {
+  if (!vote || vote.leader === null) return [];
+  const { leader, zxid, peerEpoch } = vote;
+  const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
+  const isSplit = notation.split && zxid !== 0n;
+  const written = zxidText(zxid, notation);
+  // Logs have it in hexadecimal, where all but the smallest counters look different.
+  const isFamiliar = isSplit || epoch === 0n || counter < 10n;
+  return [
+    words.vote(
+      voteText(vote, notation),
+      leader,
+      zxid === 0n ? undefined : isFamiliar ? written : `${written} (${hexZxid(zxid)})`,
+      notation.withEpoch ? peerEpoch : undefined,
+      !beginsEpoch(zxid),
+    ),
+    ...(isSplit ? [words.split(epoch, counter)] : []),
+  ];
+}
+
+/** The vote that wins the last election on the board; where nobody wins one, the best vote. */
+function exampleIn(frames: readonly Frame[]): Vote | undefined {
+  const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
+  const votesIn = (some: readonly Frame[]) => {
+    const counted = some.findLast(({ counts }) => counts.length > 0);
+    return [...(counted?.holdings.values() ?? [])].flatMap((holding) =>
+      holding.kind === "vote" ? [holding.vote] : [],
+    );
+  };
+  const cause = frames[end]?.cause;
+  const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
+  if (won) return won;
+  const votes = votesIn(frames);
+  // Neighbours that share a column may show of their own votes only that each is for itself.
+  const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
+  return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
+    (best, vote) => (!best || isBetter(vote, best) ? vote : best),
+    undefined,
+  );
+}

@@ -1,0 +1,50 @@
+/** A step that comes to no end: what happens in it again and again. */
+
+import type { DecideEvent, SettledEvent, StateEvent, StateReason } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
+import type { Election } from "./elections.ts";
+
+/** Servers choose somebody, and give up. */
+export interface VainChoice {
+  readonly sids: readonly number[];
+  /** Undefined where the trace does not show whom. */
+  readonly leader: number | undefined;
+  readonly reason: StateReason;
+  /** The chosen one reaches too few to be elected. */
+  readonly isCutOff: boolean;
+}
+
+export interface Repetition {
+  /** After how many ms it comes again. */
+  readonly ms: number;
+  readonly choices: readonly VainChoice[];
+}
+
+/** Undefined where the step comes to an end, as nearly all do. */
+export function repetitionIn(segment: Segment, view: TraceView): Repetition | undefined {
+  const settled = segment.settled?.event as unknown as SettledEvent | undefined;
+  if (settled?.repeats === undefined) return undefined;
+  const { t, repeats: ms } = settled;
+  const events = segment.events.map((event) => event as unknown as StateEvent | DecideEvent);
+  const choices = events.flatMap((event, at): VainChoice[] => {
+    if (event.type !== "state" || event.to !== "LOOKING" || event.from === "DOWN" || event.t <= t - ms) return [];
+    const { sid, reason } = event;
+    const choice = events.slice(0, at).findLast((one) => one.type === "decide" && one.sid === sid);
+    const leader = choice?.type === "decide" ? choice.leader : undefined;
+    const isCutOff = leader !== undefined && view.servers.of(leader, segment.to)?.isCutOff === true;
+    return [{ sids: [sid], leader, reason, isCutOff }];
+  });
+  const alike = groupBy(choices, ({ leader, reason, sids }) => `${leader} ${reason} ${leader === sids[0]}`);
+  return { ms, choices: alike.map((same) => ({ ...same[0], sids: [...new Set(same.flatMap(({ sids }) => sids))] })) };
+}
+
+/** The elections without those that only repeat an earlier one, and without the one that has just begun. */
+export function withoutRepeated(elections: readonly Election[]): Election[] {
+  const known = new Set<string>();
+  return elections.filter(({ looking, decisions }, at) => {
+    if (at === elections.length - 1 && decisions.length === 0) return false;
+    const key = `${[...looking.keys()].sort()} ${decisions.map(({ sid, leader }) => `${sid}>${leader}`).sort()}`;
+    return !known.has(key) && known.add(key);
+  });
+}

@@ -1,0 +1,165 @@
+import type { BoardWords } from "../../../locales/en/board.ts";
+import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import type { PhaseEvent, StateEvent, TraceEvent, ZxidRange } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import { beginsEpoch, epochOf } from "../../../zxid.ts";
+import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
+import type { Fate } from "../../facts/zab-facts.ts";
+import { wholeRanges } from "../../rounds/zxid-set.ts";
+import { type Notation, zxidText } from "../common/notation.ts";
+import { lastElected } from "./expected-winner.ts";
+
+interface Context {
+  readonly words: BoardWords;
+  readonly notation: Notation;
+}
+
+/** What became of the writes: who got what it lacked, what was deleted, kept, or is in doubt. */
+export function writesTexts(view: TraceView, context: Context): string[] {
+  return [
+    ...unableTexts(view, context),
+    ...fatesTexts(view, context),
+    ...anyWriteTexts(view, context),
+    ...inTreeTexts(view, context),
+    ...broughtTexts(view, context),
+  ];
+}
+
+/** Who could not start, once each. */
+function unableTexts(view: TraceView, { words, notation }: Context): string[] {
+  const unable = new Map<number, string>();
+  for (const { event } of view.ofType("state")) {
+    const { sid, reason, zxid = 0n } = event as unknown as StateEvent;
+    if (reason === "epoch-behind")
+      unable.set(sid, words.cannotStart(sid, zxidText(zxid, { ...notation, split: true })));
+  }
+  return [...unable.values()];
+}
+
+function fatesTexts(view: TraceView, context: Context): string[] {
+  const { words } = context;
+  const account = new TransactionTracker(view.trace.header);
+  view.trace.events.forEach((event, index) => {
+    account.add(event as TraceEvent, view.lineOf(index));
+  });
+  const fates = account.fates();
+  return [...snapshotTexts(account, context), ...fates.flatMap(fateText)];
+
+  function fateText(fate: Fate): string[] {
+    const { kind, range, leader, sids, dropped, left, had = left, inTree } = fate;
+    const what = rangeText([range], context);
+    switch (kind) {
+      case "lost":
+        if (left.length > 0) return [words.lost(what, had, doubtOf(fate, view))];
+        return inTree ? [] : [words.deleted(what, dropped, doubtOf(fate, view))];
+      case "undone":
+        return [words.undone(what, leader, left)];
+      case "survived":
+        return [words.survived(what, leader, sids)];
+      case "open":
+        return [words.open(what, sids)];
+      case "committed-lost":
+        return [words.committedLost(what, sids)];
+      case "kept":
+        return isNews(fates, view) ? [words.kept] : [];
+    }
+  }
+}
+
+/** Why lost writes may have been confirmed to clients. */
+function doubtOf({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: TraceView) {
+  const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
+  return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
+}
+
+/**
+ * What a TRUNC has cut off a log and left in the tree, until a snapshot takes the place of that; and what comes to others
+ * out of such a tree.
+ */
+function inTreeTexts(view: TraceView, context: Context): string[] {
+  const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
+  for (const { event } of view.ofType("phase")) {
+    const { sid, detail } = event as unknown as PhaseEvent;
+    const ranges = wholeRanges(detail.inTree);
+    const isSnapshot = detail.mode === "SNAP";
+    if (isSnapshot) last.delete(sid);
+    if (ranges.length > 0) last.set(sid, { sid, sender: isSnapshot ? detail.leader : undefined, ranges });
+  }
+  return groupBy([...last.values()], ({ sender, ranges }) => `${sender} ${ranges.join(" ")}`).map((same) => {
+    const [{ sender, ranges }] = same;
+    const what = rangeText(ranges, context);
+    const sids = sidsOf(same);
+    return sender === undefined ? context.words.staysInTree(what, sids) : context.words.comesBack(what, sender, sids);
+  });
+}
+
+/** Votes with a zxid that no write has: it came with a snapshot. */
+function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Context): string[] {
+  const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
+  const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
+  const [first] = last;
+  if (!first || !notation.split) return [];
+  return [words.fromSnapshot(zxidText(first.zxid, notation), [...new Set(last.map(({ sid }) => sid))], first.leader)];
+}
+
+/** Who would lead if anybody had written: a snapshot's zxid, which is that of no write, has decided the last election. */
+function anyWriteTexts(view: TraceView, { words }: Context): string[] {
+  const elected = lastElected(view);
+  if (!elected || view.trace.header.source === "log" || !beginsEpoch(elected.vote.zxid)) return [];
+  const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
+    const { presence, reaches } = view.servers.of(sid, elected.index) ?? {};
+    return role === "participant" && weight !== 0 && presence === "up" && (reaches?.includes(elected.sid) ?? true);
+  });
+  const wins = Math.max(...sidsOf(heard));
+  return [words.afterAnyWrite(epochOf(elected.vote.zxid), wins, wins === elected.sid)];
+}
+
+/** What nobody has called into question is worth a word only where it was written before the reader's eyes. */
+function isNews(fates: readonly Fate[], { steps }: TraceView): boolean {
+  return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
+}
+
+/** Whom the last leader has sent what they lacked. */
+function broughtTexts(view: TraceView, { words, notation }: Context): string[] {
+  const crashes = view.ofType("state").flatMap(({ event }) => {
+    const state = event as unknown as StateEvent;
+    return state.zxid === undefined ? [] : [state];
+  });
+  const learned = view.ofType("phase").flatMap(({ event }) => {
+    const { sid, t, phase, detail } = event as unknown as PhaseEvent;
+    const received = wholeRanges(detail.received);
+    if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
+    // It may have crashed before it had written that.
+    const crash = crashes.find((other) => other.sid === sid && other.t >= t);
+    if (crash && received.some(([, last]) => last > (crash.zxid ?? 0n))) return [];
+    return [{ sid, leader: detail.leader, isSnapshot: detail.mode === "SNAP", received }];
+  });
+  const last = learned.filter(({ leader }) => leader === learned.at(-1)?.leader);
+  const groups = groupBy(last, ({ isSnapshot, received }) => `${isSnapshot} ${received}`);
+  const [first] = last;
+  if (first && groups.length > mostLacks) {
+    const counts = last.map(({ received }) => countOf(received));
+    return [words.sendsAll(first.leader, ascending(new Set(sidsOf(last))), Math.max(...counts))];
+  }
+  return groups.map((same) => {
+    const [{ leader, received, isSnapshot }] = same;
+    return words.sends(leader, sidsOf(same), rangeText(received, { words, notation }), isSnapshot);
+  });
+}
+
+/** Servers that lacked something else each have a sentence of their own, up to so many. */
+const mostLacks = 2;
+
+function countOf(ranges: readonly ZxidRange[]): number {
+  return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));
+}
+
+function rangeText(ranges: readonly ZxidRange[], { words, notation }: Context) {
+  const texts = ranges.flatMap(([first, last]) => {
+    const [from, to] = [zxidText(first, notation), zxidText(last, notation)];
+    if (first === last) return [from];
+    return last === first + 1n ? [from, to] : [words.range(from, to)];
+  });
+  return { text: words.and(texts), count: countOf(ranges) };
+}

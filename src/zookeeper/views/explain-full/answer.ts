@@ -1,0 +1,122 @@
+import type { Messages } from "../../../locales/index.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
+import { ascending } from "../../../trace/cluster/sids.ts";
+import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import type { Answer, Comparison, Explanation, Loss, Part } from "../../facts/explanation.ts";
+import type { ExplainMessages } from "../../locales/en/explain-full.ts";
+import { notationOfVotes, voteText, zxidText } from "../common/round-notation.ts";
+import { numbersOf, ofKind, signOf, uncompared } from "./context.ts";
+
+/**
+ * The answer in one sentence or two.
+ *
+ * @param parts of the story, where it is known: without them a tie is told by one of its votes
+ */
+export function answerText(
+  answer: Answer,
+  messages: Messages,
+  words: ExplainMessages,
+  parts: readonly Part[] = [],
+): string {
+  switch (answer.kind) {
+    case "elected": {
+      const { leader, support, supporters, field, vote, by, inOffice } = answer;
+      const zxid = zxidText(vote.zxid, notationOfVotes([vote]));
+      const winner = { leader, support, supporters, ...votesFor(answer), field, zxid };
+      return words.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
+    }
+    case "reported":
+      return words.leadsAgain(answer.leader, answer.told);
+    case "in-office":
+      return words.inOffice(answer.leader, answer.ofLog === true);
+    case "unseen":
+      return answer.tookOver ? words.tookOver(answer.leader) : words.unseen(answer.leader);
+    case "none":
+      return nobodyText(answer, parts, messages, words);
+  }
+}
+
+/** Everybody who votes for the winner in the end: who has a quorum stops counting, and others may vote so, too. */
+export function votesFor({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
+  voters: number[];
+  voted: Support;
+} {
+  const uncounted = support.unit === "votes" ? field.sids.filter((sid) => !supporters.includes(sid)) : [];
+  return {
+    voters: ascending([...supporters, ...uncounted]),
+    voted: { ...support, have: support.have + uncounted.length },
+  };
+}
+
+function nobodyText(
+  answer: Extract<Answer, { kind: "none" }>,
+  parts: readonly Part[],
+  messages: Messages,
+  words: ExplainMessages,
+): string {
+  const { up, support, groups, best, looking, unseen } = answer;
+  if (unseen) return words.noElection;
+  if (up.length === 0) return words.nobodyUp;
+  if (support.have < support.need && !support.guessed) return words.tooFewUp(up, support, groups);
+  if (!best) return words.nobody(looking);
+  const tied = ofKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
+    have === best.support.have ? [vote] : [],
+  );
+  const votes = tied.length > 1 ? tied : [best.vote];
+  const texts = votes.map((vote) => voteText(vote, notationOfVotes(votes), messages.noVote));
+  if (support.guessed) return words.nobodyKnown(texts, best.support);
+  const pending = best.support.have >= best.support.need;
+  return pending ? words.nobodyYet(texts[0] ?? "", best.support) : words.nobodyShort(texts, best.support);
+}
+
+/** Why one server did not win. */
+export function lossText(
+  loss: Loss,
+  explanation: Pick<Explanation, "answer" | "servers"> & Partial<Pick<Explanation, "parts" | "source">>,
+  messages: Messages,
+  words: ExplainMessages,
+): string {
+  const { comparison, criterion, own, winner } = loss;
+  const { answer, servers } = explanation;
+  const notation = notationOfVotes([own, winner]);
+  const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
+  // In a large ensemble many stand on one line: their own sids before it, the winner's in it.
+  const many = servers.length > condensedAbove && criterion === "sid";
+  const numbers = comparison && (many ? `< ${comparison.sid[1]}` : numbersOf(comparison, { notation }));
+  const sign = (isRule ? numbers : signOf(comparison, { notation, messages })) ?? "";
+  // Uncompared are the numbers of the vote that came second: here the winner's came first.
+  const ahead = comparison && isRule ? uncompared(turned(comparison)) : undefined;
+  const best = answer.kind === "none" ? answer.best?.support : undefined;
+  const since = criterion === "down" ? sinceOf(loss.sid, explanation) : undefined;
+  return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });
+}
+
+/** What has become of a server that was down when the leader was elected, where it did not just stay so. */
+function sinceOf(
+  sid: number,
+  { parts = [], source }: Partial<Pick<Explanation, "parts" | "source">>,
+): "restarted" | "unstarted" | undefined {
+  const last = parts.at(-1);
+  if (last && !last.down.includes(sid)) return "restarted";
+  const hasRun = ({ down, facts }: Part) =>
+    !down.includes(sid) ||
+    facts.some((fact) => (fact.kind === "crashed" || fact.kind === "looking") && fact.sid === sid);
+  return last && source === "simulation" && !parts.some(hasRun) ? "unstarted" : undefined;
+}
+
+/** Whether the first of two votes wins. */
+function isAhead(comparison: Comparison): boolean {
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return false;
+  const [own, other] = comparison[rule];
+  return own > other;
+}
+
+function turned({ rule, peerEpoch, zxid, sid }: NonNullable<Loss["comparison"]>) {
+  return {
+    rule,
+    peerEpoch: [peerEpoch[1], peerEpoch[0]],
+    zxid: [zxid[1], zxid[0]],
+    sid: [sid[1], sid[0]],
+  } as const;
+}

@@ -1,0 +1,7 @@
+import type { Fact } from "../../facts/explanation.ts";
+
+/** Sentences that stand together, and the facts that they tell. */
+export interface Entry {
+  readonly text: string;
+  readonly kinds: readonly Fact["kind"][];
+}

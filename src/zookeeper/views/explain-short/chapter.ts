@@ -1,0 +1,260 @@
+/** What one step brought about, in a few sentences. What an earlier step has taught is not told again. */
+
+import type { BoardWords } from "../../../locales/en/board.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import type { DecideEvent, StateEvent, TallyEvent } from "../../../trace/format/events.ts";
+import type { RoleEvent } from "../../../trace/format/protocol-events.ts";
+import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { StoryWords } from "../../locales/en/explain-short.ts";
+import { isGone } from "../board/cell-state.ts";
+import { aheadIn, type Election, electedIn, isJoining } from "../board/elections.ts";
+import { newerElectionTexts, nothingText, repetitionTexts, signOf } from "../board/footer.ts";
+import type { Chapter, Frame } from "../board/frames.ts";
+import { stepSubject, triggerText } from "../board/header.ts";
+import { reasonsOf } from "../board/reasons.ts";
+import { timeOfDay } from "../board/rows.ts";
+import { triggerOf } from "../board/trigger.ts";
+import { type Notation, voteText } from "../common/notation.ts";
+import { patienceIn, patienceOf, serviceOf } from "../common/outage-text.ts";
+
+export interface Context {
+  readonly words: StoryWords;
+  readonly board: BoardWords;
+  readonly notation: Notation;
+  readonly view: TraceView;
+  /** The trace breaks off: what is not decided may still be. */
+  readonly isCut: boolean;
+  /** What has been taught: rules, the wait, how many votes are needed. */
+  readonly known: Set<string>;
+}
+
+export function chapterTexts(chapter: Chapter, context: Context): string[] {
+  const { known, board, view } = context;
+  const network = known.has("network") ? "" : board.network(view.trace.header.cluster["network"]);
+  known.add("network");
+  return [...(network === "" ? [] : [network]), ...ownTexts(chapter, context)];
+}
+
+function ownTexts(chapter: Chapter, context: Context): string[] {
+  const { words, board, view } = context;
+  const { segment, elections } = chapter;
+  const nothing = nothingText(view, board);
+  if (nothing !== undefined) return [nothing];
+  const written = segment.step?.action["write"];
+  const subject = written === undefined ? (splitText(chapter, board) ?? stepSubject(view, chapter, board)) : undefined;
+  const [first, second] = elections;
+  if (subject !== undefined && bringsBack(chapter) && first && !second && isJoining(first)) {
+    return [joiningText(subject, first, context)];
+  }
+  return [
+    ...(written === undefined ? [] : [words.writes(written, view.leadersAt(segment.from)[0]?.sid)]),
+    ...(subject === undefined ? [] : [words.step(subject)]),
+    ...elections.flatMap((election) => electionTexts(election, chapter, context)),
+    ...memberTexts(chapter, context),
+    ...returnedTexts(chapter, context),
+    ...newerElectionTexts([chapter], board),
+    ...repetitionTexts([chapter], board),
+  ];
+}
+
+/** Who still reaches whom: a partition may name only some servers. */
+function splitText({ segment }: Chapter, board: BoardWords): string | undefined {
+  const sides = segment.step?.action["partition"];
+  return Array.isArray(sides) ? board.subject(board.sides(sides.map(sidsIn))) : undefined;
+}
+
+/** Changes of members, and who leads from then on, where that is another one. */
+function memberTexts({ frames, segment: { to } }: Chapter, { words, view }: Context): string[] {
+  const changes = view.ofType("members", { from: 0, to });
+  return frames.flatMap(({ cause }) => {
+    if (cause.kind !== "members") return [];
+    const next = changes.find(({ index }) => index > cause.index)?.index ?? to;
+    const states = view.ofType("state", { from: cause.index, to: next }).map(({ event }) => event as RoleEvent);
+    const leader = states.find((event) => event.to === "LEADING" && event.reason === "reconfigured")?.sid;
+    return [words.members(timeOfDay(cause.at), cause.sids, leader)];
+  });
+}
+
+/** Service that came back without an election: the leader was there, and enough of those who follow it were not. */
+function returnedTexts({ segment }: Chapter, { words, view }: Context): string[] {
+  const { start, end, to, step } = segment;
+  const isLast = to === view.trace.events.length;
+  const resumed = sidsIn(step?.action["resume"]);
+  const { timing } = view.trace.header.cluster;
+  return serviceOf(view.trace).outages.flatMap((outage) => {
+    const isHere = outage.ended >= start && (isLast || outage.ended < end);
+    if (outage.decided !== undefined || !isHere) return [];
+    return resumed.includes(outage.leader)
+      ? [words.inTime(outage, patienceOf(timing))]
+      : [words.outage(outage, patienceIn(outage, view))];
+  });
+}
+
+/** Whether what the step says is of servers that come, not of the network or of others that go. */
+function bringsBack({ segment }: Chapter): boolean {
+  const action = segment.step?.action ?? {};
+  return ["start", "restart", "resume"].some((kind) => action[kind] !== undefined);
+}
+
+/** A step that only brings servers back to a leader that is there; what that takes is told the first time. */
+function joiningText(subject: string, { decisions }: Election, { words, known }: Context): string {
+  const sids = [...new Set(decisions.map(({ sid }) => sid))];
+  const wasTold = known.has("joins");
+  known.add("joins");
+  return words.startsAndJoins(subject, sids.length, decisions[0]?.leader, wasTold);
+}
+
+function electionTexts(election: Election, chapter: Chapter, context: Context): string[] {
+  const { words, known } = context;
+  if (isJoining(election)) {
+    const leader = election.decisions[0]?.leader;
+    const sids = sidsOf(election.decisions);
+    return [words.joins(sids, leader)];
+  }
+  const ahead = aheadIn(election);
+  if (ahead.length > 0 && election.decisions.length === 0) return [aheadText(ahead, election, context)];
+  const own = { ...chapter, frames: chapter.frames.filter((frame) => frame.election === election) };
+  const voting = own.frames.filter(({ counts }) => counts.length > 0);
+  const leader = electedIn(election);
+  const isFirst = !known.has("votes");
+  known.add("votes");
+  return [
+    ...triggerTexts(election, context),
+    ...lateTexts(own, context),
+    ...(isFirst ? [neededText(voting, context), ...firstVotesTexts(voting, context)] : []),
+    ...brokenTexts(election, context),
+    ...changeTexts(own, context),
+    ...(leader === undefined
+      ? [
+          ...(context.isCut || isLed(election, context) ? [] : tooFewTexts(voting, words)),
+          ...astrayTexts(election, undefined, chapter, context),
+        ]
+      : decisionTexts(election, leader, chapter, context)),
+  ];
+}
+
+/** Whether others are led all the while, in logs that end before a server has found that leader. */
+function isLed({ to }: Election, { view }: Context): boolean {
+  return view.trace.header.source === "log" && view.leadersAt(to).length > 0;
+}
+
+/** Servers that their leader cannot lead; why is told the first time. */
+function aheadText(sids: readonly number[], { from }: Election, { words, view, known }: Context): string {
+  const wasTold = known.has("ahead");
+  known.add("ahead");
+  return words.ahead(sids, view.leadersAt(from)[0]?.sid, wasTold);
+}
+
+/** In logs: why there is this election, and who is not heard any more. */
+function triggerTexts(election: Election, { words, board, view }: Context): string[] {
+  const trigger = triggerOf(election, view);
+  if (!trigger) return [];
+  const text = triggerText(trigger, board);
+  if (trigger.kind === "silent") return [words.becauseSilent(text)];
+  const silent = trigger.kind === "deserted" ? trigger.silent : [];
+  return [silent.length > 0 ? words.becauseUnheard(text, silent) : words.step(text)];
+}
+
+/** Servers that notice later what has happened. */
+function lateTexts({ frames }: Chapter, { words, board }: Context): string[] {
+  return frames.flatMap(({ cause, election }) => {
+    const sids = ascending(election?.looking.keys() ?? []);
+    const isLate = cause.kind === "looking" && cause.at === undefined && sids.length > 0;
+    return isLate ? [words.later(board.looking(cause.afterMs, undefined), sids)] : [];
+  });
+}
+
+function neededText(voting: readonly Frame[], { words, view }: Context): string {
+  const last = voting.at(-1);
+  const cluster = view.clusterAt(last?.election?.from ?? 0);
+  const held = cluster.servers.flatMap(({ sid, role }) => (role === "participant" && last?.holdings.get(sid)) || []);
+  const isAnySilent = held.some(({ kind }) => kind === "silent");
+  return words.needed(supportOf(cluster, []), held.filter((holding) => !isGone(holding)).length, isAnySilent);
+}
+
+function firstVotesTexts(voting: readonly Frame[], { words, notation }: Context): string[] {
+  const first = new Map<number, string>();
+  for (const { cause, holdings } of voting) {
+    for (const [sid, holding] of cause.kind === "round" ? [] : holdings) {
+      if (holding.kind === "vote" && !first.has(sid)) first.set(sid, voteText(holding.vote, notation));
+    }
+  }
+  const votes = [...first].map(([sid, text]) => ({ sid, text })).sort((a, b) => a.sid - b.sid);
+  // Logs may not say how anybody votes.
+  if (votes.length === 0) return [];
+  return [votes.length > 5 ? words.eachItself : words.firstVotes(votes)];
+}
+
+function changeTexts(chapter: Chapter, { words, notation, known }: Context): string[] {
+  return reasonsOf([chapter]).map(({ rule, sids, to, votes, held }) => {
+    const vote = votes && to !== undefined ? voteText(votes[0], notation) : to === undefined ? undefined : `S${to}`;
+    const wasTold = known.has(rule);
+    known.add(rule);
+    return words.changes(sids, vote, rule, votes && signOf(rule, votes, notation), wasTold, held !== "epoch");
+  });
+}
+
+/** A quorum agreed, and did not decide: while it waited, a better vote came. */
+function brokenTexts({ votes, from, to }: Election, { words, view }: Context): string[] {
+  const tallies = view.ofType("tally", { from: 0, to }).map(({ event }) => event as unknown as TallyEvent);
+  const decided = view.ofType("decide", { from: 0, to }).map(({ event }) => event as unknown as DecideEvent);
+  // A large election has half a million votes, so each may search only its own server's tallies.
+  const talliesBySid = new Map(groupBy(tallies, ({ sid }) => `${sid}`).map((own) => [own[0].sid, own]));
+  const waits = votes.flatMap(({ event: { sid, t, was } }) => {
+    const last = talliesBySid.get(sid)?.findLast((tally) => tally.t <= t && tally.vote.leader === was?.leader);
+    const isOpen =
+      last?.quorum === true && !decided.some((other) => other.sid === sid && other.t >= last.t && other.t <= t);
+    return isOpen && t > last.t ? [t - last.t] : [];
+  });
+  return from < to && waits[0] !== undefined ? [words.broken(waits[0])] : [];
+}
+
+/** Who has decided on a server that does not lead, and whether that made it look again before the story goes on. */
+function astrayTexts(
+  { decisions }: Election,
+  leader: number | undefined,
+  { segment }: Chapter,
+  { words, view }: Context,
+): string[] {
+  const to = view.trace.header.source === "log" ? view.trace.events.length : segment.to;
+  const states = view.ofType("state", { from: segment.from, to }).map(({ event }) => event as unknown as StateEvent);
+  const astray = decisions
+    .filter((one) => one.via === "quorum" && one.leader !== leader)
+    .map((one) => {
+      const next = states.find(({ sid, from, t }) => sid === one.sid && from === "FOLLOWING" && t >= one.t);
+      return { ...one, looksAgain: next?.to === "LOOKING" };
+    });
+  return groupBy(astray, (one) => `${one.leader} ${one.looksAgain}`).map((same) => {
+    return words.astray(sidsOf(same), same[0].leader, same[0].looksAgain);
+  });
+}
+
+function tooFewTexts(voting: readonly Frame[], words: StoryWords): string[] {
+  const last = voting.at(-1)?.counts ?? [];
+  const most = last.reduce<(typeof last)[number] | undefined>((best, one) => {
+    return !best || one.have > best.have ? one : best;
+  }, undefined);
+  return most && (most.have < most.need || most.guessed) ? [words.tooFew(most)] : [];
+}
+
+function decisionTexts(election: Election, leader: number, chapter: Chapter, context: Context): string[] {
+  const { words, view, known } = context;
+  const { decisions } = election;
+  const decided = decisions.find(({ sid }) => sid === leader);
+  const waited = decided && waitOf(decided, view);
+  const wait =
+    waited !== undefined && !known.has("wait") ? [words.waits(waited, view.trace.header.cluster.servers.length)] : [];
+  known.add("wait");
+  const outage = serviceOf(view.trace).outages.find((one) => one.leader === leader && one.decided === decided?.t);
+  const serves = outage ? words.outage(outage, patienceIn(outage, view)) : words.elected(leader);
+  return [...wait, serves, ...astrayTexts(election, leader, chapter, context)];
+}
+
+function waitOf({ sid, t }: DecideEvent, view: TraceView): number | undefined {
+  const tallies = view.ofType("tally").map(({ event }) => event as unknown as TallyEvent);
+  const reached = tallies.findLast((event) => event.sid === sid && event.quorum && event.t <= t);
+  return reached && t - reached.t;
+}

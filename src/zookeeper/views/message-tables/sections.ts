@@ -1,0 +1,249 @@
+import type { Messages } from "../../../locales/index.ts";
+import type { Block } from "../../../render/blocks.ts";
+import { byState } from "../../../render/group-by-state.ts";
+import { headingBlock, titleBlock } from "../../../render/headings.ts";
+import type { Signs } from "../../../render/style.ts";
+import { clean } from "../../../text/sanitize.ts";
+import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
+import { statesBefore } from "../../../trace/cluster/initial-states.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
+import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { phaseMessagesOf } from "../../locales/messages.ts";
+import type { Round, Row, Section, Story } from "../../rounds/model.ts";
+import { mergedRows } from "../../rounds/rounds.ts";
+import { notationOf, notationText } from "../common/round-notation.ts";
+import { batchNotation, zabContext } from "../phases/context.ts";
+import { zabBlocks } from "../phases/render-phases.ts";
+import { fatesText } from "../phases/write-outcomes.ts";
+import { electionsOf, spanOf } from "../rounds/decisions.ts";
+import { type Hearing, isUncounted } from "../rounds/received-votes.ts";
+import {
+  type Context,
+  condensedTable,
+  hasChanged,
+  ownVotesTable,
+  type RoundContext,
+  votesTable,
+} from "../rounds/round-tables.ts";
+import { outcomeBlocks } from "./outcome.ts";
+
+/** What part of a story to show. */
+export interface Selection {
+  /** First and last round, both included. */
+  readonly rounds?: { readonly from: number; readonly to: number } | undefined;
+  /** Only the rows of these servers. */
+  readonly servers?: readonly number[] | undefined;
+  /** Also what follows an election: discovery, synchronization, broadcast. */
+  readonly phases?: boolean | undefined;
+}
+
+/** The whole story as blocks: title, sections, what it came to. */
+export function storyBlocks(story: Story, selection: Selection, messages: Messages, signs: Signs): Block[] {
+  const { header, sections, result } = story;
+  const blocks: Block[] = [titleBlock(header, messages, signs)];
+  const zab = phaseMessagesOf(messages.language);
+  let notation = "";
+  let splitSaid = false;
+  let isNamed = false;
+  let isMarkTold = false;
+  const started = new Set(header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : upAtFirst(header));
+  sections.forEach((section, index) => {
+    for (const sid of startedIn(section)) started.add(sid);
+    const steps = sections.filter((other) => other.step).length;
+    const number = sections.slice(0, index + 1).filter((other) => other.step).length;
+    const context = { cluster: section.cluster, notation: notationOf(section), messages, zab, signs };
+    blocks.push(headingBlock(section, number, steps, messages));
+    if (section.looking.length + section.stillLooking.length > 0 && section.rounds.length > 0) {
+      const unstarted = [...section.states.keys()].filter((sid) => !started.has(sid));
+      blocks.push({ kind: "line", text: lookingText(section, unstarted, isNamed, context) });
+      isNamed = true;
+      const legend = notationText(context.notation, messages);
+      const marks = !isMarkTold && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
+      const told = [...(legend === notation ? [] : [legend]), ...marks];
+      if (told.length > 0) blocks.push({ kind: "line", text: messages.sentences(told), tone: "quiet" });
+      notation = legend;
+      isMarkTold ||= marks.length > 0;
+      splitSaid ||= context.notation.split;
+    }
+    const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
+    const hearing = { ...context, isOld: oldVotes(section, sections[index - 1]?.states ?? new Map()) };
+    for (const round of joinsOnly(section) ? withoutRounds(rounds) : rounds) {
+      blocks.push(...roundBlocks(round, section, selection, hearing));
+    }
+    blocks.push(...outcomeBlocks(section, header, context));
+    if (!selection.phases) return;
+    const inPhases = zabContext(section, header, selection.servers, context);
+    const phases = zabBlocks(inPhases);
+    const split = phases.length > 0 && inPhases.notation.split && !splitSaid;
+    if (split) blocks.push({ kind: "line", text: messages.legend([messages.notation.splitZxid]), tone: "quiet" });
+    splitSaid ||= split;
+    blocks.push(...phases);
+  });
+  if (sections.length > 1) {
+    const last = sections.at(-1);
+    const states = byState(last?.states ?? new Map());
+    // A log may show a leader, and not that a quorum follows it.
+    const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
+    blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
+  }
+  if (selection.phases) {
+    const fates = fatesText(story, {
+      cluster: header.cluster,
+      notation: batchNotation(story.batches),
+      messages,
+      zab,
+      signs,
+    });
+    if (fates !== undefined) blocks.push({ kind: "line", text: fates });
+  }
+  if (result.expect) {
+    const expected = expectedLeader(header);
+    const met = result.expect === "met";
+    const text = messages.expected(met, expected, result.leader);
+    blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });
+  }
+  return blocks;
+}
+
+function upAtFirst({ cluster }: Header): number[] {
+  return [...statesBefore(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
+}
+
+/** Who has run in a section, if only until it crashed. */
+function startedIn({ states, looking, crashed }: Section): number[] {
+  const up = [...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
+  return [...up, ...sidsOf(looking), ...sidsOf(crashed)];
+}
+
+/** Whether a vote is marked as changed. */
+function hasMarks({ rounds }: Section): boolean {
+  return rounds.some(({ rows }) => rows.some(hasChanged));
+}
+
+/**
+ * "Election epoch 2 · LOOKING: S1, S2 and S4 (leader lost) · down: S3 and S5 · quorum: 3 of 5"
+ *
+ * @param unstarted servers that have not run yet
+ * @param isNamed whether the election epoch's other names have been told
+ */
+function lookingText(
+  section: Section,
+  unstarted: readonly number[],
+  isNamed: boolean,
+  { cluster, messages, signs }: Context,
+): string {
+  const still = section.stillLooking.filter(({ sid }) => !section.looking.some((event) => event.sid === sid));
+  const epochs = electionsOf(section);
+  let also = isNamed ? "" : signs.electionEpoch;
+  const named = (epoch: number) => {
+    const text = messages.election(epoch, also);
+    also = "";
+    return text;
+  };
+  // In one election its number comes first; in several, everybody's own stands behind the name.
+  const own = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
+  const parts = epochs.length > 1 ? [] : epochs.map(named);
+  // No two lines of a log are from the same moment.
+  const time = (t: number) => (section.at === undefined ? t : "");
+  const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? clean(detail) : "");
+  const groups = groupBy(
+    section.looking,
+    (event) => `${time(event.t)} ${event.reason} ${event.electionEpoch} ${said(event)}`,
+  );
+  for (const events of groups) {
+    const [{ reason, electionEpoch }] = events;
+    const after = spanOf(events.map(({ t }) => t - section.start));
+    const why = messages.because(clean(reason) as StateReason, after, said(events[0]));
+    parts.push(messages.group(messages.looking, sidsOf(events), [...(why ? [why] : []), ...own(electionEpoch)]));
+  }
+  for (const proposals of groupBy(still, ({ electionEpoch }) => String(electionEpoch))) {
+    parts.push(messages.group(messages.stillLooking, sidsOf(proposals), own(proposals[0].electionEpoch)));
+  }
+  const down = [...section.states].flatMap(([sid, state]) =>
+    state === "DOWN" && !unstarted.includes(sid) ? [sid] : [],
+  );
+  if (down.length > 0) parts.push(messages.group(messages.down, down, []));
+  if (unstarted.length > 0) parts.push(messages.group(messages.notStarted, unstarted, []));
+  parts.push(messages.quorum(supportOf(cluster, [])));
+  const text = parts.join(` ${signs.dot} `);
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function unchangedNote({ rows }: Round, messages: Messages): string {
+  const isLate = rows.some(({ heard, tally }) => heard.some(({ event }) => isUncounted(event, tally)));
+  return isLate ? messages.noChangeLate : messages.noChange;
+}
+
+function isSelected(round: number, { rounds }: Selection): boolean {
+  return !rounds || (round >= rounds.from && round <= rounds.to);
+}
+
+/** Whether all who look find a leader that others follow already. */
+function joinsOnly({ decisions }: Section): boolean {
+  return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
+}
+
+/** Of a server that comes later, what it hears is of no round: answers, and votes of the election before. */
+function withoutRounds([first, ...rest]: readonly Round[]): Round[] {
+  if (!first) return [];
+  const [next, ...later] = first.rows.some(isHearing) ? [first, ...rest] : rest;
+  const own = next === first ? [] : [first];
+  if (!next) return own;
+  return [...own, { ...next, rows: mergedRows([next, ...later].flatMap(({ rows }) => rows)), casts: false }];
+}
+
+function isHearing({ heard, heardCount }: Row): boolean {
+  return heard.length > 0 || heardCount > 0;
+}
+
+/**
+ * Tells votes whose senders have a leader by now: connections keep the last message that was not sent yet.
+ *
+ * @param before what every server was when the section began
+ */
+function oldVotes({ looking, decisions }: Section, before: ReadonlyMap<number, ServerState>): Hearing["isOld"] {
+  const hadLeader = ({ from, t }: ReceiveEvent) => {
+    const state = before.get(from) ?? "DOWN";
+    return state !== "DOWN" && state !== "LOOKING" && !looking.some((event) => event.sid === from && event.t <= t);
+  };
+  return (event) =>
+    event.state === "LOOKING" &&
+    (hadLeader(event) || decisions.some(({ sid, t }) => sid === event.from && t < event.t));
+}
+
+function roundBlocks(round: Round, section: Section, selection: Selection, context: RoundContext): Block[] {
+  const { messages } = context;
+  const { servers } = selection;
+  const rows = servers ? round.rows.filter((row) => servers.includes(row.sid)) : round.rows;
+  if (rows.length === 0) return [];
+  const shown = { ...round, rows };
+  const first = !round.rows.some(isHearing);
+  const answers = joinsOnly(section) && !first;
+  const isLast = round.round === section.rounds.at(-1)?.round;
+  const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
+  // Of a server whose log is missing the first vote that is heard may be for another.
+  const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
+  const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
+  const note = answers
+    ? isOld
+      ? messages.oldVotes
+      : ""
+    : !round.casts
+      ? unchangedNote(shown, messages)
+      : own
+        ? messages.ownVotes
+        : messages.votesArrive;
+  const condensed = section.states.size > condensedAbove;
+  const table = condensed
+    ? condensedTable(shown, context)
+    : first
+      ? ownVotesTable(shown, context)
+      : votesTable(shown, context);
+  return [
+    { kind: "subheading", text, note },
+    { kind: "table", table },
+  ];
+}

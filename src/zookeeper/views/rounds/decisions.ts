@@ -1,0 +1,53 @@
+import type { Becoming } from "../../../locales/en/tables.ts";
+import type { Span } from "../../../locales/shared/numbers.ts";
+import { byState } from "../../../render/group-by-state.ts";
+import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
+import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Header, ServerState, TraceCluster } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Section } from "../../rounds/model.ts";
+
+/**
+ * What servers become by their decisions, leaders first; where they do not all follow the same, also whom.
+ *
+ * @param decisions each with the leader that the server has decided on
+ * @param observers who observes instead
+ */
+export function becoming(
+  decisions: readonly { readonly sid: number; readonly leader: number }[],
+  observers: ReadonlySet<number>,
+): Becoming {
+  const stateOf = ({ sid, leader }: { sid: number; leader: number }): ServerState => {
+    if (sid === leader) return "LEADING";
+    return observers.has(sid) ? "OBSERVING" : "FOLLOWING";
+  };
+  const several = new Set(decisions.map(({ leader }) => leader)).size > 1;
+  return byState(new Map(decisions.map((decision) => [decision.sid, stateOf(decision)]))).flatMap(({ state, sids }) => {
+    if (state === "LEADING" || !several) return [{ state, sids }];
+    const those = decisions.filter(({ sid }) => sids.includes(sid));
+    return groupBy(those, ({ leader }) => String(leader)).map((group) => {
+      return { state, sids: sidsOf(group), leader: group[0].leader };
+    });
+  });
+}
+
+export function observersOf({ cluster }: Header): ReadonlySet<number> {
+  return new Set(cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : [])));
+}
+
+/** The least and the most of some numbers. */
+export function spanOf(numbers: readonly number[]): Span {
+  return [minOf(numbers), maxOf(numbers)];
+}
+
+/** Elections (logical clocks) that servers of this section began in, lowest first. */
+export function electionsOf({ looking, stillLooking }: Section): number[] {
+  const still = stillLooking.filter(({ sid }) => !looking.some((event) => event.sid === sid));
+  return ascending([...looking, ...still].map(({ electionEpoch }) => electionEpoch));
+}
+
+/** Those of them that count for a quorum: observers log, too, and acknowledge nothing. */
+export function votersAmong({ servers }: TraceCluster, sids: readonly number[]): number[] {
+  const observers = new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
+  return sids.filter((sid) => !observers.has(sid));
+}

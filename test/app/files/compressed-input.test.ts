@@ -1,0 +1,52 @@
+/** Descriptions and traces that are packed, or documents of other programs. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { gzipSync } from "node:zlib";
+import { afterAll, expect, test } from "vitest";
+import { tarOf, zipOf } from "../../archives/build-archive.ts";
+import { runIn } from "../../cli/fake-io.ts";
+import { runProgram } from "../../cli/run-program.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "packed-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const text = "servers: 3\n";
+/** The head of a zip file that begins with this member. */
+const zip = (member: string) => `PK\x03\x04${"\0".repeat(26)}${member}`;
+
+test.each([
+  [
+    "cluster.xlsx",
+    zip("[Content_Types].xml"),
+    "is a document (Office), not a text; save it as plain text, or a table as CSV",
+  ],
+  ["cluster.rtf", "{\\rtf1 servers: 3}", "is a document (RTF), not a text; save it as plain text, or a table as CSV"],
+  ["slide.png", "\x89PNG\r\n", "is an image (PNG), and only text is read"],
+  ["cluster.bz2", "BZh9", "is packed with bzip2, which is not read; unpack it first: bzip2 -dk cluster.bz2"],
+])("%s is called what it is by every command", async (name, content, problem) => {
+  writeFileSync(join(folder, name), Buffer.from(content, "latin1"));
+  for (const command of ["simulate", "explain", "table", "compare"]) {
+    expect(await runIn(folder, [command, name])).toEqual({ code: 2, out: "", err: `zk-elect: ${name}: ${problem}\n` });
+  }
+});
+
+test("an archive has to be unpacked, where no logs are read", async () => {
+  writeFileSync(join(folder, "cluster.zip"), zipOf({ "cluster.yaml": text }));
+  writeFileSync(join(folder, "cluster.tgz"), gzipSync(tarOf({ "cluster.yaml": text })));
+  for (const command of ["simulate", "table", "compare"]) {
+    const { err } = await runIn(folder, [command, "cluster.zip"]);
+    expect(err).toContain("is packed with zip, which is not read; unpack it first: unzip cluster.zip\n");
+    expect((await runIn(folder, [command, "cluster.tgz"])).err).toContain("unpack it first: tar xf cluster.tgz\n");
+  }
+  expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: has no log in it");
+});
+
+test("gzip is read, from a file and from standard input", async () => {
+  writeFileSync(join(folder, "plain.yaml"), text);
+  writeFileSync(join(folder, "packed.yaml.gz"), gzipSync(text));
+  const { out } = await runIn(folder, ["simulate", "plain.yaml"]);
+  expect((await runIn(folder, ["simulate", "packed.yaml.gz"])).out).toBe(out);
+  expect((await runProgram(["simulate", "-"], { input: Readable.from([gzipSync(text)]) })).out).toBe(out);
+});

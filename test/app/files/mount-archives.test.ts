@@ -1,0 +1,532 @@
+/** Logs that were packed together, as somebody sends them. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Room } from "../../../src/archives/memory-budget.ts";
+import { openArchive } from "../../../src/archives/open.ts";
+import { tarOf, zipOf } from "../../archives/build-archive.ts";
+import { runIn } from "../../cli/fake-io.ts";
+
+const recording = join(import.meta.dirname, "../../../fixtures/logs/leader-crash");
+const recorded = (file: string) => readFileSync(join(recording, file));
+
+let folder = "";
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), "archives-"));
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+let folders = 0;
+/** Writes files into a new folder, and gives its name. */
+function placed(files: Record<string, string | Uint8Array>): string {
+  const name = `case-${++folders}`;
+  for (const [file, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name, file)), { recursive: true });
+    writeFileSync(join(folder, name, file), content);
+  }
+  return join(folder, name);
+}
+
+/** What five servers have, a directory each. */
+const five = Object.fromEntries(
+  [1, 2, 3, 4, 5].flatMap((sid) => [
+    [`zk${sid}/zookeeper.log`, recorded(`zookeeper-${sid}.log`)],
+    [`zk${sid}/zoo.cfg`, recorded(`zoo-${sid}.cfg`)],
+  ]),
+);
+
+const looking = (sid: number) =>
+  `2026-11-22 08:00:0${sid},000 [myid:${sid}] - INFO  [main:QuorumPeer@1159] - LOOKING\n`;
+const unreachable = "Cannot open channel to 3 at election address zk3/<unresolved>:3888";
+const failing = `${looking(1)}2026-11-22 08:00:02,000 [myid:1] - WARN  [main:QuorumCnxManager@401] - ${unreachable}
+java.net.UnknownHostException: zk3
+`;
+
+describe("an archive is read like a directory", () => {
+  test.each([
+    ["zk-logs.tar.gz", gzipSync(tarOf(five))],
+    ["logs.tar", tarOf(five)],
+    ["logs.zip", zipOf(five)],
+    ["long.zip", zipOf(five, true)],
+  ])("%s", async (name, bytes) => {
+    const cwd = placed({
+      [name]: bytes,
+      ...Object.fromEntries(Object.entries(five).map(([at, text]) => [`b/${at}`, text])),
+    });
+    const wanted = await runIn(cwd, ["diagnose", "b"]);
+    expect(wanted).toMatchObject({ code: 0, err: "" });
+    for (const named of [[name], [`*${name.slice(4)}`], [`./${name}/`]]) {
+      expect(await runIn(cwd, ["diagnose", ...named])).toEqual(wanted);
+    }
+    expect(await runIn(cwd, ["diagnose", "-"], bytes)).toEqual(wanted);
+    expect(await runIn(cwd, ["diagnose"], bytes)).toEqual(wanted);
+    const { out } = await runIn(cwd, ["trace", "b", "--list"]);
+    expect((await runIn(cwd, ["trace", name, "--list"])).out).toBe(out);
+    expect((await runIn(cwd, ["trace", "-", "--list"], bytes)).out).toBe(out);
+    const explained = await runIn(cwd, ["explain", "b"]);
+    expect(explained.out).toContain("S5 leads");
+    expect((await runIn(cwd, ["explain", name])).out).toBe(explained.out);
+    expect((await runIn(cwd, ["explain", "-"], bytes)).out).toBe(explained.out);
+  });
+
+  test("places are paths in it, which can be named again", async () => {
+    const cwd = placed({ "zk-logs.tar.gz": gzipSync(tarOf({ "./zk1/zookeeper.log": failing })) });
+    const { code, out } = await runIn(cwd, ["diagnose", "zk-logs.tar.gz"]);
+    expect(code).toBe(1);
+    expect(out).toContain(`  zk-logs.tar.gz/zk1/zookeeper.log:2  ${unreachable}`);
+    for (const path of ["zk-logs.tar.gz/zk1", "zk-logs.tar.gz/zk1/zookeeper.log"]) {
+      expect(await runIn(cwd, ["diagnose", path])).toEqual({ code, out, err: "" });
+    }
+    expect((await runIn(cwd, ["diagnose", "."])).out).toContain("  ./zk-logs.tar.gz/zk1/zookeeper.log:2  ");
+  });
+
+  test("one for each server, whose name tells which", async () => {
+    const log = (sid: number) => recorded(`zookeeper-${sid}.log`);
+    const cwd = placed(
+      Object.fromEntries(
+        [1, 2, 3, 4, 5].map((sid) => [`zk${sid}.tgz`, gzipSync(tarOf({ "zookeeper.log": log(sid) }))]),
+      ),
+    );
+    expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 5 logs of 5 servers");
+  });
+
+  test("one for each server, collected in another one", async () => {
+    const inner = (sid: number) => ({ "log/zookeeper.log": recorded(`zookeeper-${sid}.log`) });
+    const collected = Object.fromEntries([1, 2, 3].map((sid) => [`all/zk${sid}.tgz`, gzipSync(tarOf(inner(sid)))]));
+    const all = { ...collected, "all/zk4.zip": zipOf(inner(4)), "all/zk5.tar": tarOf(inner(5)) };
+    const cwd = placed({ "a.tar": tarOf(all), "a.tgz": gzipSync(tarOf(all)), "a.zip": zipOf(all) });
+    for (const name of ["a.tar", "a.tgz", "a.zip"]) {
+      const { code, out, err } = await runIn(cwd, ["diagnose", name]);
+      expect({ code, err }).toEqual({ code: 0, err: "" });
+      expect(out).toContain("in 5 logs of 5 servers");
+      expect((await runIn(cwd, ["diagnose", `${name}/all/zk4.zip`])).out).toContain("at 1 log of 1 server");
+    }
+  });
+
+  test("packed and rolled logs, and logs that are not called so, are found in it", async () => {
+    const cwd = placed({
+      "logs.tgz": gzipSync(
+        tarOf({
+          "a/zk1.log.1": looking(1),
+          "a/zk2.log.gz": gzipSync(looking(2)),
+          "a/zk-3": looking(3),
+          "a/.zk4.log": "",
+        }),
+      ),
+    });
+    expect((await runIn(cwd, ["diagnose", "logs.tgz"])).out).toContain("3 logs of 3 servers");
+  });
+
+  test("long logs are read to their end, side by side", async () => {
+    const filler = "2026-11-22 08:00:05,000 [myid:1] - INFO  [main:Learner@1] - nothing of interest\n".repeat(20_000);
+    const cwd = placed({
+      "logs.tar.gz": gzipSync(
+        tarOf({ "zk1.log": `${looking(1)}${filler}${failing}`, "zk2.log": `${looking(2)}${filler}` }),
+      ),
+    });
+    expect((await runIn(cwd, ["diagnose", "logs.tar.gz"])).out).toContain(
+      "logs.tar.gz/zk1.log:20003  Cannot open channel",
+    );
+  });
+
+  test("logs that lie in no order are held while there is room, and else sought again", async () => {
+    const texts = Object.fromEntries(
+      [3, 1, 4, 2].map((at) => [`zk${at}.log`, `line ${at} of a log\n`.repeat(200_000 * at)]),
+    );
+    const packed = gzipSync(tarOf(texts));
+    const part = async function* (from: number, to = packed.length) {
+      for (let at = from; at < to; at += 10_000) yield packed.subarray(at, Math.min(to, at + 10_000));
+    };
+    for (const room of [new Room(), new Room(40_000), new Room(0)]) {
+      const { contents } = await openArchive("a.tgz", { length: packed.length, part }, "tar.gz", room);
+      for (const [name, text] of Object.entries(texts).sort()) {
+        const pieces: Uint8Array[] = [];
+        for await (const piece of contents.read(name, name)) pieces.push(new Uint8Array(piece));
+        expect(Buffer.concat(pieces).equals(Buffer.from(text))).toBe(true);
+      }
+    }
+  });
+
+  const config = (host: string) =>
+    `dataDir=/data\n${[1, 2, 3].map((sid) => `server.${sid}=${host}${sid}:2888:3888\n`).join("")}`;
+
+  test("what one repeats that only lies beside logs counts once", async () => {
+    const logs = { "zk1/zookeeper.log": looking(1).repeat(20), "zk2/zookeeper.log": looking(2).repeat(20) };
+    const alone = placed({ ...logs, "zoo.cfg": config("zk") });
+    const wanted = await runIn(alone, ["diagnose", "."]);
+    expect(wanted.out).toContain("2 logs of 2 servers and 1 configuration");
+    // Those outside have grown since.
+    const earlier = { "a/1.log": looking(1).repeat(15), "a/2.log": looking(2).repeat(20), "a/zoo.cfg": config("zk") };
+    const cwd = placed({ ...logs, "zoo.cfg": config("zk"), "logs.tgz": gzipSync(tarOf(earlier)) });
+    expect(await runIn(cwd, ["diagnose", "."])).toEqual(wanted);
+    expect((await runIn(cwd, ["trace", ".", "--list"])).err).not.toContain("this log, too");
+    // One that has more than they do is read.
+    const longer = { "a/1.log": looking(1).repeat(25) };
+    const other = placed({ ...logs, "logs.tgz": gzipSync(tarOf(longer)) });
+    expect((await runIn(other, ["diagnose", "."])).out).toContain("3 logs of 2 servers");
+  });
+
+  test("an older configuration in one is only read where the archive is named, or is of another server", async () => {
+    const backup = gzipSync(
+      tarOf({ "etc/zoo.cfg": config("old-host-"), "apt/history.log": "Start-Date: 2025-11-01\n" }),
+    );
+    const cwd = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), "backup-2025.tgz": backup });
+    const note = "the configuration in it is taken for an older one than that beside it, and not read";
+    const { out, err } = await runIn(cwd, ["diagnose", "."]);
+    expect(err).toContain(`zk-elect: ./backup-2025.tgz: note: ${note}; name the archive to have it read\n`);
+    expect(out).toContain("1 log of 1 server and 1 configuration");
+    expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("have other addresses in");
+    for (const others of [
+      { "zk2-conf.tgz": backup },
+      { "b.tgz": gzipSync(tarOf({ "etc/zoo.cfg": config("old-host-"), "zoo.log": `${looking(2)}` })) },
+    ]) {
+      const all = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), ...others });
+      expect((await runIn(all, ["diagnose", "."])).out).toContain("have other addresses in");
+    }
+  });
+
+  test("the example in an unpacked release is no configuration, unless there is nothing else", async () => {
+    const release = "apache-zookeeper-3.8.4-bin/conf/zoo_sample.cfg";
+    const cwd = placed({
+      "zk1.log": looking(1),
+      [release]: "tickTime=2000\ndataDir=/tmp/zookeeper\nclientPort=2181\n",
+    });
+    expect((await runIn(cwd, ["diagnose", "."])).out).not.toContain("configuration");
+    for (const path of ["apache-zookeeper-3.8.4-bin", release]) {
+      expect((await runIn(cwd, ["diagnose", path])).out).toContain("1 configuration");
+    }
+  });
+
+  test("a published program beside logs is none", async () => {
+    const release = gzipSync(tarOf({ "zookeeper/conf/zoo_sample.cfg": "dataDir=/tmp/zookeeper\nserver.1=nowhere\n" }));
+    const cwd = placed({ "apache-zookeeper-3.8.4-bin.tar.gz": release, "zk1.log": failing, "dist.tgz": release });
+    expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 1 log of 1 server ");
+    // A folder in which a server runs has the program, too.
+    const folder = { "lib/zookeeper.jar": "PK", "conf/zoo_sample.cfg": "", "logs/zookeeper.out": failing };
+    for (const name of ["zk1.tgz", "zookeeper-3.8.4-logs.tar.gz"]) {
+      const { out } = await runIn(placed({ [name]: gzipSync(tarOf(folder)) }), ["diagnose", "."]);
+      expect(out).toContain(`  ./${name}/logs/zookeeper.out:2  `);
+    }
+  });
+});
+
+describe("names in archives", () => {
+  const shown = async (...members: Parameters<typeof tarOf>[0] & unknown[]) => {
+    const { out } = await runIn(placed({ "a.tar": tarOf(members) }), ["diagnose", "a.tar"]);
+    return [...out.matchAll(/^ {2}(\S+):2 {2}Cannot open/gm)].map(([, place]) => place);
+  };
+
+  test.each([
+    ["/var/log/zk.log", "a.tar/var/log/zk.log"],
+    ["../../etc/./zk.log", "a.tar/etc/zk.log"],
+    ["logs\\zk1\\zk.log", "a.tar/logs/zk1/zk.log"],
+    ["\x1b[31mred\x07.log", "a.tar/\\u001b[31mred\\u0007.log"],
+  ])("%j is shown as %s", async (name, place) => {
+    expect(await shown({ name, text: failing })).toEqual([place]);
+  });
+
+  test("in Chinese, whatever the encoding", async () => {
+    const gbk = Buffer.from("c8d5d6be2fbddab5e331", "hex"); // 日志/节点1
+    const name = Buffer.concat([gbk, Buffer.from(".log")]);
+    expect(await shown({ name, text: failing })).toEqual(["a.tar/日志/节点1.log"]);
+    expect(await shown({ name: "日志/节点1.log", text: failing })).toEqual(["a.tar/日志/节点1.log"]);
+    const { out } = await runIn(placed({ "a.zip": zipOf([{ name, text: failing }]) }), ["diagnose", "a.zip"]);
+    expect(out).toContain("  a.zip/日志/节点1.log:2  ");
+  });
+
+  test("longer ones than a header has room for", async () => {
+    const long = `${"folder/".repeat(20)}zk.log`;
+    const pax = (text: string) => {
+      const rest = ` path=${text}\n`;
+      return `${rest.length + 3}${rest}`;
+    };
+    for (const before of [
+      { name: "././@LongLink", type: "L", text: `${long}\0` },
+      { name: "PaxHeaders/zk.log", type: "x", text: pax(long) },
+    ]) {
+      expect(await shown(before, { name: long.slice(0, 100), text: failing })).toEqual([`a.tar/${long}`]);
+    }
+  });
+
+  test("what macOS adds is passed over", async () => {
+    const others = { "._zk1.log": "\0\x05\x16\x07\0\x02", "__MACOSX/zk1.log": failing };
+    const cwd = placed({ "a.tar": tarOf({ ...others, "zk1.log": failing }) });
+    expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
+      err: "",
+      out: expect.stringContaining("in 1 log of"),
+    });
+  });
+});
+
+describe("what cannot be read of it", () => {
+  test("of one that ends too early there is the rest, and a warning", async () => {
+    const warning = "warning: the compressed file is damaged or ends too early; what could be unpacked was read";
+    const whole = tarOf({ "zk1.log": failing, "zk2.log": looking(2).repeat(100) });
+    const packed = gzipSync(whole);
+    const cwd = placed({ "a.tar": whole.subarray(0, 3000), "a.tgz": packed.subarray(0, packed.length - 30) });
+    for (const name of ["a.tar", "a.tgz"]) {
+      const { out, err } = await runIn(cwd, ["diagnose", name]);
+      expect(out).toContain(`  ${name}/zk1.log:2  ${unreachable}`);
+      expect(err).toBe(`zk-elect: ${name}: ${warning}\n`);
+    }
+  });
+
+  test("a log that was cut off does not show that its server got no further", async () => {
+    const said = (sid: number, text: string, second: number) =>
+      `2026-11-22 08:00:${second},000 [myid:${sid}] - INFO  [main:QuorumPeer@1159] - ${text}\n`;
+    const starts = said(1, "Starting quorum peer, myid=1", 10) + said(1, "tickTime set to 2000", 11).repeat(20);
+    const serves = said(2, "LOOKING", 10) + said(2, "FOLLOWING", 11) + said(2, "Peer state changed: following", 40);
+    const whole = tarOf({ "zk2.log": serves, "zk1.log": starts });
+    const cwd = placed({ "whole.tar": whole, "cut.tar": whole.subarray(0, whole.length - 1500) });
+    const unfinished = "its log ends before it looks for a leader";
+    expect((await runIn(cwd, ["diagnose", "whole.tar"])).out.replace(/\s+/g, " ")).toContain(unfinished);
+    const { code, out, err } = await runIn(cwd, ["diagnose", "cut.tar"]);
+    expect(code).toBe(4);
+    expect(out.replace(/\s+/g, " ")).toContain("2 logs of 2 servers");
+    expect(out.replace(/\s+/g, " ")).not.toContain(unfinished);
+    expect(err.match(/damaged or ends too early/g)).toHaveLength(1);
+    expect((await runIn(cwd, ["trace", "cut.tar", "--list"])).err.match(/damaged or/g)).toHaveLength(1);
+  });
+
+  test("a configuration that was cut off is not judged", async () => {
+    const whole = tarOf({ "zk1.log": failing, "zoo.cfg": "tickTime=2000\nserver.1=zk1:2888:3888\n".repeat(20) });
+    const cwd = placed({ "a.tar": whole.subarray(0, 512 + 512 + 512 + 300) });
+    const { out, err } = await runIn(cwd, ["diagnose", "a.tar"]);
+    expect(out).toContain("1 problem found in 1 log of 1 server ");
+    expect(err).toContain("damaged or ends too early");
+  });
+
+  test("of a zip whose end is missing, too", async () => {
+    const numbers = Array.from({ length: 500 }, (_, at) => `${at ** 3}\n`).join("");
+    const members = ["zk1.log", "zk2.log"].map((name, at) => ({ name, text: at ? looking(2) + numbers : failing }));
+    for (const sizes of [undefined, "short", "short, bare", "long", "long, bare", "twice"] as const) {
+      const whole = zipOf(members.map((member) => ({ ...member, ...(sizes && { sizes }) })));
+      // Within its list, and within the second log.
+      for (const lost of [130, 300]) {
+        const cwd = placed({ "a.zip": whole.subarray(0, whole.length - lost) });
+        const { out, err } = await runIn(cwd, ["diagnose", "a.zip"]);
+        expect(out).toContain(`  a.zip/zk1.log:2  ${unreachable}`);
+        expect(out).toContain("2 logs of 2 servers");
+        expect(err).toBe(
+          "zk-elect: a.zip: warning: the compressed file is damaged or ends too early; what could be unpacked was read\n",
+        );
+      }
+    }
+    expect(await runIn(placed({ "a.zip": "PK\x03\x04" }), ["diagnose", "a.zip"])).toMatchObject({
+      code: 2,
+      err: "zk-elect: a.zip: is compressed, and damaged or cut short; copy it again\n",
+    });
+  });
+
+  test("what is encrypted, or packed in a way that is not known", async () => {
+    const other = { name: "zk1.log", text: failing };
+    const secret = { name: "zk2.log", text: "?", isEncrypted: true };
+    const cwd = placed({
+      "all.zip": zipOf([secret]),
+      "some.zip": zipOf([other, secret]),
+      "long.zip": zipOf([other, { name: "zk2.log", text: "?", method: 9 }]),
+    });
+    const first = "is encrypted; unpack it first, with its password: unzip";
+    expect((await runIn(cwd, ["diagnose", "all.zip"])).err).toBe(`zk-elect: all.zip: ${first} all.zip\n`);
+    expect(await runIn(cwd, ["diagnose", "some.zip"])).toMatchObject({
+      code: 2,
+      out: expect.stringContaining(unreachable),
+      err: `zk-elect: some.zip/zk2.log: ${first} some.zip\n`,
+    });
+    expect((await runIn(cwd, ["diagnose", "long.zip"])).err).toBe(
+      "zk-elect: long.zip/zk2.log: is packed with Deflate64, which is not read; unpack it first: unzip long.zip\n",
+    );
+  });
+
+  test("a member that is longer than is said is read all the same", async () => {
+    const cwd = placed({ "a.zip": zipOf([{ name: "zk1.log", text: failing, length: 10 }]) });
+    expect((await runIn(cwd, ["diagnose", "a.zip"])).out).toContain(`  a.zip/zk1.log:2  ${unreachable}`);
+  });
+
+  test.each([
+    ["symbolic links", { name: "zk2.log", type: "2" }],
+    ["hard links that say how long the other file is", { name: "zk2.log", type: "1", length: 70_000 }],
+    ["hard links with the bytes of the other file", { name: "zk2.log", type: "1", text: looking(2).repeat(20) }],
+    ["directories that say a length", { name: "logs/", type: "5", length: 4096 }],
+  ])("%s do not end it", async (_, link) => {
+    const cwd = placed({ "a.tar": tarOf([link, { name: "zk1.log", text: failing }]) });
+    expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
+      out: expect.stringContaining("in 1 log of 1 server"),
+      err: "",
+    });
+  });
+
+  test("the holes of a sparse log are left out", async () => {
+    const map = Buffer.alloc(512);
+    map.write(`1\n4096\n${failing.length}\n`);
+    const said = ["GNU.sparse.major=1\n", "GNU.sparse.minor=0\n", "GNU.sparse.name=zk1.log\n"].map(
+      (rest) => `${rest.length + 3} ${rest}`,
+    );
+    const members = [
+      { name: "PaxHeaders/zk1.log", type: "x", text: said.join("") },
+      { name: "GNUSparseFile.1/zk1.log", text: Buffer.concat([map, Buffer.from(failing)]) },
+    ];
+    const { out } = await runIn(placed({ "a.tar": tarOf(members) }), ["diagnose", "a.tar"]);
+    expect(out).toContain(`  a.tar/zk1.log:2  ${unreachable}`);
+  });
+
+  test("a part of one that was split is named, with what puts it together, unless that was done", async () => {
+    const whole = gzipSync(tarOf({ "zk1.log": failing }));
+    const half = whole.length / 2;
+    for (const [first, second, joined, command] of [
+      ["logs.tgz.001", "logs.tgz.002", "logs.tgz", "cat ./logs.tgz.* > ./logs.tgz"],
+      ["logs.tar.gz.aa", "logs.tar.gz.ab", "logs.tar.gz", "cat ./logs.tar.gz.* > ./logs.tar.gz"],
+      ["my logs.z01", "my logs.zip", "my logs-whole.zip", "zip -s 0 './my logs.zip' --out './my logs-whole.zip'"],
+    ] as const) {
+      const parts = { [first]: whole.subarray(0, half), [second]: whole.subarray(half) };
+      const problem = `./${second}: is a part of an archive that was split; put it together first: ${command}\n`;
+      expect(await runIn(placed(parts), ["diagnose", "."])).toMatchObject({
+        code: 2,
+        err: expect.stringContaining(problem),
+      });
+      const { out, err } = await runIn(placed({ ...parts, [joined]: whole }), ["diagnose", "."]);
+      expect(out).toContain("in 1 log of 1 server ");
+      expect(err).toBe("");
+    }
+  });
+
+  test("what a terminal changed in it is taken back", async () => {
+    // More than a few line feeds, whatever it is packed to.
+    const log = failing + Array.from({ length: 3000 }, (_, at) => `${at ** 3}\r\n`).join("");
+    const said = "tar: removing leading '/' from member names\n";
+    const typed = (bytes: Buffer) => Buffer.from(bytes.toString("latin1").replace(/\n/g, "\r\n"), "latin1");
+    const tar = tarOf({ "zk1.log": log, "zk2.log": looking(2) });
+    const zip = zipOf({ "zk1.log": log, "zk2.log": looking(2) });
+    const plain = await runIn(placed({ a: tar }), ["diagnose", "a"]);
+    expect(plain.out).toContain("in 2 logs of 2 servers");
+    const changed = [typed(tar), typed(gzipSync(tar)), typed(zip)];
+    for (const bytes of [
+      ...changed,
+      Buffer.concat([Buffer.from(said), tar]),
+      typed(Buffer.from(said + tar.toString("latin1"), "latin1")),
+    ]) {
+      expect(await runIn(placed({ a: bytes }), ["diagnose", "a"])).toEqual(plain);
+    }
+  });
+
+  test("what is packed within it in another way, or too deep, is named, with what unpacks the outer one", async () => {
+    const deep = gzipSync(tarOf({ "zk2.tgz": gzipSync(tarOf({ "zk2.log": failing })) }));
+    const secret = zipOf([{ name: "zk2.log", text: "?", isEncrypted: true }]);
+    for (const [name, bytes, place = name] of [
+      ["b.tgz", deep, "b.tgz/zk2.tgz"],
+      ["b.zip", secret],
+      ["zk2.log.xz", Buffer.from("fd377a585a0000", "hex")],
+    ] as const) {
+      const cwd = placed({ "a.tar": tarOf({ "zk1.log": failing, [name]: bytes }) });
+      expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
+        code: 2,
+        out: expect.stringContaining(unreachable),
+        err: `zk-elect: a.tar/${place}: is packed within an archive; unpack the outer one first: tar xf a.tar\n`,
+      });
+    }
+  });
+
+  test.each([
+    ["logs.tar.xz", "fd377a585a00", "xz", "tar xJf"],
+    ["logs.tar.bz2", "425a6839", "bzip2", "tar xjf"],
+    ["logs.tzst", "28b52ffd", "zstd", "tar --zstd -xf"],
+    ["logs.7z", "377abcaf271c", "7z", "7z x"],
+    ["logs.rar", "526172211a0701", "rar", "unrar x"],
+  ])("%s is named with what unpacks it, also where nothing else is", async (name, magic, kind, command) => {
+    const cwd = placed({ [name]: Buffer.from(magic, "hex") });
+    for (const path of [name, "."]) {
+      const shown = path === "." ? `./${name}` : name;
+      const problem = `is packed with ${kind}, which is not read; unpack it first: ${command} ${shown}`;
+      expect(await runIn(cwd, ["diagnose", path])).toEqual({
+        code: 2,
+        out: "",
+        err: `zk-elect: ${shown}: ${problem}\n`,
+      });
+    }
+  });
+
+  test("a zip that says to be far longer than logs can be is not even begun", async () => {
+    const cwd = placed({ "a.zip": zipOf([{ name: "zk1.log", text: failing, length: 2 ** 31 }]) });
+    expect((await runIn(cwd, ["diagnose", "a.zip"])).err).toContain("a.zip: unpacks to more than 250 times its size");
+  });
+
+  test("what unpacks to far more than logs do is soon given up", async () => {
+    const zeros = gzipSync(Buffer.alloc(64 << 20));
+    const header = gzipSync(tarOf([{ name: "zk1.log", length: 2 ** 32 }]).subarray(0, 512));
+    const cwd = placed({
+      "a.tgz": Buffer.concat([header, ...Array.from({ length: 6 }, () => zeros)]),
+      "zk2.log": failing,
+    });
+    const problem =
+      "unpacks to more than 250 times its size, as logs do not; where that is right, unpack it yourself: tar xzf";
+    expect(await runIn(cwd, ["diagnose", "."])).toMatchObject({
+      code: 2,
+      out: expect.stringContaining(unreachable),
+      err: `zk-elect: ./a.tgz: ${problem} ./a.tgz\n`,
+    });
+  });
+});
+
+describe("less common archives", () => {
+  const config = recorded("zoo-1.cfg");
+  const diagnose = (name: string, bytes: Uint8Array) => runIn(placed({ [name]: bytes }), ["diagnose", name]);
+
+  test("a hard link is read like a copy, however the archive names its target", async () => {
+    const long = `${"a".repeat(120)}/zoo.cfg`;
+    const first = [
+      { name: "@", type: "L", text: long },
+      { name: "cut", text: config },
+    ];
+    const copies = ["zk2", "zk3", "zk4"].map((name) => ({ name: `${name}/zoo.cfg`, text: config }));
+    const links = [
+      { name: "@", type: "K", text: long },
+      { name: "zk2/zoo.cfg", type: "1" },
+      { name: "@", type: "x", text: `142 linkpath=${long}\n` },
+      { name: "zk3/zoo.cfg", type: "1" },
+      { name: "zk4/zoo.cfg", type: "1", target: "zk2/zoo.cfg" },
+    ];
+    const expected = await diagnose("a.tar", tarOf([...first, ...copies]));
+    expect(expected.out).toContain("4 configurations");
+    expect(await diagnose("a.tar", tarOf([...first, ...links]))).toEqual(expected);
+  });
+
+  test("hard links count towards the limit on the unpacked size", async () => {
+    const links = Array.from({ length: 300 }, (_, at) => ({ name: `${at}.log`, type: "1", target: "a.log" }));
+    const { code, err } = await diagnose(
+      "a.tgz",
+      gzipSync(tarOf([{ name: "a.log", text: "x".repeat(1 << 20) }, ...links])),
+    );
+    expect([code, err]).toEqual([2, expect.stringContaining("unpacks to more than")]);
+  });
+
+  test.each(["PK\x07\x08", "PK00"])("a zip that starts with the segment marker %j is read", async (marker) => {
+    const zip = zipOf({ "zk1/zoo.cfg": config });
+    const expected = await diagnose("a.zip", zip);
+    expect(expected.out).toContain("1 configuration");
+    expect(await diagnose("a.zip", Buffer.concat([Buffer.from(marker), zip]))).toEqual(expected);
+  });
+
+  test.each([
+    [14, "7z x a.zip"],
+    [95, "7z x a.zip"],
+    [12, "unzip a.zip"],
+  ])("the advice for zip method %i is a tool that reads it", async (method, command) => {
+    const { err } = await diagnose("a.zip", zipOf([{ name: "zk1/zoo.cfg", text: config, method }]));
+    expect(err).toContain(`unpack it first: ${command}\n`);
+  });
+
+  test("a highly compressed .gz below the limit is read to its end, even if it is cut off", async () => {
+    const packed = gzipSync(`${`${"x".repeat(63)}\n`.repeat(1 << 17)}${failing}`);
+    for (const bytes of [packed, packed.subarray(0, -4)]) {
+      expect((await diagnose("a.log.gz", bytes)).out).toContain("zk3");
+    }
+  });
+
+  test("a plain .gz that unpacks past the limit is refused like an archive", async () => {
+    const member = gzipSync(`${"x".repeat(1023)}\n`.repeat(1 << 13));
+    const { code, err } = await diagnose("a.log.gz", Buffer.concat(Array(40).fill(member)));
+    expect([code, err]).toEqual([2, expect.stringMatching(/unpacks to more than .*: gzip -dk \S*a\.log\.gz\n$/)]);
+  }, 60_000);
+});

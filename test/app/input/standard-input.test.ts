@@ -1,0 +1,44 @@
+import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { ended, start } from "../../cli/run-program.ts";
+
+const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
+
+const stdin = "servers: 3\nleader: 1\nsteps: [{ fail: [1] }]\n";
+
+test.each(["simulate", "explain", "compare", "quiz"])("%s reads a pipe where nothing is named", async (command) => {
+  const { out } = await run([command], { stdin });
+  expect(out).toBe((await run([command, "-"], { stdin })).out);
+  expect(out).not.toBe((await run([command])).out);
+});
+
+test("an empty pipe, as other programs leave it, is none to simulate; to explain, whoever wrote it has failed", async () => {
+  expect(await run(["simulate"], { stdin: "" })).toMatchObject({ code: 0, out: (await run(["simulate"])).out });
+  expect(await run(["explain"], { stdin: "" })).toMatchObject({
+    code: 2,
+    out: "",
+    err: expect.stringContaining("-: is empty"),
+  });
+});
+
+/** How the commands of a shell line run side by side: none of them started another. */
+const besideProgram = (writer: string, command: string) =>
+  ended(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
+
+test.runIf(existsSync("/proc/self/fd"))(
+  "a pipe into which a slow program writes is waited for; one that only who started the program has is left alone",
+  async () => {
+    const slow = besideProgram("/bin/sleep 4; echo 'servers: 3'", "simulate --lang en");
+    const open = ended(start(["simulate", "--lang", "en"], { input: new PassThrough() }));
+    expect((await slow).out).toContain("S1, S2 and S3 start: S3 becomes the leader.");
+    expect(await open).toMatchObject({
+      out: (await run(["simulate"])).out,
+      err: expect.stringContaining("nothing came from standard input in 2 s"),
+    });
+  },
+  20_000,
+);

@@ -1,0 +1,77 @@
+/** How much is read of an archive to reach what lies in it. */
+import { gzipSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { Bytes, Passes } from "../../src/archives/byte-reader.ts";
+import type { Raw } from "../../src/archives/byte-source.ts";
+import { unpacked } from "../../src/archives/decompress.ts";
+import { tarMembers } from "../../src/archives/tar-headers.ts";
+import { tarOf } from "./build-archive.ts";
+
+/** A file that counts what is read of it, in pieces that are used again as those of real ones are. */
+function counted(bytes: Uint8Array): Raw & { read: number } {
+  const raw = {
+    read: 0,
+    length: bytes.length,
+    async *part(from: number, to = bytes.length) {
+      const buffer = new Uint8Array(10_000);
+      for (let at = from; at < to; at += buffer.length) {
+        const piece = buffer.subarray(0, Math.min(buffer.length, to - at));
+        piece.set(bytes.subarray(at, at + piece.length));
+        raw.read += piece.length;
+        yield piece;
+        buffer.fill(0);
+      }
+    },
+  };
+  return raw;
+}
+
+/** Bytes of which each part is another one. */
+const many = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `${at}\n`).join(""));
+
+test("of a tar archive only headers and beginnings are read", async () => {
+  const raw = counted(tarOf({ "1.log": many, "2.log": many, "3.log": "the end" }));
+  const heads: string[] = [];
+  const bytes = new Bytes(raw);
+  const beginnings = async (_: Uint8Array, length: number) => Buffer.from(await bytes.take(Math.min(length, 100)));
+  for await (const { taken } of tarMembers(bytes, beginnings)) heads.push(taken.toString());
+  expect(heads).toEqual([many.toString("latin1", 0, 100), many.toString("latin1", 0, 100), "the end"]);
+  expect(raw.read).toBeLessThan(50_000);
+});
+
+describe("parts of what is packed as a whole", () => {
+  const packed = gzipSync(many);
+  const size = many.length / 10;
+  const read = async (order: readonly number[]) => {
+    const raw = counted(packed);
+    const passes = new Passes(raw, unpacked);
+    for (const part of order) {
+      const pieces: Uint8Array[] = [];
+      for await (const piece of passes.part(part * size, (part + 1) * size)) pieces.push(new Uint8Array(piece));
+      expect(Buffer.concat(pieces).equals(many.subarray(part * size, (part + 1) * size))).toBe(true);
+    }
+    return raw.read / packed.length;
+  };
+
+  test("are unpacked once where they are read in their order", async () => {
+    expect(await read([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])).toBe(1);
+    expect(await read([0, 3, 9])).toBe(1);
+  });
+
+  test("are unpacked from the nearest place before them, whatever the order", async () => {
+    expect(await read([5, 0, 6, 1, 7, 2, 8, 3, 9, 4])).toBeLessThan(2);
+    await read([9, 8, 7, 6, 5, 4, 3, 2, 1, 0, 9, 0]);
+  });
+
+  test("can be read side by side", async () => {
+    const passes = new Passes(counted(packed), unpacked);
+    const texts = [6, 2, 4].map(async (part) => {
+      let text = "";
+      for await (const piece of passes.part(part * size, (part + 1) * size)) text += Buffer.from(piece);
+      return text;
+    });
+    expect(await Promise.all(texts)).toEqual(
+      [6, 2, 4].map((part) => many.toString("latin1", part * size, (part + 1) * size)),
+    );
+  });
+});

@@ -1,0 +1,286 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { cfg, logOf } from "../../diagnose/support/log-builder.ts";
+import { problems, run, runIn } from "../fake-io.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs");
+
+describe("the program on real logs", () => {
+  test("names what is wrong, with its line, and says so by its exit code", async () => {
+    const { code, out, err } = await runIn(folder, ["diagnose", "duplicate-myid"]);
+    expect({ code, err }).toEqual({ code: 1, err: "" });
+    expect(out).toBe(`Two servers run with the id 2: duplicate-myid/zookeeper-2.log and
+duplicate-myid/zookeeper-3.log.
+  duplicate-myid/zookeeper-2.log:10  Starting quorum peer, myid=2
+  duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
+  duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
+  Error, first 09:57:27, last 09:57:30, 5 times
+  Effect: Only one of them has a part in elections; the others take each for S2.
+  Cure: Correct the myid files (in containers ZOO_MY_ID) so that each id is
+  there once, then restart the servers that had the wrong id, one at a time
+  (while there is a leader, wait for each server to rejoin).
+
+1 problem found in 3 logs of 2 servers and 3 configurations (1 election). As the
+logs end, nobody is shown to lead with a quorum. There is no log of S3.
+`);
+  });
+
+  test("says that all is well", async () => {
+    expect(await runIn(folder, ["diagnose", "leader-crash/zookeeper-*.log", "leader-crash"])).toEqual({
+      code: 0,
+      out: `No problem found in 5 logs of 5 servers and 5 configurations (4 elections). As
+the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
+
+  09:53:45  the leader changed to S5; service was back after 546 ms.
+`,
+      err: "",
+    });
+  });
+
+  test("tells two ensembles one by one, and says the worse of both by its exit code", async () => {
+    const { code, out } = await runIn(folder, ["diagnose", "3.5.8-seq3-leader-killed", "no-quorum"]);
+    expect(code).toBe(1);
+    expect(out).toMatch(
+      /^These are logs of 2 ensembles, and each is told by itself:\n3\.5\.8-seq3-leader-killed and no-quorum\./,
+    );
+    const alone = await Promise.all(
+      ["3.5.8-seq3-leader-killed", "no-quorum"].map(async (name) => {
+        return `Ensemble ${name}\n${(await runIn(folder, ["diagnose", name])).out}`;
+      }),
+    );
+    const dense = (text: string) => text.replace(/\n+/g, "\n");
+    expect(dense(out.slice(out.indexOf("Ensemble ")))).toBe(dense(alone.join("")));
+    const json = await runIn(folder, ["diagnose", "3.5.8-seq3-leader-killed", "no-quorum", "--json"]);
+    expect(JSON.parse(json.out)).toMatchObject({
+      healthy: false,
+      verdict: { kind: "problems" },
+      findings: [{ kind: "no-quorum" }],
+      ensembles: [
+        { name: "3.5.8-seq3-leader-killed", healthy: true, service: { leader: 3 }, findings: [] },
+        { name: "no-quorum", healthy: false, findings: [{ kind: "no-quorum" }] },
+      ],
+    });
+  });
+
+  test("reads standard input, and every language", async () => {
+    const input = readFileSync(join(folder, "no-quorum/zookeeper-1.log"), "utf8");
+    const { code, out } = await run(["diagnose", "-", "--lang", "zh-TW"], { stdin: input });
+    expect(code).toBe(1);
+    expect(out).toContain("S1、S2 找 Leader 已有 19 秒");
+    expect(out).toContain("-:89  Cannot open channel to 3");
+  });
+
+  test("as JSON it gives facts alone, the same in every language", async () => {
+    const argv = ["diagnose", "no-quorum", "--json"];
+    const { code, out } = await runIn(folder, argv);
+    expect(code).toBe(1);
+    const document = JSON.parse(out) as Record<string, unknown>;
+    expect(document).toMatchObject({
+      type: "diagnosis",
+      version: 1,
+      healthy: false,
+      looked: { logs: 2, servers: [1, 2] },
+    });
+    expect(document["findings"]).toMatchObject([
+      {
+        kind: "no-quorum",
+        severity: "error",
+        sids: [1, 2],
+        looking: [1, 2],
+        first: { file: "no-quorum/zookeeper-1.log" },
+      },
+    ]);
+    expect((await runIn(folder, [...argv, "--lang", "zh-CN"])).out).toBe(out);
+  });
+
+  test("as Markdown", async () => {
+    const { out } = await runIn(folder, ["diagnose", "no-quorum", "-f", "markdown"]);
+    expect(out).toMatch(/^### No quorum: S1 and S2 have looked .*\n\n- no-quorum\/zookeeper-1\.log:89 /);
+  });
+
+  test("rolled files count in the order in which they were written, whatever their names", async () => {
+    const names = readdirSync(join(folder, "apache-conf")).filter((name) => name.endsWith(".1"));
+    expect(names.length).toBeGreaterThan(0);
+    expect((await runIn(folder, ["diagnose", "apache-conf"])).code).toBe(0);
+  });
+});
+
+describe("files", () => {
+  const quorum = "Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000";
+  const log = logOf(1, [0, "LOOKING"], [1, "LEADING"], [1.2, quorum]) + logOf(2, [0, "LOOKING"], [1, "FOLLOWING"]);
+
+  test("are told apart by what is in them", async () => {
+    const files = { "one.txt": log, "two.txt": cfg([1, 2, 3]), "c/myid": "1\n" };
+    expect(await run(["diagnose", ...Object.keys(files)], { files })).toMatchObject({
+      code: 0,
+      out: `No problem found in 1 log of 2 servers, 1 configuration and 1 myid file (1
+election). As the logs end, S1 leads, S2 follows. There is no log of S3.
+`,
+      err: "",
+    });
+  });
+
+  test("beside logs in a folder count whatever their names, if they show something", async () => {
+    const exported = log.split("\n").filter(Boolean);
+    const files = {
+      "loki.jsonl": exported.map((line) => `${JSON.stringify({ line })}\n`).join(""),
+      "what I saw.txt": "$ kubectl scale sts zk --replicas=2\nstatefulset.apps/zk scaled\n",
+      "zookeeper.service": "[Service]\nType=simple\nExecStart=/opt/zookeeper/bin/zkServer.sh start\n",
+      "todo.txt": "call the provider about server 3\n",
+      // One long line must not hold up the search for a prompt.
+      "key.txt": `root@${"b".repeat(65_000)}\n(${"b".repeat(65_000)}\n[${"b-zk".repeat(16_000)}\n`,
+      "readme.txt": "$ kubectl scale sts zk --replicas=0\n",
+      "zoo.cfg": cfg([1, 2, 3]).replace(/=zk(\d)/g, (_, id) => `=zk-${Number(id) - 1}.zk-hs`),
+    };
+    const inIt = mkdtempSync(join(tmpdir(), "zk-elect-"));
+    onTestFinished(() => rmSync(inIt, { recursive: true }));
+    for (const [file, text] of Object.entries(files)) writeFileSync(join(inIt, file), text);
+    const { out, err } = await runIn(inIt, ["diagnose", ".", "--json"]);
+    const { findings, looked } = JSON.parse(out) as { findings: { kind: string }[]; looked: { servers: number[] } };
+    expect(looked.servers).toEqual([1, 2]);
+    expect(findings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(["scaled-down", "unit-returns"]));
+    expect(err).not.toContain("todo.txt");
+  });
+
+  test("that do not show who leads are not enough, and it is said what is", async () => {
+    const lines = logOf(1, [0, "Connection broken for id 3, my id = 1"], [5, "Established session 0x1"]);
+    const files = { "zk1.log": lines.replaceAll(" WARN ", " INFO "), "zoo.cfg": cfg([1, 2, 3]) };
+    const { code, out } = await run(["diagnose", "zk1.log", "zoo.cfg"], { files });
+    expect(code).toBe(4);
+    expect(out).toMatch(/^Not decided: These look like the last 2 lines /);
+    expect(out).toContain("kubectl logs --tail=-1");
+  });
+
+  test("that cannot be found do not keep the others from being looked at", async () => {
+    const files = { "zoo.cfg": cfg([1, 2, 3]) };
+    expect(await run(["diagnose", "gone.log", "zoo.cfg"], { files })).toMatchObject({
+      code: 2,
+      out: "No problem found in 1 configuration.\n",
+      err: "zk-elect: gone.log: no such file or directory\n",
+    });
+  });
+
+  test("of which none is of use are bad input, one among others is a note", async () => {
+    const files = { "a.txt": "hello\n", "b.log": log };
+    expect(await problems(["diagnose", "a.txt"], { files })).toEqual([
+      "a.txt: is neither a server log nor a configuration",
+    ]);
+    expect(await run(["diagnose", "a.txt", "b.log"], { files })).toMatchObject({
+      code: 0,
+      err: "zk-elect: a.txt: is neither a server log nor a configuration\n",
+    });
+    expect(await problems(["diagnose", "c.log"], { files })).toEqual(["c.log: no such file or directory"]);
+    expect(await problems(["diagnose"])).toEqual([
+      "no log named; expected files, directories or patterns, or logs on standard input",
+    ]);
+    const piped = await run(["diagnose"], { stdin: "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:A@1] - LOOKING\n" });
+    expect(piped.code).toBe(4);
+  });
+
+  test("name a server by its myid before the name of its log", async () => {
+    const error = "Unable to access datadir, exiting abnormally";
+    const files = { "zookeeper-0.log": logOf(1, [0, error]).replace("myid:1", "myid:"), myid: "3\n" };
+    const { code, out } = await run(["diagnose", "zookeeper-0.log", "myid"], { files });
+    expect(code).toBe(1);
+    expect(out).toMatch(/\bS3\b/);
+    expect(out).not.toMatch(/\bS0\b/);
+  });
+
+  test("of several containers are told apart by their names", async () => {
+    const lines = (name: string, at: number) =>
+      logOf(1, [at, "Starting quorum peer, myid=1"], [at + 1, "LOOKING"], [at + 30, "Notification time out: 25600 ms"])
+        .trimEnd()
+        .replace(/^/gm, `${name}  | `);
+    const files = { "all.log": `${lines("zoo1_1", 0)}\n${lines("zoo2_1", 0.1)}\n` };
+    const { out } = await run(["diagnose", "all.log"], { files });
+    expect(out).toMatch(/^Two servers run with the id 1: zoo1_1 and zoo2_1\./);
+  });
+
+  test("as PowerShell saves them are read, and told", async () => {
+    const inIt = mkdtempSync(join(tmpdir(), "zk-elect-"));
+    onTestFinished(() => rmSync(inIt, { recursive: true }));
+    writeFileSync(join(inIt, "zoo.cfg"), `\ufeff${cfg([1, 2, 3])}`, "utf16le");
+    const { code, out } = await runIn(inIt, ["diagnose", "zoo.cfg"]);
+    expect(code).toBe(1);
+    expect(out).toContain("without a byte-order mark");
+  });
+
+  test("may hold notes, which are no problem", async () => {
+    const files = { "zoo.cfg": cfg([1, 2, 3], "4lw.commands.whitelist=ruok") };
+    const { code, out } = await run(["diagnose", "zoo.cfg"], { files });
+    expect(code).toBe(0);
+    expect(out).toContain("Notes");
+    expect(out).toContain("zoo.cfg:9  4lw.commands.whitelist=ruok");
+    expect(out).toMatch(/No problem found in 1 configuration\.\n$/);
+  });
+
+  test("can be annotated in a workflow, each finding by its severity and line", async () => {
+    const files = { "a:b.cfg": cfg([1, 2, 3], "server.4=100%") };
+    const { code, out } = await run(["diagnose", "a:b.cfg", "--format", "github"], { files });
+    expect(code).toBe(1);
+    expect(out).toMatch(
+      /^::error file=a%3Ab\.cfg,line=9,title=bad-server-line::server\.4=100%25 .*%0AEffect: .*%0ACure: .*\n$/,
+    );
+  });
+
+  test("hold findings that are to be ignored", async () => {
+    const files = { "zoo.cfg": cfg([1, 2, 3, 4]) };
+    expect((await run(["diagnose", "zoo.cfg"], { files })).code).toBe(1);
+    expect((await run(["diagnose", "zoo.cfg", "--ignore", "even-ensemble,slow-disk"], { files })).code).toBe(0);
+    expect(await problems(["diagnose", "zoo.cfg", "--ignore", "even"], { files })).toEqual([
+      '--ignore: unknown finding "even"; did you mean even-ensemble?',
+    ]);
+  });
+
+  test("cannot send a terminal anything but text", async () => {
+    const text = "Unexpected exception, exiting abnormally";
+    const files = { "zk1.log": logOf(1, [0, text, "java.lang.RuntimeException: \u001b]0;title\u0007\u202eoops"]) };
+    const { code, out } = await run(["diagnose", "zk1.log"], { files });
+    expect(code).toBe(1);
+    expect(out.replaceAll("\n", "")).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+  });
+});
+
+test("only what happened at a time is told", async () => {
+  const pause = (seconds: number) =>
+    [
+      seconds,
+      "Detected pause in JVM or host machine (eg GC): pause of approximately 9000ms, total pause: info level: 1",
+    ] as const;
+  const files = { "zk1.log": logOf(1, pause(60)), "zk2.log": logOf(2, pause(3600)) };
+  const sidsIn = async (...options: string[]) => {
+    const { out } = await run(["diagnose", "zk1.log", "zk2.log", "--json", ...options], { files });
+    return (JSON.parse(out) as { findings: { sids: number[] }[] }).findings.map(({ sids }) => sids);
+  };
+  expect(await sidsIn()).toEqual([[1], [2]]);
+  expect(await sidsIn("--since", "10:30")).toEqual([[2]]);
+  expect(await sidsIn("--until", "2026-11-22T10:30")).toEqual([[1]]);
+  expect(await problems(["diagnose", "zk1.log", "--since", "noon"], { files })).toHaveLength(1);
+});
+
+test("a time of which the logs have nothing is no health, and a server that has not come back is still told", async () => {
+  const diagnosed = (...options: string[]) => runIn(folder, ["diagnose", "3.8.0-leader-disk-full", ...options]);
+  for (const time of [
+    ["--until", "2026-11-01"],
+    ["--since", "2027-01-01"],
+    ["--since", "07:00", "--until", "06:00"],
+  ]) {
+    expect(await diagnosed(...time)).toMatchObject({ code: 2, out: "", err: expect.stringContaining("in that time") });
+  }
+  const { out: all } = await diagnosed("--json");
+  const { out: late } = await diagnosed("--json", "--since", "2026-12-01 06:08:50,500");
+  const full = { findings: expect.arrayContaining([expect.objectContaining({ kind: "disk-failed", sids: [3] })]) };
+  for (const out of [all, late]) expect(JSON.parse(out)).toMatchObject(full);
+});
+
+test("a time zone is a name or an offset", async () => {
+  const files = { "zk1.log": logOf(1, [0, "LOOKING"]) };
+  for (const zone of ["Asia/Shanghai", "+08:00", "-0330"]) {
+    expect((await run(["diagnose", "--tz", zone, "zk1.log"], { files })).code).toBe(4);
+  }
+  expect(await problems(["diagnose", "--tz", "here", "zk1.log"], { files })).toEqual([
+    '--tz: expected a time zone such as Asia/Shanghai or +08:00, found "here"',
+  ]);
+});

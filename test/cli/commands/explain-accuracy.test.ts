@@ -1,0 +1,210 @@
+/** What is told of an election holds for readers who count, and who compare it with ZooKeeper's source. */
+import { describe, expect, test } from "vitest";
+import { run, runIn } from "../fake-io.ts";
+
+/** What the program prints of a scenario, on one line. */
+async function told(command: readonly string[], scenario = ""): Promise<string> {
+  const { out } = await run(command, { files: { "my.yaml": scenario } });
+  return out.replace(/\s+/g, " ");
+}
+
+const full = ["explain", "my.yaml", "--full"];
+const messages = ["simulate", "my.yaml", "--messages"];
+
+describe("votes", () => {
+  test("are counted as a reader counts, and it is said who stopped counting", async () => {
+    const text = await told(["explain", "late-joiner", "--full"]);
+    expect(text).toMatch(/^S4 leads: S1 to S4 vote for it, 4 of 5; 3 were enough\./);
+    expect(text).toContain("S1, S2 and S4 stop counting at the votes of S1, S2 and S4, S3 at S1, S3 and S4.");
+    const table = await told(["simulate", "late-joiner", "--messages"]);
+    expect(table).toContain("S4 leads: 4 of 5 vote for it, 3 were enough");
+    expect(table).toContain(
+      "│ S1 │ (4, 8) │ S2 (4, 8) agrees │ (4, 8) │ 3 of 5 ✔: S1,S2,S4 │ │ │ │ S3 (4, 8) agrees late",
+    );
+  });
+
+  test("whose servers answer that they have a leader are not counted as none", async () => {
+    const logs = ["trace", "fixtures/logs/rejoin-established", "--election", "5", "--format", "table", "--messages"];
+    const { out } = await runIn(`${import.meta.dirname}/../../..`, logs);
+    expect(out).toContain("answers instead");
+    expect(out).not.toContain("0 of 5");
+  });
+
+  test("of a split in half are a tie, and what was not heard is not compared", async () => {
+    const text = await told(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
+    expect(text).toMatch(/^Nobody leads: \(2, 0\) and \(4, 0\) each have 2 of 4 votes, and 3 are needed\./);
+    expect(text).toContain("S2 not heard: the network kept its vote from the others");
+    expect(text).not.toContain("smaller sid (2 < 4)");
+  });
+
+  test("on no side of a split network are told alike", async () => {
+    const why = async (servers: number, sides: string) =>
+      (await told(["explain", "--servers", `${servers}`, "--leader", "1", "--partition", sides]))
+        .split("elected ")
+        .at(-1);
+    const side = (have: string) => `side of the network has only ${have} votes`;
+    expect(await why(4, "1,2/3,4")).toBe(`S1, S2 their ${side("2 of 4")} S3, S4 their ${side("2 of 4")} `);
+    expect(await why(5, "1,2/3,4/5")).toBe(
+      `S1, S2 their ${side("2 of 5")} S3, S4 their ${side("2 of 5")} S5 its ${side("1 of 5")} `,
+    );
+  });
+
+  test("that were sent before their servers had a leader are called old, and no round has a number for them", async () => {
+    for (const name of ["deposed-leader", "late-joiner", "repeated-failures"]) {
+      for (const text of [await told(["explain", name, "--full"]), await told(["simulate", name, "--messages"])]) {
+        expect(text).toContain("Answers and older votes old votes were sent before their servers had a leader");
+        expect(text).not.toContain("Round 3");
+      }
+    }
+    expect(await told(["simulate", "late-joiner", "--messages"])).toContain("S1 (4, 8) old, loses, zxid 8 < 9");
+  });
+});
+
+describe("servers", () => {
+  const late = `servers: [{ sid: 1, zxid: 6 }, { sid: 2, zxid: 5 }, { sid: 3, zxid: 5 }]
+steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partition: [[1, 3], [2]] }]
+`;
+
+  test("that follow another than the leader are told apart", async () => {
+    for (const command of [full, messages])
+      expect(await told(command, late)).toMatch(/S2 (is FOLLOWING|decides on) S3/);
+  });
+
+  test("that failed and restarted are not called down", async () => {
+    const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ fail: [3] }, { restart: [3] }]\n");
+    expect(text).toContain("S3 down at the election; it has restarted since");
+  });
+
+  test("that have not started are not called crashed", async () => {
+    const scenario = "servers: 3\nsteps: [{ start: [1, 2] }]\n";
+    expect(await told(messages, scenario)).toContain("not started: S3");
+    expect(await told(full, scenario)).toContain("S3 not started");
+    expect(await told([...messages, "--lang", "zh-CN"], scenario)).toContain("未启动：S3");
+    expect(await told([...full, "--lang", "zh-CN"], scenario)).not.toContain("宕机");
+  });
+
+  test("that are paused do not just count as up", async () => {
+    const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ pause: [3] }]\n");
+    expect(text).toContain("2 are up, 1 is paused");
+  });
+});
+
+test("the election epoch is named as logs name it, once, and never counts elections in Chinese", async () => {
+  const text = await told(["explain", "repeated-failures", "--full"]);
+  expect(text.match(/n\.round/g)).toHaveLength(1);
+  expect(text).toContain("election epoch 1 (n.round in logs; 选举轮次)");
+  for (const command of [
+    ["simulate", "repeated-failures", "--messages"],
+    ["explain", "repeated-failures", "--full"],
+  ]) {
+    const chinese = await told([...command, "--lang", "zh-CN"]);
+    expect(chinese).toContain("选举轮次 1（electionEpoch，日志中的 n.round）");
+    expect(chinese).not.toMatch(/第 \d+ 次选举|第 \d+ 轮(?!交换)/);
+  }
+});
+
+describe("as ZooKeeper's source has it", () => {
+  test("a server that hears nothing tries again, which is not always a vote sent", async () => {
+    for (const name of ["three-server-first-pair", "observer", "no-quorum"]) {
+      expect(await told(["explain", name, "--full"])).not.toContain("sends its vote again");
+    }
+    expect(await told(["explain", "no-quorum", "--full"])).toContain("try again to reach the others");
+  });
+
+  test("a TRUNC may go back across epochs, and is not sent once the leader has written in a later one", async () => {
+    const back = `servers: [{ sid: 1, zxid: "1:8" }, { sid: 2, zxid: "1:8" }, { sid: 3, zxid: "1:8" }]
+epoch: 1
+leader: 3
+steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [] } }, { fail: [2] }, { restart: [2] }]
+`;
+    expect(await told(full, back)).toMatch(/2:1, which leader S3 never had, and cuts its log back to 1:10 \(TRUNC\)/);
+    const late = await told(["explain", "deposed-leader-late", "--full"]);
+    expect(late).toContain("has already written in a later epoch, and then sends no TRUNC");
+    expect(late).not.toContain("across epochs");
+  });
+
+  test("who joins a newer election sends its vote to all", async () => {
+    const text = await told(["explain", "higher-clock-loses", "--full", "--source"]);
+    expect(text).toContain("and sends its vote to all again");
+    expect(text).toMatch(/updateProposal, sendNotifications/);
+  });
+
+  test("the methods are those that do it", async () => {
+    const lost = await told([...full, "--source"], "servers: 3\nleader: 3\nepoch: 1\nsteps: [{ fail: [1, 2] }]\n");
+    expect(lost).toContain("LearnerHandler: run; Leader: lead; QuorumPeer: run");
+    expect(lost).not.toContain("readPacket");
+    const failed = await told(["explain", "five-server-restart", "--source"]);
+    expect(failed).toContain("Learner: readPacket; Follower: followLeader; QuorumPeer: run");
+    expect(failed).toContain("QuorumMaj: containsQuorum");
+    expect(failed).toContain("puts a server's message to itself straight into recvQueue");
+    expect(failed).toContain("lastMessageSent");
+    expect(await told(["explain", "hierarchical-groups", "--source"])).toContain("QuorumHierarchical: containsQuorum");
+    const joined = await told(["explain", "late-joiner", "--source"]);
+    expect(joined).toContain("receivedLeadingNotification");
+    expect(joined).toContain("receivedFollowingNotification");
+  });
+
+  test("a zoo.cfg without a tickTime has one of 3000 ms, which is not named as if it were written", async () => {
+    const file = { "zoo.cfg": "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n" };
+    const tickOf = async (text: string) => {
+      const { out } = await run(["simulate", "zoo.cfg", "--json"], { files: { "zoo.cfg": text } });
+      return JSON.parse(out.split("\n")[0] ?? "").cluster.timing?.tickTime;
+    };
+    expect(await tickOf(file["zoo.cfg"])).toBe(3000);
+    expect(await tickOf(`tickTime=500\n${file["zoo.cfg"]}`)).toBe(500);
+    expect((await run(["simulate", "zoo.cfg", "--protocol", "raft"], { files: file })).err).not.toContain("tickTime");
+  });
+});
+
+test("Chinese says that a write on a majority is not committed yet, and where a snapshot is needed", async () => {
+  const logged = await told(["explain", "leader-fails-while-committing", "--full", "--lang", "zh-CN"]);
+  expect(logged).not.toMatch(/只写入了[^。]*已过半/);
+  expect(await told(["explain", "far-behind", "--full", "--lang", "zh-CN"])).not.toContain("内存");
+});
+
+describe("cards say what runs show", () => {
+  const card = (term: string) => told(["rules", term]);
+
+  test("of the first majority the best vote leads, whoever completes it", async () => {
+    expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes the leader/);
+    expect(await card("leader")).toContain("Once a majority is up, the one of it with the newest write leads");
+  });
+
+  test("who still looks is answered after the election", async () => {
+    expect(await told(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
+    expect(await card("notification")).toContain("it only answers those that still look for a leader");
+    expect(await told(["rules", "--source"])).not.toContain("nothing more is sent");
+  });
+
+  test("four of nine servers elect in three groups", async () => {
+    const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
+    const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
+    expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
+    expect(await card("groups")).toContain("in three groups of three, four servers can be enough");
+  });
+
+  test("one lost disk can lose a confirmed write", async () => {
+    const scenario = `servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7 }]
+epoch: 1
+steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start: [3] }, { restart: [1] }]
+`;
+    expect(await told(["simulate", "my.yaml"], scenario)).toContain("Write 0:8 is lost, though clients were told");
+    expect(await card("can I lose data")).toContain("a server with an empty disk votes for any other");
+  });
+});
+
+describe("--what-if", () => {
+  test("says what changed where the leader did not", async () => {
+    const more = await told(["explain", "five-server-restart", "--what-if", "5.up"]);
+    expect(more).toContain("S2 leads all the same. What changes: votes 4 of 5: S1,S2,S4,S5, not 3 of 5: S1,S2,S4;");
+    expect(more).toContain("S5 ends FOLLOWING, not DOWN.");
+    const write = await told(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
+    expect(write).toContain("Transaction 9, which only S3 had logged, is never committed");
+    const by = await told(["explain", "five-server-restart", "--what-if", "1.zxid=7"]);
+    expect(by).toContain("What changes: decided by zxid, not sid.");
+  });
+
+  test("and nothing of the kind where another leads", async () => {
+    expect(await told(["explain", "five-server-restart", "--what-if", "4.zxid=9"])).not.toContain("What changes");
+  });
+});

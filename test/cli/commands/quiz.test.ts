@@ -1,0 +1,144 @@
+import { describe, expect, test } from "vitest";
+import { languages } from "../../../src/locales/languages.ts";
+import { widthOf } from "../../../src/render/width.ts";
+import { problems, run, runIn } from "../fake-io.ts";
+
+interface Sheet {
+  questions: {
+    question: string;
+    choices: { key: string; text: string; mistake?: string; command?: string }[];
+    answer: string;
+    events: number[];
+    right?: boolean;
+  }[];
+  open?: { server: number; example: string };
+}
+
+async function sheet(...argv: string[]): Promise<Sheet> {
+  const { code, out, err } = await run(["quiz", ...argv, "--json"]);
+  expect(err).toBe("");
+  expect([0, 1]).toContain(code);
+  return JSON.parse(out) as Sheet;
+}
+
+/** At a terminal, on which these lines are typed. */
+async function typed(argv: string[], lines: readonly string[]) {
+  async function* keys() {
+    for (const line of lines) yield `${line}\n`;
+  }
+  return run(["quiz", ...argv, "--no-color"], { columns: 80, stdin: keys(), isTyped: true, env: { LANG: "C.UTF-8" } });
+}
+
+test("the first question fits the first screen, and does not tell its answer", async () => {
+  const { code, out } = await typed([], []);
+  expect(code).toBe(0);
+  const lines = out.split("\n");
+  expect(lines.length).toBeLessThan(24);
+  expect(lines[0]).toBe("Question 1 of 6");
+  expect(out).not.toContain("S2 is elected");
+  expect(lines.at(-1)).toMatch(/^a, b, c\? /);
+});
+
+test("a right answer counts, a wrong one is met with its mistake and a run", async () => {
+  const { questions } = await sheet();
+  const [first, second] = questions;
+  const wrong = second?.choices.find(({ mistake }) => mistake);
+  const { out } = await typed([], [`${first?.answer.toUpperCase()})`, "nonsense", wrong?.key ?? "", "q"]);
+  expect(out).toContain("Right: ");
+  expect(out).toContain("Question 2 of 6, 1 right so far");
+  expect(out).toMatch(/Type a, b.* or .\. No: /);
+  expect(out).toContain(`See it happen: ${wrong?.command}`);
+  expect(out).toContain("1 of 2 right.");
+  const command = (wrong?.command ?? "").split(" ").slice(1);
+  expect(await run(command)).toMatchObject({ code: 0 });
+});
+
+test("at last a change is tried out, whatever it is", async () => {
+  const { questions, open } = await sheet();
+  const keys = questions.map(({ answer }) => answer);
+  const { out, err } = await typed([], [...keys, "4.zxid=5", "what?", "1.down 4.zxid=9", "4.epoch=3"]);
+  expect(out).toContain("6 of 6 right.");
+  expect(out).toContain("No: with 4.zxid=5 S2 leads.");
+  expect(err).toContain('found "what?"');
+  expect(out).toContain("These are 2 changes.");
+  expect(out).toContain("Right: with 4.epoch=3 S4 leads.");
+  expect(open).toMatchObject({ server: 4, example: "4.zxid=8" });
+});
+
+describe("answers that are given", () => {
+  test("exit 0 where all are right, else 1", async () => {
+    const keys = (await sheet("late-joiner")).questions.map(({ answer }) => answer);
+    expect(await run(["quiz", "late-joiner", "--answers", keys.join()])).toMatchObject({ code: 0, err: "" });
+    const wrong = ["a", "b"].find((key) => key !== keys[0]) ?? "";
+    for (const answers of [[wrong, ...keys.slice(1)], keys.slice(1), ["-", ...keys.slice(1)], []]) {
+      expect((await run(["quiz", "late-joiner", "--answers", answers.join()])).code).toBe(1);
+    }
+    const marked = await sheet("late-joiner", "--answers", [wrong, ...keys.slice(1)].join());
+    expect(marked.questions.map(({ right }) => right)).toEqual(keys.map((_, at) => at > 0));
+  });
+
+  test("that no question has are refused", async () => {
+    expect(await problems(["quiz", "--questions", "1", "--answers", "z"])).toEqual([
+      '--answers: 1: expected a, b, c or d, found "z"',
+    ]);
+    expect(await problems(["quiz", "--questions", "1", "--answers", "a,b"])).toHaveLength(1);
+  });
+});
+
+describe("random questions", () => {
+  test("are the same for one seed, and others for another", async () => {
+    const argv = ["--random", "--questions", "8", "--seed"];
+    const first = await sheet(...argv, "7");
+    expect(first.questions).toHaveLength(8);
+    expect(await sheet(...argv, "7")).toEqual(first);
+    expect(await sheet(...argv, "8")).not.toEqual(first);
+  });
+
+  test("come for as long as somebody answers, and end in a pipe", async () => {
+    const { out } = await typed(
+      ["--random", "--seed", "3"],
+      Array.from({ length: 40 }, () => "a"),
+    );
+    expect(out).toContain("Question 41");
+    expect((await sheet("--random")).questions).toHaveLength(10);
+  });
+
+  test("go with no scenario", async () => {
+    expect(await problems(["quiz", "late-joiner", "--random"])).toEqual(["late-joiner: does not go with --random"]);
+    expect(await problems(["quiz", "--random", "--seed", "x"])).toHaveLength(1);
+  });
+});
+
+test.each(languages)("a sheet in %s fits 80 columns and has its key at the end", async (lang) => {
+  for (const scenario of ["five-server-restart", "higher-clock-loses", "deposed-leader", "old-epoch-loses"]) {
+    const { out } = await run(["quiz", scenario, "--lang", lang]);
+    for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
+  }
+  const { out } = await run(["quiz", "-f", "markdown", "--lang", lang]);
+  const headings = out.split("\n").filter((line) => line.startsWith("### "));
+  expect(headings).toHaveLength(7);
+  expect(out.trimEnd().split("\n").at(-1)).toContain("4.zxid=8");
+});
+
+test("a file's name says its format", async () => {
+  for (const command of [["quiz"], ["learn", "2"]]) {
+    const { out: markdown } = await run([...command, "-f", "markdown"]);
+    const { out: json } = await run([...command, "--json"]);
+    expect((await run([...command, "-o", "x.md"])).files["x.md"]).toBe(markdown);
+    expect((await run([...command, "-o", "x.json"])).files["x.json"]).toBe(json);
+  }
+});
+
+test("other protocols have no questions", async () => {
+  expect(await problems(["quiz", "raft-leader-fails"])).toHaveLength(1);
+});
+
+test("a trace is asked about like its scenario, and so are logs", async () => {
+  const { out: trace } = await run(["simulate", "late-joiner", "--json"]);
+  const { out } = await run(["quiz", "--json"], { stdin: trace });
+  const asked = (questions: Sheet["questions"]) =>
+    questions.map(({ question, answer, events }) => [question, answer, events]);
+  expect(asked(JSON.parse(out).questions)).toEqual(asked((await sheet("late-joiner")).questions));
+  const logs = await runIn(".", ["quiz", "fixtures/logs/leader-crash"]);
+  expect(logs.out).toMatch(/^Question 1\n.*\n 09:53:45 .*\nAnswers\n/s);
+});

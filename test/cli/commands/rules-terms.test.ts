@@ -1,0 +1,373 @@
+import { describe, expect, test } from "vitest";
+import { languages } from "../../../src/locales/languages.ts";
+import { widthOf } from "../../../src/render/width.ts";
+import { allMyths } from "../../../src/zookeeper/teaching/content/myths.ts";
+import { terms } from "../../../src/zookeeper/teaching/content/terms.ts";
+import { argumentsOf, problems, run } from "../fake-io.ts";
+
+interface Found {
+  terms: { id: string; text: string; not?: string; command: string }[];
+  myths: { id: string; command: string }[];
+}
+
+async function lookedUp(term: string, lang = "en"): Promise<Found> {
+  const { code, out, err } = await run(["rules", term, "--json", "--lang", lang]);
+  expect({ code, err }, term).toEqual({ code: 0, err: "" });
+  return JSON.parse(out) as Found;
+}
+
+/** By what people call it, in English, Java and Chinese. */
+const called: Record<string, readonly string[]> = {
+  election: ["leader election", "选举", "選舉", "选主", "竞选"],
+  recovery: ["崩溃恢复", "崩潰恢復", "crash recovery"],
+  broadcast: ["消息广播", "提案"],
+  "two-phase-commit": ["2PC", "两阶段提交", "兩階段提交"],
+  ports: ["2888", "3888", "端口", "选举端口"],
+  partition: ["network partition", "网络分区", "CAP", "一致性"],
+  electionEpoch: ["n.round", "logicalclock", "Logical-Clock", "选举轮次", "選舉輪次", "逻辑时钟", "election epoch"],
+  recvset: ["RecvSet", "归档", "歸檔"],
+  outofelection: ["outOfElection"],
+  "herd-effect": ["惊群", "驚群", "羊群效应", "thundering herd"],
+  "split-brain": ["脑裂", "腦裂", "split brain"],
+  queueSendMap: ["queuesendmap", "lastMessageSent"],
+  "external-vote": ["外部投票", "external vote"],
+  "internal-vote": ["内部投票", "內部投票"],
+  leader: ["群首", "领导者", "主"],
+  follower: ["跟随者", "追随者", "追隨者"],
+  majority: ["quorum", "过半", "過半", "more than half"],
+  pk: ["PK", "胜出"],
+  sid: ["myid", "server id", "服务器 ID"],
+  state: ["ServerState"],
+  LeaderLatch: ["CloseMode", "hasLeadership()", "NOTIFY_LEADER"],
+  LeaderSelector: ["takeLeadership", "autoRequeue"],
+  PartitionLeaderSelector: ["NoOpLeaderSelector", "ControlledShutdownLeaderSelector"],
+};
+
+test.each(Object.entries(called))("%s is found by every name", async (id, names) => {
+  for (const name of [id, ...names]) {
+    const { terms: found } = await lookedUp(name);
+    expect(
+      found.map((entry) => entry.id),
+      name,
+    ).toEqual([id]);
+  }
+});
+
+/** As they stand in texts and in source code. */
+const phrases: Record<string, string> = {
+  "sid (myid)": "sid",
+  "how does leader election work": "election",
+  "how is a leader elected": "election",
+  什么是脑裂: "split-brain",
+  过半机制: "majority",
+  "election epoch, logical clock": "electionEpoch",
+  "round (of an exchange)": "round",
+  "to beat (PK)": "pk",
+  "leader / follower / observer": "leader",
+  "事务 ID(zxid)": "zxid",
+  "选举轮次(electionEpoch)": "electionEpoch",
+  "腦裂 / 羊群效應": "split-brain",
+  "enum QuorumPeer#ServerState": "state",
+  "new LeaderLatch(client, latchPath)": "LeaderLatch",
+};
+
+test.each(Object.entries(phrases))("%s is found", async (phrase, id) => {
+  expect((await lookedUp(phrase)).terms[0]?.id).toBe(id);
+});
+
+/** Questions in words of one's own, and which one of the page of rules answers them. */
+const asked: Record<string, readonly string[]> = {
+  service: [
+    ...["宕机两台还能不能用", "最多宕机几台", "五台掛了三台會怎樣", "4 台里坏了 1 台还能写吗"],
+    ...["how many servers can fail", "what happens when the leader fails?", "does it work with 2 of 5 servers down"],
+  ],
+  odd: ["4 台和 5 台的区别", "4台", "偶数", "为什么是奇数", "why odd", "even", "how many nodes do I need"],
+  winner: [
+    ...["服务器4为什么不是leader", "why did server 5 not win", "谁会当选", "which server becomes the leader?"],
+    ...["what if two servers have the same zxid", "zxid 相同怎么办"],
+  ],
+  "epoch-use": ["epoch 有什么用", "what is the epoch for?", "why do I need epochs"],
+  "split-brain": [
+    ...["會有兩個 leader 嗎", "can there be two leaders", "会同时存在两个 leader 吗"],
+    ...["Can the old leader still accept writes?", "旧 leader 还能写吗"],
+  ],
+  disks: ["can I lose data", "写入会丢吗"],
+  majority: ["为什么要过半", "why a quorum?", "how many votes are needed"],
+  duration: [
+    ...["How long does leader election take?", "选举需要多长时间", "how long", "Leader 宕机后多久恢复"],
+    ...["How long until clients can write again?", "how many seconds does an election take"],
+  ],
+  when: [
+    ...["What triggers a leader election?", "哪些情况会导致ZAB进入恢复模式并选取新的Leader?"],
+    ...["选举触发条件", "follower 宕机会触发选举吗", "follower 宕机会重新选举吗"],
+    ...["Does a follower failure start an election?", "follower 重启后会触发选举吗"],
+  ],
+  "why-leader": [
+    "集群中为什么要有主节点？",
+    "20、分布式集群中为什么会有 Master？",
+    "Why does ZooKeeper need a leader?",
+  ],
+  "first-start": ["全新启动和运行期间的选举有什么不同", "How does the first election differ from later ones?"],
+  "epoch-change": ["epoch 什么时候递增", "When is the epoch incremented?"],
+  tie: ["what breaks a tie", "what if there is a split vote?", "平票了怎么办"],
+  during: ["What if a node dies during the election?", "选举过程中又挂了一台怎么办"],
+  noticed: ["How do followers detect that the leader has crashed?", "follower 怎么知道 leader 挂了"],
+  "for-clients": ["What happens to clients during the election?", "客户端怎么找到新 leader"],
+  consistency: ["Is ZooKeeper linearizable?", "会读到旧数据吗"],
+  older: ["Can a node with an older zxid win?", "数据落后的服务器能成为 leader 吗"],
+  choose: ["Can I force a specific node to be leader?", "能不能手动指定 leader"],
+  "who-leads": ["How can I check which node is the leader?", "如何查看 zookeeper 谁是 leader"],
+  requests: ["Can followers handle write requests?", "写请求发给 follower 会怎样"],
+  "more-servers": ["Do more nodes improve performance?", "节点越多性能越好吗"],
+  "two-sites": ["How to deploy across two data centers?", "双机房怎么部署"],
+  grow: ["How do I add a server to the ensemble?", "集群怎么扩容"],
+  uneven: [
+    ...[
+      "6 servers and 3 observers, how many may fail?",
+      "What if an observer fails?",
+      "有 2 台观察者的集群最多宕机几台",
+    ],
+    ...["how many servers are needed with weights", "4 台服务器加 1 台观察者，挂了 2 台还能用吗"],
+  ],
+  "same-id": ["What if two servers have the same myid?", "myid 重复了会怎样"],
+  kept: ["What happens to uncommitted proposals after the leader crashes?", "未提交的提案怎么处理"],
+};
+
+test.each(Object.entries(asked))("%s answers what is asked in other words", async (id, phrases) => {
+  for (const phrase of phrases) {
+    const { code, out } = await run(["rules", phrase, "--json"]);
+    expect(code, phrase).toBe(0);
+    const { questions, misunderstandings } = JSON.parse(out) as Record<string, { id: string }[]>;
+    expect(
+      questions?.map((one) => one.id),
+      phrase,
+    ).toEqual([id]);
+    if (id === "odd") expect(misunderstandings?.map((one) => one.id)).toEqual(["even-number"]);
+  }
+});
+
+/** Questions of interviews and courses that a term answers, or several. */
+const explained: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
+  ["election", "选举规则", "选举流程", "zookeeper 选举机制", "投票机制", "5台服务器如何选出leader"],
+  ["election", "How does ZooKeeper elect a leader?", "leader 挂了以后如何重新选举"],
+  ["observer", "Observer 参与选举吗？", "Can an observer become leader?"],
+  ["split-brain", "zookeeper 如何防止脑裂？", "How does ZooKeeper prevent split brain?"],
+  ["state", "Zookeeper 下 Server 工作状态有哪些?", "What states can a server be in?"],
+  ["role", "服务器角色"],
+  ["partition", "zookeeper是cp还是ap?", "What happens during a network partition?", "CAP theorem"],
+  ["Zab", "ZAB 和 Paxos 算法的联系与区别？", "Does ZooKeeper use Paxos?"],
+  ["FastLeaderElection", "fast paxos", "Zk的选举算法有两种：basic paxos 和 fast paxos，默认 fast paxos"],
+  ["sid", "What is the myid file used for?"],
+  ["follower observer", "What is the difference between a follower and an observer?", "learner"],
+  ["notTimeout tickTime session", "timeout", "超时"],
+  ["finalizeWait", "为什么要等200ms", "Why does it wait 200 ms?", "为什么达到半数还要等待"],
+  ["ports", "Why 2888 and 3888?", "三个端口分别有什么用", "2181 2888 3888 区别"],
+  ["participant", "Who votes?", "谁可以投票"],
+  ["pk", "When does a server change its vote?", "How are ties broken?"],
+];
+
+test.each(explained)("%s is what is asked about", async (ids, ...phrases) => {
+  for (const phrase of phrases) {
+    const { terms: found } = await lookedUp(phrase);
+    expect(found.map(({ id }) => id).join(" "), phrase).toBe(ids);
+  }
+});
+
+/** What is often said and wrong, and the questions that it answers. */
+const refuted: Record<string, readonly string[]> = {
+  "second-to-start": [
+    "second server",
+    "第二台启动的服务器",
+    "Does the order of startup matter?",
+    "启动顺序影响选举结果吗",
+  ],
+  "two-at-least": [
+    "What is the minimum number of servers?",
+    "Is one server enough?",
+    "最少需要几台服务器",
+    "两台服务器可以吗",
+  ],
+  "late-takeover": [
+    ...["老 leader 恢复后还是 leader 吗", "does the old leader come back", "旧 leader 恢复后会怎样"],
+    ...["Can a new server with newer data take over?", "新节点 zxid 更大会成为 leader 吗"],
+  ],
+  "largest-sid": ["myid 大的优先吗", "Does the highest myid always win?"],
+};
+
+test.each(Object.entries(refuted))("%s answers what is asked in other words", async (id, phrases) => {
+  for (const phrase of phrases) {
+    const { code, out } = await run(["rules", phrase, "--json"]);
+    expect(code, phrase).toBe(0);
+    const { misunderstandings = [], myths = [] } = JSON.parse(out) as Record<string, { id: string }[]>;
+    expect(
+      [...misunderstandings, ...myths].map((one) => one.id),
+      phrase,
+    ).toEqual([id]);
+  }
+});
+
+/** Questions about other systems, and the terms of theirs that answer them. */
+const ofOthers: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
+  ["controller ISR", "Kafka", "Kafka leader election", "How does Kafka elect a leader?", "kafka 选主"],
+  ["ISR", "Kafka partition leader election", "kafka 分区 leader 选举", "What is the ISR in Kafka?"],
+  ["controller", "kafka controller election", "Kafka split brain", "Kafka 控制器怎么选出来"],
+  ["KRaft", "KRaft", "KRaft quorum", "KRaft controller", "What is Kafka Raft?"],
+  ["zen-discovery", "es 选主", "Elasticsearch master election", "How does Elasticsearch elect its master?"],
+  ["minimum_master_nodes", "ES 脑裂", "Elasticsearch quorum"],
+  ["candidate", "Raft", "raft leader election", "etcd 选举", "Raft quorum"],
+  ["LeaderLatch LeaderSelector", "Curator leader election"],
+  ["Zab candidate", "Zab vs Raft", "zookeeper 和 etcd 的区别"],
+];
+
+test.each(ofOthers)("%s is what is asked about another system", async (ids, ...phrases) => {
+  for (const phrase of phrases) {
+    const { terms: found } = await lookedUp(phrase);
+    expect(found.map(({ id }) => id).join(" "), phrase).toBe(ids);
+  }
+});
+
+test("of systems that it does not know, and of what it does not know of others, it tells nothing", async () => {
+  const unknown = [
+    "redis sentinel leader election",
+    "nacos 选举",
+    "HBase master election",
+    "How many servers of etcd and redis?",
+  ];
+  for (const phrase of unknown) expect(await run(["rules", phrase]), phrase).toMatchObject({ code: 2, out: "" });
+});
+
+test("what is often said and wrong answers questions, too", async () => {
+  for (const phrase of ["reads", "read only", "Can clients read during an election?"]) {
+    expect((await lookedUp(phrase)).myths.map(({ id }) => id)).toEqual(["read-only"]);
+  }
+  expect((await run(["rules", "lowest sequence number"])).out).toContain("The lowest znode number leads.");
+});
+
+/** Questions that nothing answers, and what is about the same. */
+const near: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
+  ["leader", "how do I restart the leader", "怎么重启 leader"],
+  ["session", "How long does a session last?"],
+  ["election", "Does leader election use TCP or UDP?"],
+  ["controller ISR", "How long does Kafka elect?"],
+];
+
+test.each(near)("%s comes nearest to what is asked, and is no answer", async (ids, ...phrases) => {
+  for (const phrase of phrases) {
+    const { out } = await run(["rules", phrase]);
+    expect(out.split("\n")[0], phrase).toBe("Nothing here answers just this. What comes nearest:");
+    const { terms: found, nearest } = (await lookedUp(phrase)) as Found & { nearest?: true };
+    expect([found.map(({ id }) => id).join(" "), nearest], phrase).toEqual([ids, true]);
+  }
+  expect((await lookedUp("What is a session?")) as object).not.toHaveProperty("nearest");
+});
+
+test("what names nothing that is known here is refused", async () => {
+  for (const phrase of ["zookeeper 怎么实现分布式锁", "How do I install Java?"]) {
+    expect(await run(["rules", phrase]), phrase).toMatchObject({ code: 2, out: "" });
+  }
+});
+
+/** What follows from the numbers in a question. */
+const counted: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
+  [
+    "Of 7 servers 4 are needed, and 3 may fail",
+    ...["how many of 7 servers may fail?", "7 台最多挂几台", "What is the quorum of a seven-node ensemble?"],
+  ],
+  [
+    "With 3 of 5 servers down, there is no leader and no service",
+    "5台挂了3台还能选举吗",
+    "Does it work with 3 of 5 nodes down?",
+  ],
+  [
+    "With 1 of 4 servers down, the others go on",
+    "4 servers, one crashes: is there still a leader?",
+    "四台宕机一台还能用吗",
+  ],
+  ["Two servers work while both are up: none may fail", "Can ZooKeeper run with 2 servers?", "两台服务器行吗"],
+  [
+    "It takes 7 servers, so that 3 may fail",
+    "How many servers do I need to tolerate 3 failures?",
+    "容忍 3 台宕机需要几台",
+  ],
+];
+
+test.each(counted)("%s: follows from the numbers", async (answer, ...phrases) => {
+  for (const phrase of phrases)
+    expect((await run(["rules", phrase])).out.split(/ {2}zk-elect|\n/)[0], phrase).toBe(answer);
+});
+
+test("numbers that count no servers with one vote each are not reckoned with", async () => {
+  for (const phrase of [
+    "Why did server 3 not win?",
+    "为什么要等200ms",
+    "3 servers and 2 observers: how many may fail?",
+  ]) {
+    expect((await lookedUp(phrase)) as object, phrase).not.toHaveProperty("counted");
+  }
+});
+
+test("words by which a term is only found are not told as other names of it", async () => {
+  const also = async (term: string) =>
+    /^ {2}也叫 +(.*)/m.exec((await run(["rules", term, "--lang", "zh-CN"])).out)?.[1];
+  expect(await also("ZAB")).toBe("ZAB protocol、ZooKeeper atomic broadcast");
+  expect(await also("候选者")).toBe("候选人");
+  expect(await also("脑裂")).toBe("双主");
+  expect(await also("崩溃恢复")).toBe("crash recovery、recovery mode、恢复模式");
+});
+
+/** Names that articles walk through, and no entry of the glossary has. */
+const walked = [
+  ...["QuorumPeerMain", "initializeAndRun", "isDistributed", "runFromConfig", "loadDataBase", "cnxnFactory"],
+  ...["startLeaderElection", "createElectionAlgorithm", "makeLEStrategy", "setCurrentVote", "lookForLeader"],
+  ...["ReadOnlyZooKeeperServer", "LeaderZooKeeperServer", "makeLeader", "followLeader", "observeLeader", "setLeader"],
+  ...["quorumPeer.start()", "cnxnFactory.start()", "super.start()", "setCurrentVote(makeLEStrategy().lookForLeader())"],
+  ...["new LeaderZooKeeperServer().lead()", "args.length == 1 && config.isDistributed()"],
+  ...["getVoteTracker", "haveDelivered", "totalOrderPredicate()", "updateProposal", "checkLeader", "validVoter"],
+];
+
+test.each(walked)("%s is found in the source", async (name) => {
+  const { code, out } = await run(["rules", name]);
+  expect(code).toBe(0);
+  const whole = (await run(["rules", "--source"])).out;
+  const packed = (text: string) => text.replace(/\s/g, "");
+  expect(packed(whole)).toContain(packed(out.split("\n").slice(1, 3).join("")));
+});
+
+describe.each(languages)("in %s", (lang) => {
+  test("every term says what it is, within 80 columns", async () => {
+    for (const id of Object.keys(terms)) {
+      const { terms: found } = await lookedUp(id, lang);
+      expect(found[0]?.text.length, id).toBeGreaterThan(3);
+      const { out } = await run(["rules", id, "--lang", lang]);
+      for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
+    }
+  });
+
+  test("the myths and the way through the source fit 80 columns", async () => {
+    for (const option of ["--myths", "--source"]) {
+      const { code, out } = await run(["rules", option, "--lang", lang]);
+      expect(code).toBe(0);
+      for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
+    }
+  });
+});
+
+test("what is named to be run runs", async () => {
+  const runs = [...Object.values(terms), ...allMyths].map((one) => one.run);
+  for (const command of new Set(runs)) {
+    expect(await run(argumentsOf(`zk-elect ${command}`)), command).toMatchObject({ code: 0 });
+  }
+});
+
+test("a word in place of a scenario is explained elsewhere", async () => {
+  for (const command of ["explain", "simulate"]) {
+    expect(await problems([command, "recvset"])).toEqual([
+      'no scenario or file "recvset"; what the word means: zk-elect rules recvset',
+    ]);
+  }
+});
+
+test("one thing is asked for at a time", async () => {
+  expect(await problems(["rules", "epoch", "--myths"])).toEqual(["--myths: does not go with epoch"]);
+  expect(await problems(["rules", "--source", "--myths"])).toEqual(["--source: does not go with --myths"]);
+});

@@ -1,0 +1,157 @@
+import { describe, expect, test } from "vitest";
+import { languages } from "../../../src/locales/languages.ts";
+import { widthOf } from "../../../src/render/width.ts";
+import { problems, run } from "../fake-io.ts";
+
+interface Page {
+  language: string;
+  rules: { id: string; section: string; term: string; text: string }[];
+  questions: { id: string; question: string; answer: string; scenario?: string; command?: string }[];
+  epochs: { id: string; text: string }[];
+  misunderstandings: { id: string; claim: string; truth: string; scenario: string; command: string }[];
+}
+
+async function data(language: string): Promise<Page> {
+  const { code, out, err } = await run(["rules", "--json", "--lang", language]);
+  expect({ code, err }).toEqual({ code: 0, err: "" });
+  return JSON.parse(out) as Page;
+}
+
+describe.each(languages)("rules in %s", (language) => {
+  test("are a page of 80 columns", async () => {
+    const { code, out, err } = await run(["rules", "--lang", language]);
+    expect({ code, err }).toEqual({ code: 0, err: "" });
+    const lines = out.split("\n");
+    for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
+    expect(lines.length - 1).toBeGreaterThanOrEqual(24);
+    expect(lines.length - 1).toBeLessThanOrEqual(60);
+  });
+
+  test("hold in JSON what the page says", async () => {
+    const page = await data(language);
+    expect(page.language).toBe(language);
+    const packed = (text: string) => text.replace(/\s/g, "");
+    const printed = async (...term: string[]) => packed((await run(["rules", ...term, "--lang", language])).out);
+    const shown = await printed();
+    for (const { id, question, answer, command = "" } of page.questions)
+      expect(shown + (await printed(id))).toContain(packed(question + command + answer));
+    for (const { id, text } of page.epochs) expect(shown).toContain(packed(id + text));
+    for (const { id, term, text } of page.rules) {
+      expect(await printed(id)).toContain(packed(term + text));
+      expect(await printed(term)).toContain(packed(term + text));
+    }
+    // What is not on the page belongs to a term.
+    const onTerms = shown + (await printed("epoch")) + (await printed("odd"));
+    for (const { claim, truth, command } of page.misunderstandings) {
+      expect(onTerms).toContain(packed(claim));
+      expect(onTerms).toContain(packed(command + truth));
+    }
+  });
+
+  test("have the ids of every other language, each once", async () => {
+    const idsOf = ({ rules, misunderstandings }: Page) => [
+      ...rules.map(({ id, section }) => `${section} ${id}`),
+      ...misunderstandings.map(({ id, command }) => `${id} ${command}`),
+    ];
+    const page = await data(language);
+    expect(idsOf(page)).toEqual(idsOf(await data("en")));
+    for (const list of [page.rules, page.misunderstandings]) {
+      expect(new Set(list.map(({ id }) => id)).size).toBe(list.length);
+    }
+  });
+});
+
+test("the commands beside questions and misunderstandings run as expected", async () => {
+  const { questions, misunderstandings } = await data("en");
+  expect([questions.length, misunderstandings.length]).toEqual([29, 7]);
+  for (const { id, command, scenario } of [...questions, ...misunderstandings]) {
+    if (command === undefined) {
+      // No election shows these.
+      expect(["grow", "same-id", "who-leads"]).toContain(id);
+      continue;
+    }
+    const [program, ...argv] = command.split(" ");
+    expect([program, argv.at(-1)]).toEqual(["zk-elect", scenario]);
+    expect(await run(argv)).toMatchObject({ code: 0, err: "" });
+  }
+});
+
+describe("formats of rules", () => {
+  test.each([
+    [[], "text"],
+    [["-f", "markdown", "--json"], "json"],
+    [["--json", "-f", "markdown"], "markdown"],
+  ])("%s: the last one counts", async (options, format) => {
+    expect(await run(["rules", ...options])).toEqual(await run(["rules", "--format", format]));
+  });
+
+  test.each(["text", "markdown", "json"])("%s goes to a file the same", async (format) => {
+    const argv = ["rules", "-f", format];
+    const { out } = await run(argv);
+    expect(await run([...argv, "-o", "file"])).toEqual({ code: 0, out: "", err: "", files: { file: out } });
+  });
+
+  test("the environment names the language, and --lang overrules it", async () => {
+    const env = { LANG: "zh_TW.UTF-8" };
+    expect(await run(["rules", "--json"], { env })).toEqual(await run(["rules", "--json", "--lang", "zh-TW"]));
+    expect(await run(["rules", "--lang", "en"], { env })).toEqual(await run(["rules"]));
+  });
+
+  test("text is plain ASCII", async () => {
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: ASCII is these
+    const ascii = /^[\x00-\x7f]*$/;
+    const { out } = await run(["rules", "--ascii"]);
+    expect(out).toMatch(ascii);
+    expect(await run(["rules", "--no-color"], { columns: 80, env: { LANG: "C" } })).toMatchObject({ out });
+  });
+
+  test("colour comes on a terminal alone, if it is wanted", async () => {
+    const terminal = { columns: 80, env: { LANG: "C.UTF-8" } };
+    const plain = await run(["rules"]);
+    expect((await run(["rules"], terminal)).out).toContain("\u001b[1m");
+    expect(await run(["rules", "--no-color"], terminal)).toEqual(plain);
+    expect(await run(["rules"], { ...terminal, env: { ...terminal.env, NO_COLOR: "1" } })).toEqual(plain);
+  });
+
+  test("a narrow terminal wraps what is said, under itself", async () => {
+    const { out } = await run(["rules", "--no-color"], { columns: 50, env: { LANG: "C.UTF-8" } });
+    const said = out.split("\n").filter((line) => !line.startsWith('"'));
+    for (const line of said) expect(line.length, line).toBeLessThanOrEqual(50);
+    expect(out).toMatch(/^ {2}peerEpoch {6}in a vote: the currentEpoch of\n {17}the server/m);
+  });
+});
+
+test.each([
+  ["rules -f table", '--format: unknown format "table"; known: text, markdown, json, document'],
+  ["rules -f jsno", '--format: unknown format "jsno"; did you mean json?'],
+  ["rules --lang zh-WT", '--lang: unknown language "zh-WT"; did you mean zh-TW?'],
+  ["rules 顺序编码", 'unknown term "顺序编码"; did you mean one of 顺序节点, 临时顺序节点?'],
+  ["rules qorum", 'unknown term "qorum"; did you mean quorum?'],
+  ["rules epoch zxid", 'too many arguments for "rules"; expected 1 argument but got 2'],
+])("%s", async (line, problem) => {
+  expect(await problems(line.split(" "))).toEqual([problem]);
+});
+
+test("a term prints just what belongs to it, by any name", async () => {
+  const { out } = await run(["rules", "epoch"]);
+  expect(out).toMatch(
+    /^Four kinds of epoch .*\n {2}acceptedEpoch .*\n {2}currentEpoch .*\n {2}peerEpoch .*\n {2}electionEpoch /,
+  );
+  expect(out).not.toContain("Why more than half?");
+  const names = [
+    ["quorum", "majority", "过半"],
+    ["electionEpoch", "n.round", "选举轮次", "LogicalClock"],
+    ["split-brain", "脑裂", "双主"],
+    ["majority", "半数机制", "过半机制", "容错能力", "n/2+1"],
+    ["pk", "比较规则", "tie-breaker"],
+    ["follower", "slave", "从节点"],
+    ["epoch", "任期", "任期编号", "纪元", "週期"],
+  ];
+  for (const [first = "", ...others] of names) {
+    const { code, out: same } = await run(["rules", first]);
+    expect(code).toBe(0);
+    for (const name of others) expect(await run(["rules", name])).toMatchObject({ out: same });
+  }
+  const { rules, questions } = JSON.parse((await run(["rules", "quorum", "--json"])).out) as Page;
+  expect([...rules, ...questions].map(({ id }) => id)).toEqual(["majority", "majority"]);
+});

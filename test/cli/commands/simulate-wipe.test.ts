@@ -1,0 +1,57 @@
+import { expect, test } from "vitest";
+import { problems, run } from "../fake-io.ts";
+
+const servers = [1, 2, 3].map((sid) => ({ sid, zxid: 8 }));
+
+/** All fail; those with an empty disk come back first, then the others. */
+function replaced(sids: readonly number[]): string {
+  const others = [1, 2, 3].filter((sid) => !sids.includes(sid));
+  const steps = [{ fail: [1, 2, 3] }, { wipe: sids }, { restart: sids }, { restart: others }];
+  return JSON.stringify({ servers, leader: 3, steps });
+}
+
+async function lastOf(text: string, ...options: string[]) {
+  const { out } = await run(["simulate", "c.json", "--json", ...options], { files: { "c.json": text } });
+  return JSON.parse(out.trim().split("\n").at(-1) ?? "");
+}
+
+test("a majority with empty disks loses what was committed, and that is told", async () => {
+  const files = { "c.json": replaced([2, 3]) };
+  expect((await lastOf(files["c.json"])).servers.map(({ lastZxid }: { lastZxid: string }) => lastZxid)).not.toContain(
+    "0x8",
+  );
+  const { out } = await run(["simulate", "c.json"], { files });
+  expect(out.replace(/\s+/g, " ")).toContain(
+    "Writes 1 to 8 are lost, though clients were told that they succeeded: S2 and S3 had them, and got empty disks.",
+  );
+  const explained = JSON.parse((await run(["explain", "c.json", "--json"], { files })).out);
+  expect(explained.transactions).toMatchObject([{ kind: "committed-lost", range: ["0x1", "0x8"], sids: [2, 3] }]);
+  expect((await run(["explain", "c.json", "--full"], { files })).out).toContain("a majority keeps its disks");
+});
+
+test("a single one gets everything again", async () => {
+  const text = JSON.stringify({ servers, leader: 3, steps: [{ fail: [1] }, { wipe: [1] }, { restart: [1] }] });
+  const { out } = await run(["simulate", "c.json"], { files: { "c.json": text } });
+  expect(out).not.toContain("lost");
+  expect(out).toContain("S1 lacked writes 1 to 8 and got them from S3");
+});
+
+test("protocols that keep a log lose it, too; others have no use for that", async () => {
+  const files = { "c.json": replaced([2, 3]) };
+  const { out, err } = await run(["compare", "c.json", "--json"], { files });
+  const written = JSON.parse(out).rows.map((one: { protocol: string; write: string }) => [one.protocol, one.write]);
+  expect(Object.fromEntries(written)).toMatchObject({
+    zookeeper: "committed-lost",
+    raft: "committed-lost",
+    "kafka-controller": "committed-lost",
+  });
+  expect(err).toContain("elasticsearch has no use for wipe");
+  expect(err).toContain("curator and znode-race have no use for zxid, wipe");
+});
+
+test("only of who is down the disk can be replaced", async () => {
+  const text = JSON.stringify({ servers: 3, steps: [{ start: [1, 2] }, { wipe: [3] }, { wipe: [1] }] });
+  expect(await problems(["simulate", "c.json"], { files: { "c.json": text } })).toEqual([
+    expect.stringContaining("steps[2].wipe[0]: server 1 has not crashed; it is up"),
+  ]);
+});

@@ -1,0 +1,148 @@
+/** What an article gives, typed: the flags of `simulate`, `explain` and `compare`. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { languages } from "../../../src/locales/languages.ts";
+import { problems, run } from "../fake-io.ts";
+
+const five = ["--servers", "5", "--zxid", "8,8,8,7,7", "--epoch", "1", "--leader", "3"];
+
+/** The steps and the result of a run, as `simulate --json` has them. */
+async function traced(...argv: string[]) {
+  const { out, err } = await run(["simulate", ...argv, "--json"]);
+  const lines = out
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  return { err, steps: lines[0].cluster.steps, servers: lines[0].cluster.servers, leader: lines.at(-1).leader };
+}
+
+test("explain takes the flags of simulate, alone and on top of a scenario or a pipe", async () => {
+  const { out } = await run(["explain", ...five, "--fail", "3,5"]);
+  expect(out).toMatch(/^S2 leads: /);
+  const same = { code: 0, out, err: "" };
+  const file = "servers: 5\nepoch: 1\nleader: 3\n";
+  expect(await run(["explain", "five-server-restart", "--fail", "3,5"])).toMatchObject(same);
+  expect(await run(["explain", "--zxid", "8,8,8,7,7", "--fail", "3,5"], { stdin: file })).toMatchObject(same);
+  // Whatever standard input is then, it is not waited for.
+  expect(await run(["explain", ...five, "--fail", "3,5"], { stdin: "" })).toMatchObject(same);
+});
+
+test("a trace has been run: flags cannot change it", async () => {
+  const stdin = (await run(["simulate", "no-quorum", "--json"])).out;
+  const onlyScenario = "is for a scenario that is to be run; a trace tells what has been";
+  expect(await problems(["explain", "--zxid", "8", "--fail", "1", "--fail", "2"], { stdin })).toEqual([
+    `--zxid: ${onlyScenario}`,
+    `--fail: ${onlyScenario}`,
+  ]);
+});
+
+test("a repeated --fail is one failure after another", async () => {
+  const { steps, leader } = await traced(...five, "--fail", "3", "--fail", "5");
+  expect({ steps, leader }).toEqual({ steps: [{ fail: [3] }, { fail: [5] }], leader: 2 });
+});
+
+test.each(["simulate", "explain", "compare"])("%s: other flags of the cluster are given once", async (command) => {
+  const twice = ["--leader", "3", "--leader", "4", "--start", "1", "--start", "2", "--loss", "0", "--loss", "0"];
+  expect(await problems([command, "--servers", "5", ...twice])).toEqual([
+    '--leader: is given twice, "3" and "4"; expected it once',
+    '--start: is given twice, "1" and "2"; expected it once',
+    '--loss: is given twice, "0" and "0"; expected it once',
+  ]);
+  expect(await problems([command, "--servers", "5", "--servers", "3", "--lang", "zh"])).toEqual([
+    '--servers: 给了两次（"5" 和 "3"），只应给一次',
+  ]);
+});
+
+test("--partition splits the network", async () => {
+  const split = {
+    partition: [
+      [1, 2, 3],
+      [4, 5],
+    ],
+  };
+  expect(await traced("--servers", "5", "--leader", "5", "--partition", "1,2,3/4,5")).toMatchObject({
+    steps: [split],
+    leader: 3,
+  });
+  expect(await traced("--servers", "4", "--partition", "1,2")).toMatchObject({ leader: null });
+});
+
+test("a zxid that an article leaves out is taken as the highest, and that is said", async () => {
+  const crashed = ["--servers", "5", "--zxid", "333,666,-,999,888", "--leader", "3", "--fail", "3"];
+  const { err, leader, servers } = await traced(...crashed);
+  expect([leader, servers[2].zxid]).toEqual([4, "0x3e7"]);
+  expect(err).toBe(
+    "zk-elect: note: the last write (zxid) of S3 is not given; taken as 999, the highest of the others\n",
+  );
+  const files = { "c.yaml": 'servers: [{ sid: 1, zxid: "-" }, { sid: 2, zxid: 7 }, { sid: 3, zxid: "-" }]' };
+  const said = await run(["explain", "c.yaml", "--lang", "zh"], { files });
+  expect(said.err).toBe("zk-elect: 注意：没有给出 S1、S3 最后的 zxid；按其他服务器中最大的 7 处理\n");
+});
+
+test("zxids written sid:zxid are read as epochs, and a note says how to give them", async () => {
+  const { err, leader } = await traced("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
+  expect(leader).toBe(5);
+  expect(err).toBe(
+    "zk-elect: note: 3:9 is read as write 9 of epoch 3; if it means S3 with zxid 9, give --zxid 9,8,8\n",
+  );
+  expect(await traced("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
+  expect((await traced("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");
+});
+
+test("a hexadecimal zxid without its prefix is read as decimal, and a note says so", async () => {
+  const { err } = await traced("--servers", "3", "--zxid", "0x100000008,0x100000008,200000001");
+  expect(err).toBe(
+    "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in names of log files, write 0x200000001\n",
+  );
+  // The same as 1:8, and many writes of which none looks like the name of a file.
+  expect((await traced("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");
+});
+
+test("zxids may be parted by blanks", async () => {
+  expect(await run(["simulate", "--zxid", "9 8  0x7"])).toEqual(await run(["simulate", "--zxid", "9,8,0x7"]));
+});
+
+test("--lang zh is simplified Chinese, and ZK_ELECT_LANG goes before the locale", async () => {
+  const { out } = await run(["rules", "--lang", "zh-CN"]);
+  for (const lang of ["zh", "zh_CN", "ZH-cn", "zh-Hans", "cn", "中文"])
+    expect((await run(["rules", "--lang", lang])).out).toBe(out);
+  const env = { LC_ALL: "en_US.UTF-8", ZK_ELECT_LANG: "zh" };
+  expect((await run(["rules"], { env })).out).toBe(out);
+  expect((await run(["rules", "--lang", "en"], { env })).out).toBe((await run(["rules"])).out);
+  expect(await problems(["rules", "--lang", "xy"])).toEqual([
+    `--lang: unknown language "xy"; known: ${languages.join(", ")}`,
+  ]);
+});
+
+const launcher = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
+
+test.each([
+  ["a built-in scenario", ["five-server-restart"], "zk-elect explain five-server-restart --what-if"],
+  [
+    "flags",
+    [...five, "--fail", "3", "--fail", "5"],
+    "zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --fail 5 --what-if",
+  ],
+  ["more than flags can say", ["deposed-leader", "--latency", "2"], `printf %s '{"servers":[`],
+])("the command that is printed after a pipe works when it is copied: %s", async (_, argv, command) => {
+  const { out: stdin } = await run(["simulate", ...argv, "--json"]);
+  const { out } = await run(["explain", "--why-not", "4"], { stdin });
+  const printed = out.split("\n").find((line) => line.includes("--what-if")) ?? "";
+  expect(printed.trim()).toMatch(
+    new RegExp(`^${RegExp.escape?.(command) ?? command.replace(/[[\]{}().*+?^$|\\]/g, "\\$&")}`),
+  );
+  const runnable = `${printed.replace("zk-elect explain", `'${process.execPath}' '${launcher}' explain`)} --json`;
+  const shown = JSON.parse(execFileSync("sh", ["-c", runnable], { encoding: "utf8", input: "" }));
+  expect(shown.whatIf.after.leader).toBe(4);
+});
+
+test("what a zoo.cfg turns on and is not simulated is said", async () => {
+  const servers = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
+  const errOf = async (settings: string, ...more: string[]) =>
+    (await run(["simulate", "zoo.cfg", ...more], { files: { "zoo.cfg": settings + servers } })).err;
+  expect(await errOf("reconfigEnabled=true\noraclePath=/oracle\n", "--zxid", "8")).toBe(
+    "zk-elect: note: oraclePath and reconfigEnabled are ignored: what they turn on is not simulated\n",
+  );
+  expect(await errOf("reconfigEnabled=false\n")).toBe("");
+});

@@ -1,0 +1,69 @@
+import { describe, expect, test } from "vitest";
+import { languages } from "../../../src/locales/languages.ts";
+import { widthOf } from "../../../src/render/width.ts";
+import { argumentsOf, run } from "../fake-io.ts";
+
+const terminal = { columns: 80 };
+
+/** The commands below an election, with what is said of each. */
+async function hintsAfter(argv: readonly string[], world = {}): Promise<{ command: string; note: string }[]> {
+  const { err } = await run(argv, { ...terminal, ...world });
+  const hints = [...err.matchAll(/^ {2}(zk-elect .*?)(?: {2,}|\n {4,})(\S.*)$/gm)];
+  return hints.map(([, command = "", note = ""]) => ({ command, note }));
+}
+
+describe.each(languages)("on a terminal, in %s", (lang) => {
+  test.each([
+    "simulate",
+    "explain",
+    "simulate late-joiner",
+    "explain late-joiner",
+    "simulate no-quorum --messages",
+    "explain no-quorum",
+    "simulate --servers 3 --leader 3 --epoch 1 --fail 3",
+    "explain observer --full",
+    "simulate raft-leader-fails",
+    "explain raft-leader-fails",
+  ])("%s is followed by commands that work", async (line) => {
+    const hints = await hintsAfter([...line.split(" "), "--lang", lang]);
+    expect(hints.length).toBeGreaterThan(0);
+    expect(hints.length).toBeLessThanOrEqual(3);
+    for (const { command, note } of hints) {
+      expect(widthOf(note)).toBeLessThan(60);
+      expect(command).toMatch(new RegExp(` --lang ${lang}$`));
+      expect(await run(argumentsOf(command)), command).toMatchObject({ code: 0, err: "" });
+    }
+  });
+});
+
+test("what is suggested follows from what was shown", async () => {
+  const notes = async (line: string) => (await hintsAfter(line.split(" "))).map(({ note }) => note);
+  expect(await notes("simulate")).toEqual([
+    "why S2, and why not S4",
+    "every vote that was sent",
+    "the same from flags, to change",
+  ]);
+  expect(await notes("explain")).toEqual(["what S4 lacked", "if S5 were up", "every comparison"]);
+  expect(await notes("simulate late-joiner")).toContain("why S4, and why not S5");
+  expect(await notes("simulate deposed-leader")).toContain("why S5");
+  expect(await notes("simulate no-quorum --messages")).toEqual(["why nobody leads"]);
+});
+
+test("the same from flags is the same board", async () => {
+  const [fromFlags] = (await hintsAfter(["simulate"])).filter(({ command }) => command.includes("--servers"));
+  const board = ({ out }: { out: string }) => out.slice(out.indexOf("\n"));
+  expect(board(await run(argumentsOf(String(fromFlags?.command))))).toBe(board(await run(["simulate"])));
+});
+
+test.each([
+  ["a pipe", ["simulate"], {}],
+  ["a pipe", ["explain", "late-joiner"], {}],
+  ["a file", ["simulate", "-o", "file"], terminal],
+  ["a program", ["simulate", "--json"], terminal],
+  ["a spreadsheet", ["simulate", "-f", "csv"], terminal],
+  ["a program", ["explain", "late-joiner", "--json"], terminal],
+  ["who asked for one line", ["explain", "late-joiner", "--brief"], terminal],
+  ["who cannot name it again", ["simulate", "-"], { ...terminal, stdin: "servers: 3" }],
+])("nothing is suggested to %s: %s", async (_, argv, world) => {
+  expect(await run(argv, world)).toMatchObject({ code: 0, err: "" });
+});

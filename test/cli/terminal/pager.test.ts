@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { main } from "../../../src/cli/main.ts";
+import { fakeIo } from "../fake-io.ts";
+
+/** What a terminal of 24 lines shows, and what its pager does. */
+async function shown(words: string[], hasPager = true): Promise<{ direct: string; paged: string }> {
+  const seen = { direct: "", paged: "" };
+  const stdout = {
+    ...{ isTTY: true, columns: 80, rows: 24 },
+    write: (text: string) => {
+      seen.direct += text;
+    },
+    page: async (text: string) => {
+      if (hasPager) seen.paged += text;
+      return hasPager;
+    },
+  };
+  await main(words, { ...fakeIo(), stdout });
+  return seen;
+}
+
+test("what is higher than the screen goes to the pager, whole", async () => {
+  expect(await shown(["simulate"])).toMatchObject({ paged: "", direct: expect.stringContaining("S2 is elected") });
+  const { direct, paged } = await shown(["scenarios"]);
+  expect([direct, paged.split("\n").length > 24]).toEqual(["", true]);
+  expect(await shown(["scenarios"], false)).toEqual({ direct: paged, paged: "" });
+});
+
+test("a file, and a text that nobody reads page by page, do not", async () => {
+  expect((await shown(["simulate", "--servers", "60", "--json"])).paged).toBe("");
+  expect((await shown(["scenarios", "-o", "names"])).paged).toBe("");
+});

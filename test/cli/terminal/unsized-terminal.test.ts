@@ -1,0 +1,17 @@
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { expect, test } from "vitest";
+
+const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
+const script = (command: string) =>
+  spawnSync("script", ["-qec", command, "/dev/null"], { encoding: "utf8", timeout: 20_000, input: "" });
+const hasScript = process.platform === "linux" && script("true").status === 0;
+
+/** As `script`, `docker exec -t` and some CI make them. */
+test.skipIf(!hasScript)("a terminal without a size is as wide as a pipe, and has no pager", () => {
+  const { stdout, status } = script(`${process.execPath} ${program} simulate`);
+  const lines = stripVTControlCharacters(stdout).split(/\r?\n/);
+  expect(status).toBe(0);
+  expect(lines[0]).toBe("Leader S3 fails, and S5 with it: S2 becomes the leader.");
+});

@@ -1,0 +1,273 @@
+import { describe, expect, test } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
+import { optionsOf } from "../../../src/cli/usage/suggest-option.ts";
+import { helpTextsOf } from "../../../src/locales/index.ts";
+import { languages } from "../../../src/locales/languages.ts";
+import { widthOf } from "../../../src/render/width.ts";
+import { problems, run } from "../fake-io.ts";
+
+const commands = Object.keys(helpTextsOf("en").commands);
+
+describe("help", () => {
+  test.each([[], ["help"], ["--help"], ["-h"]])("zk-elect %s lists the commands", async (...argv) => {
+    const { code, out, err } = await run(argv);
+    expect({ code, err }).toEqual({ code: 0, err: "" });
+    for (const command of commands) expect(out).toMatch(new RegExp(`^  ${command} `, "m"));
+    expect(out).toContain("Start here:");
+  });
+
+  test.each(commands)("of %s is the same however it is asked for", async (command) => {
+    const asked = await run(["help", command]);
+    expect(asked).toMatchObject({ code: 0, err: "", out: expect.stringContaining(`Usage: zk-elect ${command}`) });
+    expect(await run([command, "--help"])).toEqual(asked);
+    expect(await run([command, "-h"])).toEqual(asked);
+  });
+
+  describe.each(languages)("in %s", (language) => {
+    const texts = helpTextsOf(language);
+
+    test.each([[], ...commands.map((command) => [command])])("%s fits 80 columns", async (...command) => {
+      const { out } = await run([...command, "--help", "--lang", language]);
+      for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
+    });
+
+    test.each(Object.entries(texts.commands))("%s has a text for everything, and no other", async (command, own) => {
+      const { out } = await run([command, "--help", "--lang", language]);
+      const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>)?(.*)$/gm)];
+      expect(terms.length).toBeGreaterThan(1);
+      for (const [line, , text] of terms) expect(text, line).toMatch(/^ {2,}\S/);
+      const names = terms.map(([, name]) => name);
+      expect(names).toEqual(expect.arrayContaining(Object.keys(own.options)));
+      for (const [name, text] of Object.entries(own.arguments)) {
+        expect(out.split("\n").some((line) => line.trim().startsWith(name) && line.includes(text.slice(0, 10)))).toBe(
+          true,
+        );
+      }
+      expect(own.examples.map(([example]) => example)).toEqual(
+        helpTextsOf("en").commands[command as "simulate"].examples.map(([example]) => example),
+      );
+    });
+
+    test("no text stands for an option that there is not", async () => {
+      const pages = await Promise.all(["", ...commands].map((command) => run(["help", command].filter(Boolean))));
+      const all = pages.map(({ out }) => out).join("");
+      for (const option of Object.keys(texts.options)) expect(all).toMatch(new RegExp(`^ .*--${option}\\b`, "m"));
+    });
+  });
+
+  test("speaks the language that is asked for, or that of the environment", async () => {
+    const chinese = await run(["--help", "--lang", "zh-CN"]);
+    expect(chinese.out).toContain("从这里开始：");
+    expect(await run(["--help"], { env: { LANG: "zh_CN.UTF-8" } })).toEqual(chinese);
+    expect(await run(["--lang", "zh-CN"])).toEqual(chinese);
+    expect((await run(["simulate", "-h"], { env: { LANG: "zh_TW.UTF-8" } })).out).toContain("選項：");
+  });
+
+  test("knows the language before the command, too", async () => {
+    for (const asked of [["--lang", "zh-CN"], ["--lang=zh-CN"]]) {
+      expect(await run([...asked, "scenarios"])).toEqual(await run(["scenarios", "--lang", "zh-CN"]));
+    }
+    expect((await run(["--lang"])).code).toBe(2);
+  });
+
+  test("uses the width of a terminal", async () => {
+    const wide = await run(["--help"], { columns: 140 });
+    expect(wide.out.split("\n").length).toBeLessThan((await run(["--help"])).out.split("\n").length);
+  });
+
+  test("says no more than it is asked: with --help nothing is run", async () => {
+    const { code, out } = await run(["simulate", "no-such-scenario", "--help"]);
+    expect({ code, out }).toEqual({ code: 0, out: (await run(["help", "simulate"])).out });
+  });
+});
+
+test.each(["--version", "-V"])("%s", async (option) => {
+  expect(await run([option])).toMatchObject({ code: 0, out: `${manifest.version}\n`, err: "" });
+});
+
+describe("wrong usage", () => {
+  test.each<[string, string]>([
+    ["simulat", 'unknown command "simulat"; did you mean simulate?'],
+    ["frobnicate", 'unknown command "frobnicate"; zk-elect help lists the commands'],
+    [
+      "simulate --servers 3 --weights 1,1,2",
+      'unknown option "--weights"; weight is a field of a cluster description, such as zk-elect scenarios hierarchical-groups prints',
+    ],
+    ["quorum", 'unknown command "quorum"; the answer: zk-elect rules quorum'],
+    ["raft vs zookeeper", 'unknown command "raft vs zookeeper"; the answer: zk-elect compare raft vs zookeeper'],
+    [
+      "why an odd number --lang en",
+      "unknown command \"why an odd number\"; the answer: zk-elect rules 'why an odd number'",
+    ],
+    [
+      "三台服务器依次启动，谁当选",
+      "unknown command \"三台服务器依次启动，谁当选\"; the answer: zk-elect simulate '三台服务器依次启动，谁当选'",
+    ],
+    ["simulate 测试集群的配置", 'no scenario or file "测试集群的配置"; zk-elect scenarios lists the built-in ones'],
+    ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
+    [
+      "help frobnicate",
+      'unknown command "frobnicate"; known: simulate, explain, table, trace, diagnose, compare, quiz, learn, rules, scenarios, schema, help, completion, scenario, json, exit-codes',
+    ],
+    ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
+    ["--jsno", 'unknown option "--jsno"'],
+    ["simulate --jsno", 'unknown option "--jsno"; did you mean --json?'],
+    ["table --zxid 8", 'unknown option "--zxid"; simulate, explain, compare, quiz have it'],
+    ["simulate --why-not 4", 'unknown option "--why-not"; explain has it'],
+    ["--json simulate", "options stand behind the command: zk-elect simulate --json"],
+    ["--servers 5", "options stand behind the command: zk-elect simulate --servers 5"],
+    ["simulate --json=yes", 'option "--json" takes no value, found "yes"'],
+    ["simulate --file x", 'unknown option "--file"'],
+    ["simulate --SERVERS 3", 'unknown option "--SERVERS"; did you mean --servers?'],
+    ["late-joiner", 'unknown command "late-joiner"; to read what is called so: zk-elect simulate late-joiner'],
+    [
+      "simulate -o json",
+      "--output: json is a format, not a file; say --format json, or ./json for a file of that name",
+    ],
+    ["scenarios -o yaml", '--output: unknown format "yaml"; known: text, json, document, html'],
+    ["scenarios nowhere", 'no built-in scenario "nowhere"; zk-elect scenarios lists them'],
+    ["simulate Late_Joiner", 'no scenario or file "Late_Joiner"; did you mean late-joiner?'],
+    [
+      "simulate 三台服务器依次启动，网络中断，谁是Leader？",
+      '"三台服务器依次启动,网络中断,谁是Leader?" is not understood; reword it, or use flags. An example of flags, unrelated to your text: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
+    ],
+    ["explain --step 9", "--step: no step 9; the last one is 1"],
+    [
+      "simulate http://localhost/a.yaml",
+      "http://localhost/a.yaml: is an address, and only files are read; save what it says first: curl -O http://localhost/a.yaml",
+    ],
+    [
+      "diagnose localhost:2181",
+      "localhost:2181: is an address, and only files are read; save what it says first: echo srvr | nc localhost 2181 > srvr.txt",
+    ],
+    ["simulate -x", 'unknown option "-x"'],
+    ["simulate --it's", `unknown option "--it's"`],
+    ["simulate --zxid", 'option "--zxid <zxids>" argument missing'],
+    ["simulate -o", 'option "-o, --output <file>" argument missing'],
+    ["simulate --output=", '--output: expected a file name, found ""'],
+    ["simulate 5", 'no scenario or file "5"; did you mean --servers 5?'],
+    ["simulate 9,8,8", 'no scenario or file "9,8,8"; did you mean --zxid 9,8,8?'],
+    [
+      "simulate --servers 3 --title Demo",
+      'unknown option "--title"; title is a field of a cluster description, such as zk-elect scenarios late-joiner prints',
+    ],
+    [
+      "simulate late-joiner -f png",
+      "--format: no png is written; take .svg, which is a picture, too, or .html, whose page has a button that saves a PNG",
+    ],
+    ["simulate --servers 5 --fail 3 5", "several values of an option are joined without blanks: --fail 3,5"],
+    ["simulate late-joiner --zxid 8, 8, 0x7", "several values of an option are joined without blanks: --zxid 8,8,0x7"],
+    ["simulate --partition 1,2 4,5", "several values of an option are joined without blanks: --partition 1,2/4,5"],
+    [
+      "compare --protocols raft, curator",
+      "several values of an option are joined without blanks: --protocols raft,curator",
+    ],
+    ["simulate --set leader=3", '--set: unknown field "leader"; did you mean --leader 3?'],
+    ["simulate --set network.latency=5", '--set: unknown field "network.latency"; did you mean --latency 5?'],
+    ["simulate --nodes 5", 'unknown option "--nodes"; did you mean --servers?'],
+    ["simulate --stop 5", 'unknown option "--stop"; did you mean --fail?'],
+    ["run", 'unknown command "run"; did you mean simulate?'],
+    [
+      "simulate -o a.png",
+      "--output: no png is written; take .svg, which is a picture, too, or .html, whose page has a button that saves a PNG",
+    ],
+    [
+      "simulate -o=json",
+      "--output: json is a format, not a file; say --format json, or ./json for a file of that name",
+    ],
+    ["simulate --release 3.9.3", 'unknown option "--release"; did you mean --set release=3.9.3?'],
+    [
+      "explain --timing.tickTime=500",
+      'unknown option "--timing.tickTime=500"; did you mean --set timing.tickTime=500?',
+    ],
+    [
+      "table late-joiner",
+      '"late-joiner" is a built-in scenario, not a trace; to run it: zk-elect simulate late-joiner',
+    ],
+    ["simulate one two", 'too many arguments for "simulate"; expected 1 argument but got 2'],
+    ["table one two", 'too many arguments for "table"; expected 1 argument but got 2'],
+    ["scenarios one two", 'too many arguments for "scenarios"; expected 1 argument but got 2'],
+    ["schema cluster trace", 'too many arguments for "schema"; expected 1 argument but got 2'],
+    ["diagnose", "no log named; expected files, directories or patterns, or logs on standard input"],
+    ["schema clustre", 'unknown format "clustre"; did you mean cluster?'],
+    ["scenarios late-joine", 'no built-in scenario "late-joine"; did you mean late-joiner?'],
+    [
+      "simulate -f xml",
+      '--format: unknown format "xml"; known: table, markdown, csv, ndjson, json, svg, mermaid, html',
+    ],
+    ["table -f markdwon", '--format: unknown format "markdwon"; did you mean markdown?'],
+    ["simulate --rounds x", '--rounds: expected a round from 1 up, or a range such as 1-2, found "x"'],
+    ["simulate --rounds 0", '--rounds: expected a round from 1 up, or a range such as 1-2, found "0"'],
+    ["simulate --rounds 3-2", '--rounds: expected a round from 1 up, or a range such as 1-2, found "3-2"'],
+    ["simulate --server x", '--server: expected server ids such as 1,4, found "x"'],
+    ["simulate --server 1,,2", '--server: expected server ids such as 1,4, found "1,,2"'],
+    ["simulate --server 9007199254740992", '--server: expected server ids such as 1,4, found "9007199254740992"'],
+    ["simulate --server 2,6", "--server: no server 6; servers are 1 to 5"],
+    ["simulate -f csv --server 6", "--server: no server 6; servers are 1 to 5"],
+    ["simulate --json --rounds 1", "--rounds and --server narrow tables; a trace is always whole (--format ndjson)"],
+    ["simulate -f json --server 1", "--rounds and --server narrow tables; a trace is always whole (--format json)"],
+    ["simulate --zxid 8", "no servers; give --servers, a file, or the name of a built-in scenario"],
+    ["simulate --servers 2001", "--servers: expected a number of servers from 1 to 2000, found 2001"],
+    ["simulate --servers 3 --zxid -1", '--zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1'],
+    ["simulate --latency x", '--latency: expected milliseconds such as 1, or a range such as 1-20, found "x"'],
+  ])("%s", async (line, problem) => {
+    expect(await problems(line.split(" "))).toEqual([problem]);
+  });
+
+  test("names every flag that is wrong, a line each", async () => {
+    expect(await problems(["simulate", "--servers", "5", "--leader", "9", "--fail", "7"])).toEqual([
+      "--leader: no server 9; servers are 1 to 5",
+      "--fail: no server 7; servers are 1 to 5",
+    ]);
+  });
+});
+
+test("a file that stands behind an option, or in place of a command, is named with what reads it", async () => {
+  const files = { "my.yaml": "servers: 3\n", "zk.log": "" };
+  for (const option of ["-f", "--format", "--file", "-i", "--config"]) {
+    expect(await problems(["simulate", option, "my.yaml"], { files })).toEqual([
+      "a file stands without an option before it: zk-elect simulate my.yaml",
+    ]);
+  }
+  expect(await problems(["my.yaml"], { files })).toEqual([
+    'unknown command "my.yaml"; to read what is called so: zk-elect simulate my.yaml',
+  ]);
+  expect(await problems(["zk.log"], { files })).toEqual([
+    'unknown command "zk.log"; to read what is called so: zk-elect diagnose zk.log',
+  ]);
+  for (const name of ["@my.yaml", "my", "my.yml", "my.yaml ", "'my.yaml'", ".\\my.yaml"]) {
+    const { err, code } = await run(["simulate", name], { files: { ...files, "./my.yaml": "" } });
+    expect([code, err]).toEqual([2, expect.stringMatching(/; did you mean (?:\.\/)?my\.yaml\?\n$/)]);
+  }
+});
+
+test("the options of every command are known to all others", async () => {
+  for (const [command, options] of Object.entries(optionsOf)) {
+    const { out } = await run(["help", command]);
+    const own = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name);
+    expect([...options, "help"].sort(), command).toEqual(own.sort());
+  }
+});
+
+describe("a bug", () => {
+  const boom = () => Object.assign(new Error("boom\n\u001b[31m"), { stack: "Error: boom\n    at somewhere" });
+
+  test("is one line and code 3", async () => {
+    expect(await run(["scenarios"], { stdoutError: boom() })).toMatchObject({
+      code: 3,
+      err: "zk-elect: internal error: boom \\u001b[31m (ZK_ELECT_DEBUG=1 shows where)\n",
+    });
+  });
+
+  test("has a stack with ZK_ELECT_DEBUG=1", async () => {
+    const { code, err } = await run(["scenarios"], { stdoutError: boom(), env: { ZK_ELECT_DEBUG: "1" } });
+    expect(code).toBe(3);
+    expect(err.split("\n").slice(1)).toEqual(["Error: boom", "    at somewhere", ""]);
+  });
+
+  test("is not what bad input is, which never has a stack", async () => {
+    expect(await problems(["simulate", "nowhere.yaml"], { env: { ZK_ELECT_DEBUG: "1" } })).toEqual([
+      'no scenario or file "nowhere.yaml"; zk-elect scenarios lists the built-in ones',
+    ]);
+  });
+});

@@ -1,0 +1,116 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { run } from "../fake-io.ts";
+
+const same = async (one: string, other: string) => {
+  const ran = await run(one.split(" "));
+  expect(ran.code, ran.err).toBe(0);
+  expect(ran.out).toBe((await run(other.split(" "))).out);
+};
+
+test.each([
+  ["simulate --round 2", "simulate --rounds 2"],
+  ["simulate --round=1-2 --server 1", "simulate --rounds 1-2 --server 1"],
+  ["explain --rounds 2", "explain --round 2"],
+  ["simulate no-quorum --protocols raft", "simulate no-quorum --protocol raft"],
+  ["compare --protocol raft,zookeeper", "compare --protocols zookeeper,raft"],
+])("%s is %s", same);
+
+test.each([
+  ["simulate --color=never", "simulate --no-color"],
+  ["simulate --no-colour --no-pager", "simulate"],
+  ["simulate --colour=auto", "simulate"],
+  ["simulate -servers 3 -format csv", "simulate --servers 3 --format csv"],
+  ["simulate --servers 1-5 --leader 5 --fail S3-S5", "simulate --servers 5 --leader 5 --fail 3,4,5"],
+  ["simulate --servers 5 --partition 1-3/4-5", "simulate --servers 5 --partition 1,2,3/4,5"],
+  ["simulate --servers 3 --zxid [8,8,7]", "simulate --servers 3 --zxid 8,8,7"],
+  ["simulate --messages --server 1-3", "simulate --messages --server 1,2,3"],
+  ["simulate --lang zh_TW.UTF-8", "simulate --lang zh-TW"],
+  ["simulate -f=csv", "simulate --format csv"],
+  ["simulate -f CSV", "simulate --format csv"],
+  ["simulate -f md", "simulate --format markdown"],
+  ["simulate -f text", "simulate"],
+  ["rules -f txt", "rules"],
+  ["simulate --csv", "simulate --format csv"],
+  ["simulate --color never late-joiner", "simulate late-joiner"],
+  ["simulate --latency 1ms-20ms --loss 10%", "simulate --latency 1-20 --loss 0.1"],
+  ["simulate --servers 2 --epoch e1，e2", "simulate --servers 2 --epoch 1,2"],
+  ["explain --what-if S4.zxid=9", "explain --what-if 4.zxid=9"],
+  ["explain --why-not zk4", "explain --why-not 4"],
+  ["simulate --messages --server zk1,S2", "simulate --messages --server 1,2"],
+  ["--help simulate", "simulate --help"],
+  ["simulate --servers 3 --leader zk3 --fail zk-3", "simulate --servers 3 --leader 3 --fail 3"],
+])("%s is %s, as other programs have it", same);
+
+test("--color asks for colours in a pipe, too", async () => {
+  const coloured = await run(["simulate", "--color"]);
+  expect(coloured).toEqual(await run(["simulate"], { env: { FORCE_COLOR: "1" } }));
+  expect(coloured.out).toContain("\u001b[");
+});
+
+test.each([
+  ["--lang zh-CN simulate", "simulate --lang zh-CN"],
+  ["--ascii --lang zh-CN --no-color simulate", "simulate --ascii --lang zh-CN"],
+  ["--no-color simulate", "simulate"],
+  ["--ascii schema", "schema"],
+])("%s is %s: what means the same everywhere may come first", same);
+
+test("--quiet leaves out notes, and no error", async () => {
+  const argv = ["simulate", "--servers", "2", "--zxid", "-,5"];
+  expect((await run(argv)).err).not.toBe("");
+  for (const quiet of [
+    [...argv, "--quiet"],
+    ["-q", ...argv],
+  ]) {
+    expect((await run(quiet)).err).toBe("");
+  }
+  expect(await run(["-q", "simulate", "--servers", "x"])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("--servers"),
+  });
+});
+
+test("--server alone shows a server of an example, and a note says so", async () => {
+  expect((await run(["simulate", "--server", "5"])).err).toBe(
+    "zk-elect: note: --server 5 shows S5 of an example; an ensemble of your own begins with --servers\n",
+  );
+  expect((await run(["simulate", "five-server-restart", "--server", "5"])).err).toBe("");
+});
+
+test("a word behind -- is no option", async () => {
+  const { out } = await run(["completion", "words", "--", "simulate", "--roun"]);
+  expect(out).toBe("--rounds\n");
+});
+
+test("several servers and rounds are explained", async () => {
+  const one = (await run(["explain", "--server", "1", "--round", "2"])).out;
+  const both = (await run(["explain", "--server", "1,4", "--round", "1-2"])).out;
+  expect(one).toContain("S1 changes to (2, 8)");
+  expect(one).not.toContain("S4 changes");
+  expect(both).toContain("S4 changes");
+  expect(both.split("\n").length).toBeGreaterThan(one.split("\n").length);
+});
+
+test("whatever the order of options, and however each has its value, they mean the same", async () => {
+  const options: readonly (readonly [name: string, value: string])[] = [
+    ["--servers", "5"],
+    ["--zxid", "8,8,8,7,7"],
+    ["--leader", "3"],
+    ["--fail", "3,5"],
+    ["--lang", "zh-CN"],
+    ["-f", "csv"],
+  ];
+  const plain = await run(["simulate", ...options.flat()]);
+  expect(plain).toMatchObject({ code: 0, err: "" });
+  const written = fc.tuple(
+    fc.shuffledSubarray([...options], { minLength: options.length }),
+    fc.infiniteStream(fc.boolean()),
+  );
+  await fc.assert(
+    fc.asyncProperty(written, async ([order, draws]) => {
+      const words = order.flatMap(([name, value]) => (draws.next().value ? [`${name}=${value}`] : [name, value]));
+      expect(await run(["simulate", ...words])).toEqual(plain);
+    }),
+    { numRuns: 30 },
+  );
+});

@@ -1,0 +1,270 @@
+import { describe, expect, test } from "vitest";
+import type { Difference } from "../../src/compare/difference.ts";
+import { differencesOf } from "../../src/compare/find-differences.ts";
+import type { Row } from "../../src/compare/row.ts";
+import { compareMessagesOf } from "../../src/locales/index.ts";
+import { languages } from "../../src/locales/languages.ts";
+import { differenceText } from "../../src/render/compare/blocks.ts";
+import { row } from "./rows.ts";
+
+const cluster = {
+  servers: [1, 2, 3, 4, 5].map((sid) => ({ sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" as const })),
+};
+
+/** The sentences; what the tables show has none. */
+function told(...rows: Row[]): string[] {
+  const texts = differencesOf(rows, cluster).map((difference) => differenceText(difference, compareMessagesOf("en")));
+  return texts.filter((text) => text !== "");
+}
+
+describe("the differences that are told", () => {
+  test("none of one protocol alone", () => {
+    expect(told(row("zookeeper"))).toEqual([]);
+  });
+
+  test("not what the tables show: who leads, for how long nobody did, who could have been elected", () => {
+    const rows = [row("zookeeper"), row("raft", { leader: 1, withoutLeaderMs: 150, eligible: [1, 2] })];
+    expect(told(...rows)).toEqual([]);
+    expect(differencesOf(rows, cluster)).toEqual([
+      {
+        kind: "leaders",
+        groups: [
+          { protocols: ["zookeeper"], is: 2 },
+          { protocols: ["raft"], is: 1 },
+        ],
+      },
+      {
+        kind: "times",
+        shortest: { protocols: ["raft"], is: 150 },
+        longest: { protocols: ["zookeeper"], is: 200 },
+        all: true,
+      },
+      { kind: "choice", one: [{ protocols: ["zookeeper"], is: 2 }], several: [{ protocols: ["raft"], is: [1, 2] }] },
+    ]);
+    expect(differencesOf([row("zookeeper"), row("raft")], cluster)).toEqual([{ kind: "same", leader: 2 }]);
+  });
+
+  test("who has no majority, and who needs none of these servers", () => {
+    const none = { leader: null, up: [1, 2] };
+    expect(told(row("zookeeper", none), row("raft", none))).toEqual([
+      "No leader under zookeeper and raft: 2 of 5 servers are up, and 3 are needed.",
+    ]);
+    expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
+      "No leader under zookeeper: 2 of 5 servers are up, and 3 are needed. curator has one: it asks a ZooKeeper that runs elsewhere, and needs no majority of these servers.",
+    ]);
+    // Enough are up: the numbers do not say why.
+    expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["No leader under raft."]);
+  });
+
+  test("who waits for a session", () => {
+    const waiting = { waitedForSession: true, service: true };
+    const rows = [
+      row("zookeeper"),
+      row("elasticsearch", { withoutLeaderMs: 94_003 }),
+      row("curator", { ...waiting, withoutLeaderMs: 6001 }),
+    ];
+    expect(told(...rows)).toEqual([
+      "curator waits for the failed server's ZooKeeper session to expire (a setting, sessionTimeout).",
+    ]);
+    expect(told(...rows, row("znode-race", { ...waiting, withoutLeaderMs: 6003 }))[0]).toMatch(
+      /^curator and znode-race wait /,
+    );
+    expect(differencesOf(rows, cluster)[1]).toEqual({
+      kind: "sessions",
+      waiting: { protocols: ["curator"], is: [6001, 6001] },
+      shorter: { protocols: ["zookeeper"], is: [200, 200] },
+      longer: { protocols: ["elasticsearch"], is: [94_003, 94_003] },
+      spared: [],
+    });
+  });
+
+  test("that a split network leaves none, and whose times are compared", () => {
+    const rows = [
+      row("zookeeper", { leader: null, up: [1, 2, 3, 4, 5] }),
+      row("raft", { leader: null, leading: [5], withoutLeaderMs: 0, up: [1, 2, 3, 4, 5] }),
+      row("curator", { withoutLeaderMs: 4 }),
+      row("znode-race", { withoutLeaderMs: 12 }),
+    ];
+    const steps = [{ partition: [[1, 2], [3, 4], [5]] }];
+    const found = (...more: object[]) => differencesOf(rows, { ...cluster, steps: [...steps, ...more] });
+    const split = found()[1];
+    expect(split).toMatchObject({ kind: "nobody", split: true, believing: [{ protocols: ["raft"], is: [5] }] });
+    expect(split && differenceText(split, compareMessagesOf("en"))).toBe(
+      "No leader under zookeeper and raft: no side of the split network has a majority.",
+    );
+    expect(found()[2]).toMatchObject({ kind: "times", shortest: { is: 4 }, longest: { is: 12 }, all: false });
+    expect(found({ heal: true })[1]).toMatchObject({ kind: "nobody", split: false });
+  });
+
+  test("but of a cold start in several steps no times, which are those of the steps", () => {
+    const started = (...sids: number[]) => ({ ...cluster, leader: null, steps: sids.map((sid) => ({ start: [sid] })) });
+    const rows = [row("zookeeper"), row("raft", { withoutLeaderMs: 150 })];
+    const kinds = (sids: number[]) => differencesOf(rows, started(...sids)).map(({ kind }) => kind);
+    expect(kinds([1])).toEqual(["same", "times"]);
+    expect(kinds([1, 2, 3])).toEqual(["same"]);
+  });
+
+  test("nor where only a later step gave one a leader again: how long that was says when the step came", () => {
+    const rows = [
+      row("raft", { withoutLeaderMs: 0, withoutServiceUntil: 3 }),
+      row("curator", { withoutLeaderMs: 150 }),
+    ];
+    const kinds = (...all: Row[]) => differencesOf(all, cluster).map(({ kind }) => kind);
+    expect(kinds(...rows)).toEqual(["same", "times"]);
+    expect(kinds(...rows, row("zookeeper", { withoutLeaderMs: 402, withoutServiceUntil: 3 }))).toEqual(["same"]);
+  });
+
+  test("what two leaders can do", () => {
+    const lasting = (name: string, twoLeadersUntil: Row["twoLeadersUntil"]) => {
+      return row(name, { twoLeadersMs: null, twoLeadersUntil });
+    };
+    expect(
+      told(
+        row("zookeeper"),
+        row("raft", { twoLeadersMs: 4 }),
+        lasting("elasticsearch", "end"),
+        lasting("znode-race", 2),
+        lasting("kafka-controller", 2),
+      ),
+    ).toEqual([
+      "Under raft and kafka-controller the other servers refuse the old leader. Under znode-race an old leader can still write to other systems: they must refuse it (fencing). Under elasticsearch two masters both go on if minimum_master_nodes is less than a majority.",
+    ]);
+    // For a moment only: it steps down, whatever that setting is.
+    expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
+  });
+
+  test("what becomes of the write", () => {
+    const rows = [
+      row("zookeeper", { write: "kept" }),
+      row("raft", { write: "lost" }),
+      row("curator", { write: "outside" }),
+    ];
+    expect(told(...rows)).toEqual([
+      "Writes not committed when the leader failed: kept under zookeeper, lost under raft.",
+    ]);
+    expect(told(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
+      "Committed writes are lost under zookeeper.",
+    ]);
+  });
+
+  test("where all watch one znode", () => {
+    const rows = [row("zookeeper"), row("curator", { watches: 1 }), row("znode-race", { watches: 4 })];
+    expect(told(...rows)).toEqual([
+      "Under znode-race all servers watch one znode, and all wake when it goes (herd effect); under curator each watches the one before it.",
+    ]);
+  });
+
+  test("no herd where those in line have as many watches, and no choice where there was none to make", () => {
+    const kinds = (...rows: Row[]) => differencesOf(rows, cluster).map(({ kind }) => kind);
+    expect(kinds(row("curator", { watches: 5 }), row("znode-race", { watches: 2 }))).toEqual(["same"]);
+    expect(kinds(row("znode-race", { watches: 4 }), row("kafka-controller", { watches: 2 }))).toEqual(["same"]);
+    expect(kinds(row("zookeeper"), row("raft", { eligible: null }))).toEqual(["same"]);
+  });
+
+  test("what chance decides", () => {
+    const numbers = { withoutLeaderMs: 200, messages: 10, attempts: 1, twoLeadersMs: 0, twoLeadersUntil: null };
+    const histogram = { buckets: [], none: 0 };
+    const runs = { count: 10, chance: true, median: numbers, worst: numbers, histogram, writes: [] };
+    const leaders = [
+      { leader: 1, runs: 6 },
+      { leader: 2, runs: 3 },
+      { leader: null, runs: 1 },
+    ];
+    expect(told(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
+      "Who leads is chance under raft: see how often, below.",
+    ]);
+    // Nor is it told that 2 alone could have been elected.
+    const several = row("znode-race", { eligible: [1, 2] });
+    const kinds = (eligible: number[]) =>
+      differencesOf([row("raft", { eligible, runs: { ...runs, leaders } }), several], cluster).map(({ kind }) => kind);
+    expect(kinds([2])).toEqual(["same", "chance"]);
+  });
+
+  test("are at most six", () => {
+    const rows = [
+      row("zookeeper", { leader: null, up: [1], write: "lost" }),
+      row("raft", { leader: 1, twoLeadersMs: 9, withoutLeaderMs: 100 }),
+      row("curator", { eligible: [1, 2], watches: 1, service: true, waitedForSession: true }),
+      row("znode-race", { watches: 4, service: true, waitedForSession: true }),
+    ];
+    expect(differencesOf(rows, cluster)).toHaveLength(6);
+  });
+});
+
+const samples: { [K in Difference["kind"]]: Extract<Difference, { kind: K }> } = {
+  same: { kind: "same", leader: null },
+  leaders: { kind: "leaders", groups: [{ protocols: ["raft", "curator"], is: 2 }] },
+  nobody: {
+    kind: "nobody",
+    without: ["raft"],
+    short: { unit: "groups", have: 1, need: 2, of: 3 },
+    split: false,
+    believing: [{ protocols: ["raft"], is: [4, 5] }],
+    elsewhere: ["curator", "znode-race"],
+  },
+  sessions: {
+    kind: "sessions",
+    waiting: { protocols: ["curator"], is: [6001, 6002] },
+    shorter: { protocols: ["raft"], is: [200, 200] },
+    longer: { protocols: ["elasticsearch"], is: [9000, 9001] },
+    spared: ["znode-race"],
+  },
+  times: {
+    kind: "times",
+    shortest: { protocols: ["raft"], is: 150 },
+    longest: { protocols: ["zookeeper"], is: 202 },
+    all: false,
+  },
+  two: {
+    kind: "two",
+    groups: [
+      { protocols: ["raft"], is: { ms: 3 } },
+      { protocols: ["curator"], is: { until: 7 } },
+      { protocols: ["elasticsearch"], is: { until: "end" } },
+    ],
+    never: ["zookeeper"],
+    unguarded: ["curator"],
+    refused: ["raft"],
+    both: ["elasticsearch"],
+  },
+  writes: { kind: "writes", fates: [{ protocols: ["raft"], is: "split" }], outside: ["curator", "znode-race"] },
+  chance: {
+    kind: "chance",
+    count: 9,
+    protocols: [
+      {
+        protocol: "raft",
+        leaders: [
+          { leader: 1, runs: 5 },
+          { leader: null, runs: 4 },
+        ],
+      },
+    ],
+  },
+  choice: {
+    kind: "choice",
+    one: [{ protocols: ["zookeeper"], is: 2 }],
+    several: [{ protocols: ["raft"], is: [1, 2] }],
+  },
+  watches: {
+    kind: "watches",
+    groups: [
+      { protocols: ["znode-race"], is: 7 },
+      { protocols: ["curator"], is: 1 },
+    ],
+  },
+};
+
+describe.each(Object.values(samples))("a difference of kind $kind", (difference) => {
+  test.each(languages)("has its names and numbers in %s", (language) => {
+    const text = differenceText(difference, compareMessagesOf(language));
+    expect(text).not.toMatch(/undefined|NaN|\[object/);
+    expect(facts(text)).toEqual(facts(differenceText(difference, compareMessagesOf("en"))));
+    if (language.startsWith("zh")) expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
+  });
+});
+
+/** Every protocol and number that a text tells of, once each. */
+function facts(text: string): string[] {
+  return [...new Set(text.match(/\b(?:zookeeper|raft|curator|znode-race|elasticsearch)\b|\d+/g) ?? [])].sort();
+}

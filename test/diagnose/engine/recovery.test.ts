@@ -1,0 +1,85 @@
+/** Faults that are over when the logs end. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { logsFolder } from "../../logs/support/recordings.ts";
+import { logOf, type Said } from "../support/log-builder.ts";
+import { diagnosed, diagnosedFolder } from "../support/rule-tester.ts";
+
+test("followers that could not follow, and do", async () => {
+  const { findings } = await diagnosedFolder(join(logsFolder, "leader-port-blocked"));
+  expect(findings).toMatchObject([{ kind: "cannot-follow", severity: "warning", past: true }]);
+});
+
+test("who can no longer be reached does not follow, though its log ends so", async () => {
+  const { service } = await diagnosedFolder(join(logsFolder, "slow-snapshot"));
+  expect(service).toMatchObject({ leader: 3, following: [1], missing: [2] });
+});
+
+test("data that cannot be loaded are copied from the one who leads", async () => {
+  const { findings } = await diagnosedFolder(join(logsFolder, "accepted-epoch-behind"));
+  expect(findings).toMatchObject([{ kind: "database", leader: 3 }]);
+});
+
+test("who leads without the data it had has lost them for all", async () => {
+  const logs = ["zookeeper-2.log", "zookeeper-3.log"].map((name) => [
+    name,
+    readFileSync(join(logsFolder, "wiped-majority", name), "utf8"),
+  ]);
+  const { findings } = await diagnosed(Object.fromEntries(logs));
+  expect(findings[0]).toMatchObject({ kind: "data-lost", severity: "error", sids: [2] });
+});
+
+test("a post that ends with servers that serve tells of what was mended", async () => {
+  const said = [0, 30, 60].flatMap((seconds): Said[] =>
+    [2, 3].map((to) => [
+      seconds,
+      `Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
+      "java.net.NoRouteToHostException: No route to host",
+    ]),
+  );
+  const log = logOf(1, ...said, [70, "Notification time out: 51200"]);
+  const status = ["follower", "leader", "follower"]
+    .map((mode, at) => `[root@zk${at + 1} ~]# zkServer.sh status\nMode: ${mode}\n`)
+    .join("");
+  const told = async (text: string) => {
+    const { out } = await run(["diagnose", "a", "--json"], { files: { a: text } });
+    const { findings } = JSON.parse(out) as {
+      findings: { kind: string; severity: string; past?: true; explained?: true }[];
+    };
+    return findings
+      .filter((one) => !one.explained && one.severity !== "note")
+      .map((one) => `${one.severity} ${one.kind} ${one.past ?? false}`);
+  };
+  expect(await told(log + status)).toEqual(["warning no-quorum true"]);
+  expect(await told(status + log)).toEqual(["error no-quorum false"]);
+  // What was switched off was the cause; where nothing came of it, it was not.
+  const stop = "三台都执行 systemctl stop firewalld\n";
+  expect(await told(log + stop + status)).toEqual(["warning firewalled true"]);
+  expect(await told(log + stop)).toEqual(["error no-quorum false"]);
+  // One that is not among those that answer may still be ill.
+  const ill = logOf(4, [
+    0,
+    "Unable to load database on disk",
+    "java.io.IOException: The current epoch, 1, is older than the last zxid, 8589934595",
+  ]);
+  expect(await told(ill + status)).toEqual(["error database false"]);
+});
+
+test("what kept a server from its start is over where the same terminal shows later on that it serves", async () => {
+  const status = (host: string, said: string, config = "conf/zoo.cfg") =>
+    `[root@${host} bin]# ./zkServer.sh status\nUsing config: ${config}\n${said}\n`;
+  const fails = (host: string, config = "conf/zoo.cfg") =>
+    `[root@${host} bin]# ./zkServer.sh start-foreground\nUsing config: ${config}\n# 8080 is taken\nUnable to start AdminServer, exiting abnormally\n`;
+  const told = async (text: string) => {
+    const { code, out } = await run(["diagnose", "a"], { files: { a: text } });
+    return [code, out.includes("was mended")];
+  };
+  expect(await told(fails("vm") + status("vm", "Mode: standalone"))).toEqual([0, true]);
+  expect(await told(fails("vm") + status("vm", "Mode: leader"))).toEqual([0, true]);
+  // Another server, another on the same host, and the same once more.
+  expect(await told(fails("vm") + status("other", "Mode: leader"))).toEqual([1, false]);
+  expect(await told(fails("vm", "zoo1.cfg") + status("vm", "Mode: leader", "zoo2.cfg"))).toEqual([1, false]);
+  expect(await told(status("vm", "Mode: standalone") + fails("vm"))).toEqual([1, false]);
+});

@@ -1,0 +1,115 @@
+/** A data directory: what a server would find wrong in it is told from names and epochs alone. */
+import { expect, test } from "vitest";
+import { main } from "../../../src/cli/main.ts";
+import { fakeIo, run } from "../../cli/fake-io.ts";
+
+async function problemIn(files: Readonly<Record<string, string>>) {
+  const placed = Object.fromEntries(Object.entries(files).map(([name, text]) => [`data/version-2/${name}`, text]));
+  const { code, out } = await run(["diagnose", "data/myid", ...Object.keys(placed), "--json"], {
+    files: { "data/myid": "2\n", ...placed },
+  });
+  const { findings, looked } = JSON.parse(out) as {
+    findings: { kind: string; problem: string; sids: number[] }[];
+    looked: object;
+  };
+  return { code, problems: findings.map(({ kind, problem, sids }) => `${kind} ${problem} ${sids}`), looked };
+}
+
+/** Runs the program on files that are read as the bytes they are; tells which of them it left open. */
+async function runWith(
+  files: ReadonlyMap<string, string>,
+  argv: readonly string[],
+  world: Parameters<typeof fakeIo>[0],
+) {
+  const ran = { code: -1, out: "", err: "", files: {} };
+  const open = new Set<string>();
+  async function* readBytes(file: string) {
+    open.add(file);
+    try {
+      const bytes = Buffer.from(files.get(file) ?? "", "latin1");
+      for (let at = 0; at < bytes.length; at += 65_536) yield bytes.subarray(at, at + 65_536);
+    } finally {
+      open.delete(file);
+    }
+  }
+  const code = await main(argv, { ...fakeIo(world, ran), readBytes });
+  return { ...ran, code, open };
+}
+
+const [snapshot, log] = ["ZKSN\0\0\0\u0002", "ZKLG\0\0\0\u0002"];
+const epochs = { currentEpoch: "5", acceptedEpoch: "5" };
+
+test("a data directory in which nothing is wrong", async () => {
+  const files = { ...epochs, "snapshot.500000003": snapshot, "log.500000004": log };
+  expect(await problemIn(files)).toMatchObject({
+    code: 4,
+    problems: [],
+    looked: { logs: 0, configs: 0, dataFiles: 4 },
+  });
+});
+
+test.each<[string, Record<string, string>]>([
+  ["current-epoch", { ...epochs, currentEpoch: "4", "snapshot.400000009": snapshot, "log.500000001": log }],
+  ["accepted-epoch", { ...epochs, acceptedEpoch: "4", "snapshot.500000003": snapshot }],
+  ["cut-short", { ...epochs, "snapshot.500000003": snapshot, "log.500000004": "" }],
+  ["no-snapshot", { ...epochs, "log.500000004": log }],
+  ["epoch-file", { ...epochs, currentEpoch: "", "snapshot.500000003": snapshot }],
+  ["epoch-file", { ...epochs, acceptedEpoch: "5 ", "snapshot.500000003": snapshot }],
+  ["epoch-large", { ...epochs, acceptedEpoch: "4294967295", "snapshot.500000003": snapshot }],
+])("%s", async (problem, files) => {
+  expect(await problemIn(files)).toMatchObject({ code: 1, problems: [`database ${problem} 2`] });
+});
+
+test("an empty database that may not vote has the zxid -1", async () => {
+  const files = { currentEpoch: "-1", acceptedEpoch: "2", "snapshot.ffffffffffffffff": snapshot };
+  expect(await problemIn(files)).toMatchObject({ code: 4, problems: [] });
+  const filled = { ...epochs, "snapshot.ffffffffffffffff": snapshot, "snapshot.500000003": snapshot };
+  expect(await problemIn(filled)).toMatchObject({ code: 4, problems: [] });
+});
+
+const printed = "ZooKeeper Transactional Log File with dbid 0 txnlog format version 2\n";
+
+test.each([
+  ["log.500000004", log, "transaction log"],
+  ["snapshot.500000003", snapshot, "snapshot"],
+  ["zookeeper.log", log, "transaction log"],
+  ["snapshot.500000003.snappy", "\x82SNAPPY\0", "snapshot"],
+  ["shown.txt", printed, "transaction log"],
+])("%s alone says nothing of the servers", async (name, text, kind) => {
+  const bytes = new Map([[name, text]]);
+  const { code, out, err } = await runWith(bytes, ["diagnose", name], { files: { [name]: text } });
+  expect({ code, out }).toEqual({ code: 2, out: "" });
+  expect(err).toContain(`${name}: is a ${kind} of ZooKeeper, which holds data`);
+});
+
+test("a file of which the beginning is enough is closed", async () => {
+  const long = `${log}${"\0".repeat(200_000)}`;
+  const text = `clientPort=2181\ndataDir=/data\n${"# more\n".repeat(400_000)}`;
+  const files = new Map([
+    ["log.500000004", long],
+    ["zoo.cfg", text],
+  ]);
+  const { open } = await runWith(files, ["diagnose", ...files.keys()], { files: Object.fromEntries(files) });
+  expect(open).toEqual(new Set());
+});
+
+test("a log that is called log.1 is one all the same", async () => {
+  const line = "2026-11-22 09:42:08,070 [myid:1] - WARN  [a:B@1] - Too many connections from /10.0.0.9 - max is 60\n";
+  const { out } = await run(["diagnose", "log.1", "--json"], { files: { "log.1": line } });
+  expect(JSON.parse(out)).toMatchObject({ looked: { logs: 1, dataFiles: 0 } });
+});
+
+test("a list of files tells which log is empty", async () => {
+  const row = (size: number, name: string) => `-rw-r--r-- 1 zk zk ${size} Sep  3 03:02 ${name}\n`;
+  const list = `$ ls -l /data/version-2\n${row(67108880, "log.1")}${row(0, "log.50000001")}${row(99, "snapshot.5000000")}`;
+  const line = "2026-11-22 09:42:08,070 [myid:1] - ERROR [main:QuorumPeer@1] - Unable to load database on disk\n";
+  const log = `${line}java.io.EOFException\n\tat org.apache.zookeeper.server.persistence.FileHeader.deserialize(FileHeader.java:64)\n`;
+  const told = await run(["diagnose", "a.log", "ls.txt"], { files: { "a.log": log, "ls.txt": list } });
+  expect(told.err).not.toContain("ls.txt");
+  expect(told.out).toContain("Move log.50000001 out");
+  expect(told.out).toContain("1 problem found");
+  const full = await run(["diagnose", "a.log", "ls.txt"], {
+    files: { "a.log": log, "ls.txt": list.replace(" 0 Sep", " 7 Sep") },
+  });
+  expect(full.out).not.toContain("Move log.");
+});

@@ -1,0 +1,450 @@
+/** What people copy from a terminal, or save, when they ask servers how they are. */
+import { describe, expect, test } from "vitest";
+import { askedIn } from "../../../src/diagnose/evidence/document/command-target.ts";
+import { readAnswers } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
+import { run } from "../../cli/fake-io.ts";
+import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";
+import { diagnosed } from "../support/rule-tester.ts";
+
+const told = (text: string) =>
+  readAnswers("paste.txt", text).map(({ sid, mode, zxid, leader }) => ({ sid, mode, zxid, leader }));
+
+/** The exit code for a pasted text, and what is found in it. */
+async function diagnosis(text: string) {
+  const { code, out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
+  const { findings } = JSON.parse(out) as { findings: { kind: string; sids: number[] }[] };
+  return { code, findings: findings.map(({ kind, sids }) => `${kind} ${sids}`) };
+}
+
+test.each([
+  ["$ echo srvr | nc zk1 2181", "zk1", false],
+  ["echo stat | nc -w 2 10.0.0.3 2181", "10.0.0.3", false],
+  ["curl -s http://zk2.example.net:8080/commands/monitor", "zk2.example.net", false],
+  ["$ kubectl exec -n kafka prod-zookeeper-1 -- bash -c 'echo srvr | nc localhost 2181'", "prod-zookeeper-1", true],
+  ["$ docker exec zoo3 zkServer.sh status", "zoo3", false],
+  ["[root@zk2 bin]# echo ruok | nc localhost 2181", "zk2", false],
+  ["ops@zk4:~$ echo srvr | nc 127.0.0.1 2181", "zk4", false],
+  ["--- zk3 ---", "zk3", false],
+  ["== alpha", "alpha", false],
+  ["---------- zookeeper hadoop102 状态 ------------", "hadoop102", false],
+  ["=====zk 192.168.10.3 status=====", "192.168.10.3", false],
+  ["alpha | CHANGED | rc=0 >>", "alpha", false],
+  ["$ echo srvr | nc localhost 2181", "", false],
+  ["[root@localhost bin]# ./zkServer.sh status", "", false],
+  ["[root@192 bin]# ./zkServer.sh status", "", false],
+])("in %s %s is asked", (line, host, isPod) => {
+  expect(askedIn(line)).toEqual({ host, isPod });
+});
+
+test.each([
+  "Zookeeper version: 3.8.4",
+  "Mode: leader",
+  "----- ZooKeeper 3.8.4 -----",
+  "...",
+  '  "packets_sent" : 1,',
+  "zk_znode_count\t5",
+  "",
+])("in %j nobody is", (line) => expect(askedIn(line)).toBeUndefined());
+
+describe("of what a server says the last holds", () => {
+  const status = (host: string, said: string, home = "/opt/zk") =>
+    `[root@${host} ~]# zkServer.sh status\nUsing config: ${home}/bin/../conf/zoo.cfg\n${said}\n`;
+  const down = "Error contacting service. It is probably not running.";
+  const before = status("zk1", "Mode: follower") + status("zk2", "Mode: leader") + status("zk3", "Mode: follower");
+
+  test("after a failover there are no two leaders", async () => {
+    const after = status("zk3", "Mode: leader") + status("zk2", "Mode: follower");
+    expect(await diagnosis(before + after)).toEqual({ code: 0, findings: ["answer 1,2,3"] });
+    // The one that was stopped is not asked again.
+    expect(await diagnosis(before + status("zk3", "Mode: leader"))).toEqual({ code: 0, findings: ["answer 1,3"] });
+    expect((await diagnosis(before + status("zk4", "Mode: leader"))).findings[0]).toBe("two-leaders 2,4");
+  });
+
+  test("what was mended, or fails now", async () => {
+    expect((await diagnosis(status("zk1", down) + before)).code).toBe(0);
+    expect((await diagnosis(before + status("zk1", down))).findings[0]).toBe("not-serving 1");
+  });
+
+  test("machines without a name may be any", async () => {
+    const two = status("localhost", "Mode: leader") + status("localhost", down);
+    expect((await diagnosis(two)).findings).toEqual(["not-serving ", "answer "]);
+    const same = ["leader", "follower", "follower"].map((mode, at) =>
+      status("localhost", `Mode: ${mode}`, `/opt/zk${at + 1}`),
+    );
+    const after = status("localhost", "Mode: leader", "/opt/zk2");
+    expect((await diagnosis(same.join("") + after)).findings).toEqual(["answer 2,3"]);
+  });
+
+  test("several on one host are told apart by their folders", async () => {
+    const modes = ["leader", "follower", "leader"].map((mode, at) => status("vm", `Mode: ${mode}`, `/opt/zk${at + 1}`));
+    expect((await diagnosis(modes.join(""))).findings[0]).toBe("two-leaders 1,3");
+  });
+});
+
+test("one that is stand-alone beside an ensemble is meant to be in it", async () => {
+  const status = (mode: string) => `[root@localhost bin]# ./zkServer.sh status\nMode: ${mode}\n`;
+  const { code, findings } = await diagnosis(["standalone", "follower", "leader"].map(status).join(""));
+  expect([code, findings[0]]).toEqual([1, "stand-alone "]);
+  expect((await diagnosis(status("standalone"))).code).toBe(0);
+  const silent = "[root@zk2 ~]# zkServer.sh status\nError contacting service. It is probably not running.\n";
+  const both = await diagnosis(`[root@zk1 ~]# zkServer.sh status\nMode: standalone\n${silent}`);
+  expect(both.findings.map((one) => one.split(" ")[0])).toEqual(["stand-alone", "not-serving"]);
+});
+
+test("answers that were typed from a screen", () => {
+  const text = "[root@zk1 ~]# zkServer.sh status\nMode：leader\n[root@zk2 ~]# zkServer.sh status\n";
+  const modes = told(`${text}Error contacting service.It is probably not running。\n`).map(({ sid, mode }) => [
+    sid,
+    mode,
+  ]);
+  expect(modes).toEqual([
+    [1, "leader"],
+    [2, "not-serving"],
+  ]);
+});
+
+describe("answers of the AdminServer", () => {
+  const stats = {
+    version: "3.8.4",
+    server_stats: { server_state: "leader", last_processed_zxid: 8589934601 },
+    error: null,
+  };
+  const leader = { is_leader: false, leader_id: 3, leader_ip: "zk3", command: "leader", error: null };
+
+  test.each([undefined, 2])("laid out or not (%s)", (indent) => {
+    const text = [stats, leader].map(
+      (one, at) => `$ curl http://zk${at + 1}:8080/x\n${JSON.stringify(one, null, indent)}\n`,
+    );
+    expect(told(text.join(""))).toEqual([
+      { sid: 1, mode: "leader", zxid: "0x200000009", leader: null },
+      { sid: 2, mode: "follower", zxid: null, leader: 3 },
+    ]);
+  });
+
+  test("are of the server that their file is named after", async () => {
+    const { findings } = await diagnosed({ "zk2-monitor.json": JSON.stringify({ server_state: "follower" }) });
+    expect(findings).toMatchObject([{ kind: "answer", sids: [2] }]);
+  });
+});
+
+describe("answers that say nothing of a leader", () => {
+  test("leave it undecided: a command that is not allowed, and imok", async () => {
+    const blocked = "$ echo stat | nc zk1 2181\nstat is not executed because it is not in the whitelist.\n";
+    expect(await diagnosis(blocked)).toEqual({ code: 4, findings: ["command-blocked 1"] });
+    expect(await diagnosis("$ echo ruok | nc zk1 2181\nimok\n")).toEqual({ code: 4, findings: ["answer 1"] });
+  });
+
+  test("are a problem where nobody answers", async () => {
+    const asked = (host: string, answer: string) => `$ echo srvr | nc ${host} 2181\n${answer}\n`;
+    const away =
+      asked("zk1", "Ncat: Connection refused.") +
+      asked("zk2", "This ZooKeeper instance is not currently serving requests");
+    expect(await diagnosis(away)).toEqual({ code: 1, findings: ["not-serving 2", "no-answer 1"] });
+  });
+});
+
+test("a terminal may have shown both, answers and a log", async () => {
+  const text = `$ echo srvr | nc zk1 2181\nThis ZooKeeper instance is not currently serving requests\n$ tail zk1.log\n${logOf(1, refused(0, 2), refused(20, 2))}`;
+  const { out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
+  expect(JSON.parse(out)).toMatchObject({
+    looked: { logs: 1, answers: 1 },
+    findings: [{ kind: "unreachable" }, { kind: "not-serving", explained: true }],
+  });
+});
+
+test("a log that ends as its election begins says why the server does not serve", async () => {
+  const away = (id: number): Said => [
+    0.1 * id,
+    `Cannot open channel to ${id} at election address zk${id}/10.0.0.${id}:3888`,
+    "java.net.NoRouteToHostException: 没有到主机的路由 (Host unreachable)",
+  ];
+  const log = logOf(1, [0, "LOOKING"], away(2), away(3));
+  const status = "[root@zk1 ~]# zkServer.sh status\nError contacting service. It is probably not running.\n";
+  expect(await diagnosis(`${status}${log}`)).toEqual({ code: 1, findings: ["no-quorum 1", "not-serving 1"] });
+});
+
+test("two leaders of whom only the addresses are known are called by these", async () => {
+  const text = "=== 10.0.0.1 ===\nMode: leader\n=== 10.0.0.2 ===\nMode: leader\n";
+  const { out } = await run(["diagnose", "paste.txt"], { files: { "paste.txt": text } });
+  expect(out).toMatch(/^10\.0\.0\.1 and 10\.0\.0\.2 lead at the same time/);
+});
+
+test.each([
+  ["clush", "------\nalpha\n------\nMode: standalone\n------\nbeta\n------\nMode: standalone\n"],
+  ["salt", "alpha-1:\n    Mode: standalone\nbeta-1:\n    Mode: standalone\n"],
+])("hosts in lines of their own tell it, too: %s", async (_, text) => {
+  const { findings } = await diagnosed({ "paste.txt": text });
+  expect(findings[0]).toMatchObject({
+    kind: "stand-alone",
+    hosts: [expect.stringMatching(/^alpha/), expect.stringMatching(/^beta/)],
+  });
+});
+
+test("a leader that answers has a quorum, whoever it is", async () => {
+  const text = "== alpha\nMode: follower\n== beta\nMode: leader\n";
+  expect(await diagnosis(text)).toEqual({ code: 0, findings: ["answer "] });
+});
+
+test("where Docker or Kubernetes has no container to ask, nobody answers", async () => {
+  const text =
+    '$ docker compose exec zoo2 zkServer.sh status\nservice "zoo2" is not running\n' +
+    "$ docker compose exec zoo3 zkServer.sh status\nMode: leader\n";
+  expect(await diagnosis(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 3"] });
+  // Who says why it does not run says enough.
+  const { out } = await run(["diagnose", "paste.txt"], {
+    files: { "paste.txt": `${text}zoo2 exited with code 137\n` },
+  });
+  expect(out).not.toContain("Nobody answers");
+});
+
+test("a host before each line tells whose it is", () => {
+  const text = "zk1: Mode: follower\nzk3: Mode: follower\nzk2: Zookeeper version: 3.8.4\nzk2: Mode: leader\n";
+  expect(told(text).map(({ sid, mode }) => `${sid} ${mode}`)).toEqual(["1 follower", "3 follower", "2 leader"]);
+});
+
+test("where leaders do not serve, the one that all others can only follow leads", async () => {
+  const asked = (sid: number, answer: string) => `$ echo srvr | nc zk${sid} 2181\n${answer}\n`;
+  const silent = "This ZooKeeper instance is not currently serving requests";
+  const two = `$ cat zoo.cfg\n${cfg([1, 2, 3], "leaderServes=no")}${asked(1, "Mode: follower")}${asked(3, silent)}`;
+  expect(await diagnosis(two)).toEqual({ code: 1, findings: ["not-serving 3", "answer 1"] });
+  expect(await diagnosis(two + asked(2, "Mode: follower"))).toEqual({ code: 0, findings: ["answer 1,2,3"] });
+});
+
+test("a leader that does not serve is known by files that are named after addresses, or by their number alone", async () => {
+  const silent = "This ZooKeeper instance is not currently serving requests\n";
+  const members = [4, 5, 14].map((at) => `server.${at}=10.1.0.${at}:2888:3888`).join("\n");
+  const config = `${cfg([], "leaderServes=no")}${members}\n`;
+  const answers = (names: readonly string[]) => ({
+    "zoo.cfg": config,
+    ...Object.fromEntries(names.map((name, at) => [name, at === 1 ? silent : "Mode: follower\n"])),
+  });
+  const { findings } = await diagnosed(answers(["srvr-10.1.0.4.txt", "srvr-10.1.0.14.txt", "srvr-10.1.0.5.txt"]));
+  expect(findings).toMatchObject([{ kind: "answer", severity: "note" }]);
+  expect(findings[0]).toHaveProperty("answers.1", expect.objectContaining({ sid: 14, mode: "leader", mute: true }));
+  const nameless = await diagnosed(answers(["a.txt", "b.txt", "c.txt"]));
+  expect(nameless.findings.map(({ kind }) => kind)).toEqual(["answer"]);
+  // One of three is not there: it may be the leader.
+  const two = await diagnosed(answers(["a.txt", "b.txt"]));
+  expect(two.findings.map(({ kind }) => kind)).toContain("not-serving");
+});
+
+test("which port does not answer is told, where the command says it", async () => {
+  const text =
+    "[root@zk1 ~]# nc -zv zk2 3888\nnc: connect to zk2 port 3888 (tcp) failed: Connection refused\n" +
+    "[root@zk1 ~]# telnet zk2 2888\ntelnet: connect to address 10.0.0.2: Connection refused\n";
+  const { findings } = await diagnosed({ "paste.txt": text });
+  expect(findings).toMatchObject([{ kind: "no-answer", sids: [2], ports: [2888, 3888], blocked: false }]);
+  const lost = text.replaceAll("Connection refused", "No route to host");
+  const status = "$ zkServer.sh status\nError contacting service. It is probably not running.\n";
+  expect((await diagnosed({ "paste.txt": lost + status })).findings).toMatchObject([
+    { kind: "no-answer", severity: "error", blocked: true },
+  ]);
+});
+
+describe("lists of all servers", () => {
+  const modes = (text: string) => told(text).map(({ sid, mode }) => `${sid} ${mode}`);
+
+  test("of Solr, in one line or laid out", () => {
+    const details = [
+      { zk_server_state: "follower", host: "zk1:2181", ok: true },
+      { host: "zk2:2181", ok: false },
+      { zk_server_state: "leader", host: "zk3:2181", ok: true },
+    ];
+    for (const indent of [undefined, 2]) {
+      const text = JSON.stringify({ zkStatus: { ensembleSize: 3, details, errors: ["x"] } }, null, indent);
+      expect(modes(text)).toEqual(["1 follower", "2 unreachable", "3 leader"]);
+    }
+  });
+
+  test("of Exhibitor, behind the command that asked", () => {
+    const one = (host: number, code: number, isLeader: boolean) => ({ code, hostname: `zk${host}`, isLeader });
+    const all = [one(1, 3, false), one(2, 3, true), one(3, 2, false), one(4, 4, false)];
+    const text = `$ curl -s zk1:8181/exhibitor/v1/cluster/status\n${JSON.stringify(all)}\n$ \n`;
+    expect(modes(text)).toEqual(["1 follower", "2 leader", "3 not-serving", "4 unreachable"]);
+  });
+});
+
+test("pods of a Deployment are told apart by their names, which have no id", async () => {
+  const ask = (words: string) => `$ kubectl ${words} -- zkServer.sh status\nMode: standalone\n`;
+  const text = ask("exec -n mw zookeeper-6c7d9b8f5d-2kx8p -c zk") + ask("-n mw exec -it zookeeper-6c7d9b8f5d-9zq4m");
+  const { out } = await run(["diagnose", "a"], { files: { a: text } });
+  expect(out).toMatch(/^zookeeper-6c7d9b8f5d-2kx8p and zookeeper-6c7d9b8f5d-9zq4m each run stand-alone/);
+  const loop = `$ for i in 0 1; do kubectl exec zk-$i -n mw -- zkServer.sh status; done\nMode: leader\nMode: follower\n`;
+  expect((await run(["diagnose", "a"], { files: { a: loop } })).code).toBe(0);
+});
+
+describe("answers of servers beside a log that does not show who leads", () => {
+  const synced = logOf(2, [0, "Getting a snapshot from leader 0x1"]);
+  const status = (host: string, mode: string) =>
+    `[root@${host} ~]# zkServer.sh status\nUsing config: /opt/zk/bin/../conf/zoo.cfg\nMode: ${mode}\n`;
+  const told = async (text: string) => {
+    const { code, out } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
+    const { service, findings } = JSON.parse(out) as { service: object; findings: { kind: string }[] };
+    return { code, service, kinds: findings.map(({ kind }) => kind) };
+  };
+
+  test.each([
+    ["zk", { leader: 3, following: [1, 2] }],
+    // Names that say no id.
+    ["db-", { leader: null }],
+  ])("show it, above or below: %s", async (name, service) => {
+    const all = ["follower", "follower", "leader"].map((mode, at) => status(`${name}${"abc"[at]}`, mode)).join("");
+    const named = name === "zk" ? all.replace("zka", "zk1").replace("zkb", "zk2").replace("zkc", "zk3") : all;
+    for (const text of [synced + named, named + synced])
+      expect(await told(text)).toMatchObject({ code: 0, service: { isSeen: true, ...service }, kinds: ["answer"] });
+  });
+
+  test("whatever one log alone leaves open", async () => {
+    const leads: Said[] = [
+      [1, "LEADING"],
+      [2, "Have quorum of supporters, sids: [ 2,3 ]; starting up and setting last processed zxid: 0x100000000"],
+    ];
+    const all = status("zk1", "follower") + status("zk2", "follower") + status("zk3", "leader");
+    const early = refused(0, 1);
+    const logs = [logOf(3, early, ...leads), logOf(2, early, [1, "FOLLOWING"]), logOf(2, [0, "LOOKING"], early)];
+    for (const log of logs) expect((await told(all + log)).code).toBe(0);
+    // Who leads, and says so itself, has its quorum.
+    expect((await told(status("zk3", "leader") + logOf(3, ...leads))).code).toBe(0);
+    // Whoever was refused, and does not answer, may be down.
+    expect((await told(status("zk2", "follower") + status("zk3", "leader") + logOf(2, early))).code).not.toBe(0);
+  });
+
+  test("but not that all is well where one has no leader", async () => {
+    const waits = [0, 60, 120].map((at): Said => [at, "Notification time out: 60000"]);
+    const { code, kinds } = await told(status("zk2", "leader") + status("zk3", "follower") + logOf(1, ...waits));
+    expect(code).toBe(1);
+    expect(kinds).not.toContain("answer");
+  });
+});
+
+test("a server that looks in vain is told who leads by another one's answer", async () => {
+  const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map((wait): Said => [wait, `Notification time out: ${wait * 1000} ms`]);
+  const log = logOf(3, [0, "LOOKING"], ...waits);
+  const told = async (answer: string, text = log) => {
+    const { out } = await run(["diagnose", "zoo.cfg", "zk3.log", "a.txt", "--json"], {
+      files: { "zoo.cfg": cfg([1, 2, 3]), "zk3.log": text, "a.txt": answer },
+    });
+    const { findings } = JSON.parse(out) as { findings: { kind: string; leader?: number | null }[] };
+    return findings.map(({ kind, leader }) => `${kind} ${leader}`)[0];
+  };
+  expect(await told("[root@zk1 ~]# zkServer.sh status\nMode: leader\n")).toBe("left-out 1");
+  expect(await told("$ echo mntr | nc zk1 2181\nzk_version\t3.8.0\nzk_server_state\tleader\n")).toBe("left-out 1");
+  expect(await told("[root@zk2 ~]# zkServer.sh status\nMode: follower\n")).toBe("left-out null");
+  // It was asked before that server ended, or before this one began to look.
+  const refusedAfter = logOf(3, [0, "LOOKING"], refused(0.1, 1), ...waits, refused(13, 1));
+  expect(await told("[root@zk1 ~]# zkServer.sh status\nMode: leader\n", refusedAfter)).not.toMatch(/^left-out/);
+  expect(await told("[root@zk3 ~]# zkServer.sh status\nMode: follower\n")).not.toMatch(/^left-out/);
+});
+
+test("members that do not answer leave no quorum to one that runs: one finding", async () => {
+  const ask = (host: string, said: string) => `[a@zk1 ~]$ echo stat | nc ${host} 2181\n${said}\n`;
+  const shut = "This ZooKeeper instance is not currently serving requests";
+  const answers = (...said: string[]) => said.map((one, at) => ask(`zk${at + 1}`, one)).join("");
+  const told = async (text: string) => {
+    const { out } = await run(["diagnose", "a", "zoo.cfg"], { files: { a: text, "zoo.cfg": cfg([1, 2, 3]) } });
+    return out;
+  };
+  const refuses = "Ncat: Connection refused.";
+  const out = await told(answers(shut, refuses, refuses));
+  expect(out).toMatch(/^No quorum: only 1 of 3 servers runs/);
+  expect(out).toContain("1 problem found");
+  expect(await told(answers(shut, shut, refuses))).not.toContain("No quorum");
+});
+
+describe("one server under two names is no second leader", () => {
+  const status = (host: string, mode: string) => `[root@${host} ~]# zkServer.sh status\nMode: ${mode}\n`;
+  const called = (host: string, mode: string, zxid = "0x500000001") =>
+    `$ echo srvr | nc ${host} 2181\nZookeeper version: 3.8.4\nZxid: ${zxid}\nMode: ${mode}\n`;
+  const hosts = ["alpha", "beta", "gamma"];
+  const modes = ["follower", "leader", "follower"];
+  const all = hosts.map((host, at) => status(host, modes[at] ?? "")).join("");
+
+  test.each([
+    ["its address", all + modes.map((mode, at) => called(`10.0.0.${at + 11}`, mode)).join("")],
+    ["the address of the leader alone", all + called("10.0.0.12", "leader")],
+    ["its name with the domain", all + called("beta.example.net", "leader")],
+    ["a container by its id", `${all}root@3f2a9c1b7d2e:/apache-zookeeper# zkServer.sh status\nMode: leader\n`],
+    [
+      "ports of its own machine",
+      `${all}${[2181, 2182].map((port, at) => `$ echo srvr | nc localhost ${port}\nMode: ${modes[at]}\n`).join("")}`,
+    ],
+    ["a machine of a cloud", status("ip-10-0-0-12", "leader") + called("10.0.0.12", "leader")],
+  ])("%s", async (_, text) => {
+    expect((await diagnosis(text)).code).toBe(0);
+  });
+
+  test.each([
+    ["two names", all + status("delta", "leader")],
+    ["two addresses", called("10.0.0.1", "leader") + called("10.0.0.2", "leader")],
+    ["two epochs", called("alpha", "leader") + called("10.0.0.2", "leader", "0x900000001")],
+    [
+      "server lines",
+      `$ cat zoo.cfg\n${cfg([1, 2, 3]).replace("zk3", "10.0.0.3")}${called("zk1", "leader")}${called("10.0.0.3", "leader")}`,
+    ],
+  ])("two are shown by %s", async (_, text) => {
+    expect((await diagnosis(text)).findings[0]).toMatch(/^two-leaders/);
+  });
+
+  test("nor a second server that is alone", async () => {
+    const { code } = await diagnosis(status("alpha", "standalone") + called("10.0.0.1", "standalone"));
+    expect(code).toBe(0);
+  });
+});
+
+test.each([
+  ["for h in zk1 zk2 zk3; do ssh $h zkServer.sh status 2>&1 | tail -1; done", ["zk1", "zk2", "zk3"]],
+  ['for i in {1..3}; do echo "server $i"; ssh ops@zk$i zkServer.sh status | grep Mode; done', ["zk1", "zk2", "zk3"]],
+  [
+    "for i in 0 1 2; do kubectl exec zk-$i -- zkServer.sh status 2>/dev/null | tail -n 1; done",
+    ["zk-0", "zk-1", "zk-2"],
+  ],
+  ["for h in $SERVERS; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
+  ["for h in zk1 zk2; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
+])("%s: servers are told apart by the order of their answers", (command, hosts) => {
+  const text = `$ ${command}\nMode: follower\nMode: leader\nMode: follower\n$ date\n`;
+  expect(readAnswers("paste.txt", text).map(({ host }) => host)).toEqual(hosts);
+});
+
+test.each([": ", " => ", " ", "\t"])("a host and %j may stand before what it says", (sign) => {
+  const text = ["zk1", "zk2"].map((host) => `${host}${sign}zk_server_state\tfollower\n`).join("");
+  expect(readAnswers("paste.txt", text)).toMatchObject([{ host: "zk1" }, { host: "zk2" }]);
+  expect(readAnswers("paste.txt", "The new Mode: leader\n")).toEqual([]);
+});
+
+describe("who says nothing where others answer", () => {
+  const srvr = (mode: string, nodes = 7) =>
+    `Zookeeper version: 3.8.4\nZxid: 0x500000002\nMode: ${mode}\nNode count: ${nodes}\n`;
+
+  test.each([
+    [
+      "in a loop",
+      `$ for i in 1 2 3; do echo "== zk$i"; echo srvr | nc 10.0.0.$i 2181; done\n== zk1\n${srvr("leader")}== zk2\n== zk3\n${srvr("follower")}$ `,
+    ],
+    [
+      "asked one by one",
+      `$ echo srvr | nc zk1 2181\n${srvr("leader")}$ echo srvr | nc zk2 2181\n$ echo srvr | nc zk3 2181\n${srvr("follower")}`,
+    ],
+    ["refused in Chinese", `== zk1\n${srvr("leader")}== zk2\nNcat: 拒绝连接.\n== zk3\n${srvr("follower")}`],
+  ])("%s", async (_, text) => {
+    expect(await diagnosis(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 1,3"] });
+  });
+
+  test("where nobody answers, nothing is known of how they were asked", () => {
+    expect(told("$ echo srvr | nc zk1 2181\n$ echo srvr | nc zk2 2181\n$ ls\n")).toEqual([]);
+  });
+
+  test("other numbers of znodes after the same write are other data", async () => {
+    const all = (nodes: number) =>
+      `== zk1\n${srvr("follower", nodes)}== zk2\n${srvr("leader")}== zk3\n${srvr("follower")}`;
+    expect((await diagnosis(all(5))).findings).toEqual(["znodes-differ 1", "answer 1,2,3"]);
+    expect((await diagnosis(all(7))).findings).toEqual(["answer 1,2,3"]);
+  });
+});
+
+test("those that only say imok are named together", async () => {
+  const text = [1, 2, 3].map((id) => `$ echo ruok | nc zk${id} 2181\nimok\n`).join("");
+  const { out } = await run(["diagnose", "paste.txt", "zoo.cfg"], {
+    files: { "paste.txt": text, "zoo.cfg": cfg([1, 2, 3]) },
+  });
+  expect(out).toContain("S1, S2 and S3 run (imok)");
+});

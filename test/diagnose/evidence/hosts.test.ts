@@ -1,0 +1,350 @@
+/** What terminals show of machines beside logs: firewalls, ports, processes. */
+import { describe, expect, test } from "vitest";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { run } from "../../cli/fake-io.ts";
+import { cfg, logOf, type Said } from "../support/log-builder.ts";
+
+/** The findings of a text, and the exit code: each with its severity, servers, hosts, ports and first line. */
+async function told(text: string): Promise<string[]> {
+  const { out, code } = await run(["diagnose", "post.txt", "--json"], { files: { "post.txt": text } });
+  if (out === "") return [`exit ${code}`];
+  const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
+  const own = findings.filter(({ explained }) => !explained);
+  return [
+    ...own.map((one) => {
+      const { severity, kind, sids, evidence } = one;
+      const where = "hosts" in one ? ` ${one.hosts}` : "";
+      const ports = "ports" in one ? ` ${one.ports}` : "";
+      return `${severity} ${kind} [${sids}]${where}${ports} :${evidence[0]?.line}`;
+    }),
+    `exit ${code}`,
+  ];
+}
+
+const at = (host: string, command: string) => `[root@${host} ~]# ${command}\n`;
+const zone = (ports: string, more = "") =>
+  `public (active)\n  target: default\n  interfaces: ens33\n  sources: \n  services: ssh\n  ports: ${ports}\n  rich rules: ${more}\n`;
+
+/** S1 looks for a leader, and cannot connect to the other two. */
+const cut = (cause: string) =>
+  logOf(
+    1,
+    ...[0, 30, 60].flatMap((seconds): Said[] =>
+      [2, 3].map((to) => [
+        seconds,
+        `Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
+        `java.net.${cause}`,
+      ]),
+    ),
+    [70, "Notification time out: 51200"],
+  );
+const noRoute = cut("NoRouteToHostException: No route to host");
+
+describe("firewalls", () => {
+  test.each([
+    ["firewalld, by its ports", `${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`, "zk2", ":1"],
+    ["firewalld, by its zone", at("zk2", "firewall-cmd --list-all") + zone("2181/tcp"), "zk2", ":7"],
+    [
+      "ufw",
+      `${at("zk2", "ufw status")}Status: active\n\nTo       Action   From\n--       ------   ----\n2181/tcp ALLOW    Anywhere\n`,
+      "zk2",
+      ":2",
+    ],
+    [
+      "iptables -L -n, as CentOS 6 has it",
+      `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0           state RELATED,ESTABLISHED\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0\nACCEPT     tcp  --  0.0.0.0/0            0.0.0.0/0           state NEW tcp dpt:2181\nREJECT     all  --  0.0.0.0/0            0.0.0.0/0           reject-with icmp-host-prohibited\n`,
+      "zk2",
+      ":2",
+    ],
+    [
+      "iptables -S",
+      `${at("zk2", "iptables -S")}-P INPUT DROP\n-A INPUT -i lo -j ACCEPT\n-A INPUT -p tcp -m tcp --dport 22 -j ACCEPT\n`,
+      "zk2",
+      ":2",
+    ],
+  ])("%s: a hint by itself", async (_, text, __, line) => {
+    expect(await told(text)).toEqual([`warning firewalled [2]  2888,3888 ${line}`, "exit 1"]);
+  });
+
+  test("are the cause where others find no route", async () => {
+    const text = `${noRoute}${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
+    expect(await told(text)).toEqual(["error firewalled [2]  2888,3888 :14", "exit 1"]);
+  });
+
+  test("are not where the connection was refused: it came through", async () => {
+    const text = `${cut("ConnectException: Connection refused")}${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
+    expect((await told(text)).join()).not.toContain("firewalled");
+  });
+
+  test.each([
+    ["a range with them", `${at("zk2", "firewall-cmd --list-ports")}2181/tcp 2888-3888/tcp\n`],
+    [
+      "a rule for all ports of some hosts",
+      at("zk2", "firewall-cmd --list-all") + zone("", '\n\trule family="ipv4" source address="10.0.0.0/24" accept'),
+    ],
+    [
+      "those of Kubernetes, for some connections alone",
+      `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nKUBE-FIREWALL  all  --  0.0.0.0/0            0.0.0.0/0\n\nChain KUBE-FIREWALL (2 references)\ntarget     prot opt source               destination\nDROP       all  -- !127.0.0.0/8          127.0.0.0/8          /* block */ ! ctstate RELATED,ESTABLISHED,DNAT\nDROP       all  --  0.0.0.0/0            0.0.0.0/0            mark match 0x8000/0x8000\n`,
+    ],
+    ["one that is off", `${at("zk2", "firewall-cmd --state")}not running\n`],
+    [
+      "a unit that is off",
+      `${at("zk2", "systemctl status firewalld")}● firewalld.service - firewalld\n   Loaded: loaded\n   Active: inactive (dead)\n`,
+    ],
+    [
+      "no rules",
+      `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\n`,
+    ],
+  ])("%s: nothing is wrong, and nothing shown to be well", async (_, text) => {
+    expect(await told(text)).toEqual(["exit 4"]);
+  });
+
+  test("those that are off are not blamed", async () => {
+    const off = ["zk2", "zk3"].map((host) => `${at(host, "firewall-cmd --state")}not running\n`).join("");
+    const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": noRoute + off } });
+    expect(out).toContain("The firewall of S2 and S3 is off");
+    const stopped = off.replaceAll("firewall-cmd --state", "systemctl stop firewalld; firewall-cmd --state");
+    const later = await run(["diagnose", "post.txt"], { files: { "post.txt": noRoute + stopped } });
+    expect(later.out).not.toContain("is off");
+  });
+});
+
+describe("ports", () => {
+  const listing = (...addresses: string[]) =>
+    at("zk1", "netstat -tlnp") +
+    addresses.map((one) => `tcp6       0      0 ${one}     :::*       LISTEN      3122/java\n`).join("");
+
+  test("an election port that only the machine itself can reach", async () => {
+    expect(await told(listing(":::2181", "127.0.0.1:3888"))).toEqual(["error loopback [1] :3", "exit 1"]);
+  });
+
+  test("a whole ensemble on one machine may listen there", async () => {
+    expect(await told(listing(":::2181", "127.0.0.1:3888", "127.0.0.1:3889", "127.0.0.1:3890"))).toEqual(["exit 4"]);
+  });
+
+  test("only a leader has the quorum port", async () => {
+    expect(await told(cfg([1, 2, 3]) + listing(":::2181", ":::3888"))).toEqual(["exit 4"]);
+  });
+
+  test("who leads, where one of several has it", async () => {
+    const other = listing(":::2181", ":::3888").replaceAll("zk1", "zk2");
+    const { out } = await run(["diagnose", "p"], { files: { p: listing(":::2181", ":::2888", ":::3888") + other } });
+    expect(out).toContain("zk1 leads");
+  });
+
+  test("no election port, and others are members", async () => {
+    expect(await told(cfg([1, 2, 3]) + listing(":::2181"))).toEqual(["error not-listening [1]  3888 :10", "exit 1"]);
+  });
+
+  test("nobody at all", async () => {
+    const text = `${at("zk1", "ss -ltnp | grep 2181")}${at("zk1", "")}`;
+    expect(await told(text)).toEqual(["error not-listening [1]  2181 :1", "exit 1"]);
+  });
+
+  test.each([
+    ["netstat -ant | grep ':2181 .*ESTABLISHED' | awk '{print $5}' | sort | uniq -c", "   12 10.0.0.7\n"],
+    ["netstat -an | grep 2181 | grep -c TIME_WAIT", "4\n"],
+    ["ss -tn | grep 2181", "ESTAB 0 0 10.0.0.1:2181 10.0.0.7:41200\n"],
+    ["netstat -anp | grep 2181 | wc -l", "17\n"],
+    ["lsof -i:2181 -sTCP:ESTABLISHED", ""],
+  ])("connections alone, or their number, do not tell who listens: %s", async (command, shown) => {
+    const limit = logOf(1, [0, "Too many connections from /10.0.0.7 - max is 60"]);
+    const found = (await told(`${limit}${at("zk1", command)}${shown}${at("zk1", "")}`)).join();
+    expect(found).toContain("too-many-connections");
+    expect(found).not.toContain("not-listening");
+  });
+});
+
+test("a port that is taken is told with the process that has it", async () => {
+  const taken = logOf(1, [
+    0,
+    "Unexpected exception, exiting abnormally",
+    "java.net.BindException: Address already in use",
+  ]);
+  const text = `${taken}${at("zk1", "netstat -nltp | grep 2181")}tcp6  0  0 :::2181  :::*  LISTEN  1874/java\n`;
+  const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": text } });
+  expect(out).toContain("java (PID 1874) has it");
+});
+
+describe("containers", () => {
+  const ps = (ports: string, name = "my-zk") =>
+    `3b1f8a6c92d0   zookeeper:3.7.1   "/docker-entrypoint.…"   12 minutes ago   Up 12 minutes   ${ports}   ${name}\n`;
+  const refused = cut("ConnectException: Connection refused");
+
+  test("whose ports other hosts cannot reach", async () => {
+    const text = ps("2888/tcp, 3888/tcp, 0.0.0.0:2181->2181/tcp") + refused;
+    expect(await told(text)).toEqual(["error unpublished [] my-zk 2888,3888 :1", "exit 1"]);
+    const open = ps("0.0.0.0:2181->2181/tcp, 0.0.0.0:2888->2888/tcp, 0.0.0.0:3888->3888/tcp") + refused;
+    expect((await told(open)).join()).not.toContain("unpublished");
+    // Within one network nobody needs that.
+    const near = ps("2888/tcp, 3888/tcp") + refused.replaceAll("/10.0.0.", "/172.18.0.");
+    expect((await told(near)).join()).not.toContain("unpublished");
+  });
+
+  test("that have ended have no name for others", async () => {
+    const gone = ps("", "zk2").replace("Up 12 minutes", "Exited (2) 4 minutes ago");
+    const text = gone + cut("UnknownHostException: zk2").replaceAll("zk3", "zk2").replaceAll("to 3 at", "to 2 at");
+    expect(await told(text)).toEqual(["error killed [2] :1", "exit 1"]);
+  });
+});
+
+describe("processes", () => {
+  const jps = (host: string, ...names: string[]) =>
+    `=============== ${host} ===============\n${[...names, "Jps"].map((name, at) => `${2300 + at} ${name}\n`).join("")}`;
+
+  test("a host without a server beside others", async () => {
+    const text = jps("hadoop102", "QuorumPeerMain") + jps("hadoop103", "QuorumPeerMain") + jps("hadoop104", "NameNode");
+    expect(await told(text)).toEqual(["error not-running [] hadoop104 :9", "exit 1"]);
+  });
+
+  test("are no log", async () => {
+    const { out } = await run(["diagnose", "a", "--json"], { files: { a: jps("a1", "QuorumPeerMain") } });
+    expect(JSON.parse(out)).toMatchObject({ looked: { logs: 0, answers: 1 } });
+  });
+
+  test("by ps, which finds itself", async () => {
+    const ps = (...rows: string[]) => `${at("zk1", "ps -ef | grep zookeeper")}${rows.join("\n")}\n`;
+    const itself = "root      3311  3120  0 15:02 pts/0    00:00:00 grep --color=auto zookeeper";
+    const own =
+      "root      2290     1  0 14:50 ?        00:00:09 /usr/bin/java -cp x org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg";
+    expect(await told(ps(itself))).toEqual(["error not-running [1]  :2", "exit 1"]);
+    expect(await told(ps(own, itself))).toEqual(["exit 4"]);
+  });
+
+  test("more hosts than an ensemble needs, or a name that jps may not see", async () => {
+    const all = ["a1", "a2", "a3"].map((host) => jps(host, "QuorumPeerMain")).join("");
+    expect(await told(all + jps("a4", "DataNode"))).toEqual(["exit 4"]);
+    expect(await told(jps("a1", "-- process information unavailable"))).toEqual(["exit 2"]);
+  });
+});
+
+test("a machine that has another address than the one at which others look for it", async () => {
+  const hosts = (address: string) => `${at("zk1", "cat /etc/hosts")}10.0.0.1 zk1\n${address} zk2\n`;
+  const own = `${at("zk2", "ip addr")}    inet 127.0.0.1/8 scope host lo\n    inet 10.0.0.12/24 brd 10.0.0.255 scope global ens33\n`;
+  expect(await told(noRoute + hosts("10.0.0.2") + own)).toEqual([
+    "error other-address [2] :16",
+    "error no-quorum [1] :1",
+    "exit 1",
+  ]);
+  expect((await told(hosts("10.0.0.12") + own)).join()).not.toContain("other-address");
+  // That of a cloud, which its machine does not know.
+  expect((await told(hosts("47.96.0.2") + own)).join()).not.toContain("other-address");
+});
+
+test.each([
+  ["systemd", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start\n", true],
+  ["systemd, as it should be", "[Service]\nType=forking\nExecStart=/opt/zk/bin/zkServer.sh start\n", false],
+  ["systemd, in the foreground", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground\n", false],
+  ["Supervisor", "[program:zk]\ncommand=/opt/zk/bin/zkServer.sh start\nautorestart=true\n", true],
+])("%s, and a command that returns at once", async (_, text, isTold) => {
+  expect((await told(text)).join().includes("unit-returns")).toBe(isTold);
+});
+
+describe("what else a machine shows", () => {
+  test("a full disk, but no disc and no image", async () => {
+    const df = (device: string) =>
+      `${at("zk2", "df -h")}文件系统  容量  已用  可用 已用% 挂载点\n${device}  40G  40G  20K  100% /\n`;
+    expect(await told(df("/dev/vda1"))).toEqual(["error disk-full [2]  :3", "exit 1"]);
+    for (const full of ["/dev/sr0", "/dev/loop3", "tmpfs"]) expect(await told(df(full))).toEqual(["exit 2"]);
+  });
+
+  test.each([
+    [
+      "2023-05-04T10:11:02.315+0800: 86412.108: [Full GC (Ergonomics) 4K->4K(9K), 14.21 secs] [Times: user=41.02 sys=0.31, real=14.22 secs]",
+      "14 s",
+    ],
+    ["[2023-05-04T10:11:02.315+0800] GC(12) Pause Full (Allocation Failure) 349M->349M(349M) 6215.487ms", "6.2 s"],
+  ])("a long collection: %s", async (line, time) => {
+    const { out } = await run(["diagnose", "gc.log"], { files: { "gc.log": `${line}\n` } });
+    expect(out).toContain(time);
+  });
+
+  test("whether a ping is answered tells what to do where there is no route", async () => {
+    const ping = (loss: number) =>
+      ["zk2", "zk3"]
+        .map((to) => `--- ${to} ping statistics ---\n2 packets transmitted, 0 received, ${loss}% packet loss\n`)
+        .join("");
+    const said = async (text: string) => (await run(["diagnose", "p"], { files: { p: noRoute + text } })).out;
+    expect(await said(ping(100))).toContain("do not answer a ping");
+    expect(await said(ping(0))).toContain("answer a ping, so a firewall");
+  });
+
+  test("a firewall that shuts the quorum port alone: the leader is elected, and nobody can follow", async () => {
+    const lost: Said = [
+      9,
+      "Exception when following the leader",
+      "java.io.IOException: Failed connect to zk3/10.0.0.3:2888",
+    ];
+    const log = logOf(
+      1,
+      [0, "LOOKING"],
+      [1, "FOLLOWING"],
+      lost,
+      [10, "LOOKING"],
+      [11, "FOLLOWING"],
+      [20, lost[1], lost[2] as string],
+    );
+    const wall = `${at("zk3", "firewall-cmd --list-ports")}2181/tcp 3888/tcp\n`;
+    expect((await told(log + wall))[0]).toMatch(/^error firewalled \[3\] {2}2888/);
+  });
+});
+
+test("what was saved machine by machine has its name in that of the file", async () => {
+  const files = { "jps-zk1.txt": "2311 QuorumPeerMain\n2398 Jps\n", "jps-zk2.txt": "2290 Jps\n" };
+  const { out } = await run(["diagnose", ...Object.keys(files)], { files });
+  expect(out).toContain("No ZooKeeper server runs on S2");
+});
+
+test("commands open the port that the log names", async () => {
+  const { out } = await run(["diagnose", "p"], { files: { p: noRoute.replaceAll(":3888", ":4999") } });
+  expect(out).toContain("--add-port=4999/tcp");
+  expect(out).not.toContain("=3888");
+});
+
+describe("a server that listens where the others do not come", () => {
+  const card = (name: string, address: string) =>
+    `${name}      Link encap:x\n          inet addr:${address}  Mask:255.0.0.0\n`;
+  const at1 = "[root@m ~]# docker exec -it f3 bash\n";
+  const shown = (address: string) =>
+    `${at1}bash# netstat -ln\ntcp  0  0 0.0.0.0:2181  0.0.0.0:*  LISTEN\ntcp  0  0 ${address}:3888  0.0.0.0:*  LISTEN\n\nbash# ifconfig\n${card("eth0", "10.0.7.7")}${card("lo", "127.0.0.1")}          inet addr:10.0.7.6  Mask:255.255.255.255\n`;
+
+  test("as at the address of a service of a swarm", async () => {
+    expect(await told(shown("10.0.7.6"))).toEqual(["error loopback [] :4", "exit 1"]);
+    expect(await told(shown("10.0.7.7"))).toEqual(["exit 4"]);
+  });
+
+  test("as where its own name is 127.0.0.1, by ping or getent", async () => {
+    const refused = cut("ConnectException: Connection refused");
+    const ping = (address: string) => `${at("zk7", "ping zk7")}PING zk7 (${address}) 56(84) bytes of data.\n`;
+    expect(await told(refused + ping("127.0.0.1"))).toEqual(["error loopback [] :15", "exit 1"]);
+    expect(await told(`${refused}${at("zk7", "getent hosts zk7")}127.0.1.1       zk7\n`)).toEqual([
+      "error loopback [] :15",
+      "exit 1",
+    ]);
+    expect((await told(refused + ping("10.0.0.7"))).join()).not.toContain("loopback");
+  });
+});
+
+describe("a unit that can keep a server up", () => {
+  const unit = (start: string, type = "forking") =>
+    `[Unit]\nDescription=ZooKeeper\n\n[Service]\nType=${type}\nUser=zookeeper\nLimitNOFILE=1024\nExecStart=${start}\nRestart=on-failure\n`;
+  const diagnose = (files: Record<string, string>) => run(["diagnose", ...Object.keys(files)], { files });
+
+  test.each([
+    ["/opt/zookeeper/bin/zkServer.sh start /etc/zookeeper/zoo.cfg", "forking"],
+    ["/opt/zookeeper/bin/zkServer.sh start-foreground", "simple"],
+    ["/opt/kafka/bin/zookeeper-server-start.sh /opt/kafka/config/zookeeper.properties", "simple"],
+  ])("is no error beside a configuration: %s", async (start, type) => {
+    const service = unit(start, type);
+    const both = await diagnose({ "zookeeper.service": service, "zoo.cfg": cfg([1, 2, 3]) });
+    expect(both).toMatchObject({ code: 0, err: "" });
+    // Alone it says nothing of a server.
+    expect(await diagnose({ "zookeeper.service": service })).toMatchObject({ code: 4, err: "" });
+  });
+
+  test("shows how many files a server may open, which has too few", async () => {
+    const log = logOf(1, [0, "Accept failed", "java.io.IOException: Too many open files"]);
+    const { out } = await diagnose({ "zookeeper.service": unit("zkServer.sh start"), "zk1.log": log });
+    expect(out).toContain("zookeeper.service:7  LimitNOFILE=1024");
+  });
+});

@@ -1,0 +1,44 @@
+/** Lists of pods that go on, as `kubectl get pods -w` writes them: a row for each change. */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { logOf, refused } from "../support/log-builder.ts";
+
+async function diagnosis(rows: readonly string[], log = "") {
+  const text = `$ kubectl get pods -w\nNAME   READY   STATUS   RESTARTS   AGE\n${rows.join("\n")}\n`;
+  const files = { "pods.txt": text, ...(log !== "" && { "zk-0.log": log }) };
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { findings } = JSON.parse(out) as { findings: { kind: string; by?: string; explained?: true }[] };
+  return { code, found: findings.flatMap(({ kind, by, explained }) => (explained ? [] : [by ?? kind])) };
+}
+
+const replaced = (name: string, age: string) => [
+  `${name}  1/1  Terminating  0  9m`,
+  `${name}  0/1  Pending  0  0s`,
+  `${name}  0/1  ContainerCreating  0  0s`,
+  `${name}  1/1  Running  0  ${age}`,
+];
+
+test("of each pod the last row holds", async () => {
+  expect((await diagnosis([...replaced("zk-2", "40s"), ...replaced("zk-1", "45s")])).found).toEqual([]);
+  expect((await diagnosis(["zk-1  0/1  ErrImagePull  0  9s", "zk-1  1/1  Running  0  3m"])).found).toEqual([]);
+  expect((await diagnosis(["zk-1  0/1  Init:0/1  0  15m", "zk-1  1/1  Running  0  16m"])).found).toEqual([]);
+  const waiting = ["zk-0  1/1  Running  0  9m", "zk-1  0/1  Pending  0  0s", "zk-1  0/1  Pending  0  4m"];
+  expect((await diagnosis(waiting)).found).toEqual(["pending"]);
+});
+
+test("one that fails again and again does not run for its last row", async () => {
+  const rows = ["zk-1  0/1  CrashLoopBackOff  3  9m", "zk-1  1/1  Running  4  10m"];
+  expect((await diagnosis(rows)).found).toContain("itself");
+  // That pod is gone.
+  expect((await diagnosis([...rows, ...replaced("zk-1", "2m")])).found).toEqual([]);
+});
+
+test("an update that does not wait for the last server is why nobody leads", async () => {
+  const looking = logOf(1, [0, "LOOKING"], refused(1, 2), refused(2, 3), refused(40, 2), refused(41, 3));
+  const hasty = [...replaced("zk-2", "3s"), ...replaced("zk-1", "3s").slice(0, 3)];
+  expect(await diagnosis(hasty, looking)).toEqual({ code: 1, found: ["hasty-update"] });
+  // Nobody is shown to miss them.
+  expect((await diagnosis(hasty)).found).toEqual([]);
+  const patient = [...replaced("zk-2", "50s"), ...replaced("zk-1", "3s").slice(0, 3)];
+  expect((await diagnosis(patient, looking)).found).not.toContain("hasty-update");
+});

@@ -1,0 +1,82 @@
+/** What shells and other programs say beside a server: whose trouble it is. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+async function told(text: string) {
+  const { code, out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
+  if (out === "") return { code, problems: [] };
+  const { findings } = JSON.parse(out) as { findings: { severity: string; explained?: true }[] };
+  return { code, problems: findings.filter(({ severity, explained }) => severity !== "note" && !explained) };
+}
+
+describe("a command that started nothing", () => {
+  const usage =
+    "ops@zk1:~$ ./zkServer.sh\nZooKeeper JMX enabled by default\nUsage: ./zkServer.sh {start|stop|status}\n";
+
+  test.each([
+    ["usage", "zkServer.sh", usage],
+    [
+      "usage",
+      "zookeeper-server-start.sh",
+      "$ zookeeper-server-start.sh\nUSAGE: x/zookeeper-server-start.sh [-daemon] a.properties\n",
+    ],
+    ["path", "zkServer.cmd", "D:\\zk\\bin>zkServer.cmd\r\n\r\nThe system cannot find the path specified.\r\n"],
+    [
+      "path",
+      "zookeeper-server-start.bat",
+      "D:\\k>bin\\windows\\zookeeper-server-start.bat a.properties\r\n文件名、目录名或卷标语法不正确。\r\n",
+    ],
+    [
+      "unknown",
+      "zkServer.cmd",
+      "D:\\zk>zkServer.cmd\n'zkServer.cmd' is not recognized as an internal or external command,\n",
+    ],
+  ])("%s: %s", async (why, script, text) => {
+    expect(await told(text)).toMatchObject({ code: 1, problems: [{ kind: "not-started", why, script }] });
+  });
+
+  test("and was called again with what it needs", async () => {
+    const { problems } = await told(`${usage}ops@zk1:~$ ./zkServer.sh start\nStarting zookeeper ... STARTED\n`);
+    expect(problems).toEqual([]);
+  });
+
+  test("is none where a path is wrong that nobody starts a server with", async () => {
+    expect((await told("D:\\>cd nowhere\nThe system cannot find the path specified.\n")).code).toBe(2);
+  });
+});
+
+describe("settings that a shell cannot read", () => {
+  const error = "/conf/java.env: line 3: syntax error: unexpected end of file\n";
+
+  test("are lost where the start goes on", async () => {
+    const log = `${error}ZooKeeper JMX enabled by default\nUsing config: /conf/zoo.cfg\n`;
+    const lost = { kind: "mishap", what: "settings-lost", about: "/conf/java.env" };
+    expect(await told(log)).toMatchObject({ code: 1, problems: [lost] });
+  });
+
+  test("and keep it from its start where it does not", async () => {
+    expect(await told(`$ zkServer.sh start\n${error}`)).toMatchObject({ code: 1, problems: [{ kind: "aborted" }] });
+  });
+});
+
+describe("in the output of several containers", () => {
+  const zoo =
+    "zoo_1   | 2026-11-22 10:00:00,101 [myid:] - WARN  [main:QuorumPeerMain@113] - Either no config or no quorum defined in config, running in standalone mode\n";
+  const memory = "There is insufficient memory for the Java Runtime Environment to continue.\n";
+
+  test("what another program says is not ZooKeeper's", async () => {
+    const neighbour = { kind: "neighbour", name: "kafka_1" };
+    expect(await told(`${zoo}kafka_1 | # ${memory}`)).toMatchObject({ code: 1, problems: [neighbour] });
+    // What comes of a ZooKeeper that does not answer is.
+    const listens = zoo.replace(/Either.*/, "binding to port 0.0.0.0/0.0.0.0:2181");
+    const waits = `${zoo}${listens}kafka_1 | Command [/usr/local/bin/cub zk-ready zoo:2181 40] FAILED !\nkafka_1 exited with code 1\n`;
+    expect((await told(waits)).problems).toMatchObject([{ kind: "client-cut-off" }]);
+    // It goes on after an error of its script.
+    expect(await told(`${zoo}kafka_1 | /start.sh: line 9: jq: command not found\n`)).toEqual({ code: 0, problems: [] });
+  });
+
+  test("and what ZooKeeper says is", async () => {
+    const problems = [{ kind: "out-of-memory" }];
+    expect(await told(`kafka_1 | waiting\nzoo_1   | # ${memory}`)).toMatchObject({ code: 1, problems });
+  });
+});

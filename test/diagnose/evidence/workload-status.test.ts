@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { diagnosed } from "../support/rule-tester.ts";
+
+// Lists of processes say who runs, and not who leads.
+
+const told = async (text: string) => {
+  const { code, out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": text } });
+  const { findings } = JSON.parse(out) as { findings: { kind: string; sids: number[] }[] };
+  return [code, ...findings.map(({ kind, sids }) => `${kind} [${sids}]`)];
+};
+const pods = (...rows: string[]) => `NAME   READY   STATUS    RESTARTS   AGE\n${rows.join("\n")}\n`;
+
+test.each<[string, string, ...(number | string)[]]>([
+  ["pods that are ready", pods("zk-0   1/1     Running   0          5h", "zk-1   1/1     Running   0     5h"), 4],
+  [
+    "pods that are not",
+    pods("zk-0   0/1     Running   0          5h", "zk-1   0/1     Running   2 (3h ago)     5h"),
+    1,
+    "not-ready [1,2]",
+  ],
+  ["pods that have only just started", pods("zk-0   0/1     Running   0          31s"), 4],
+  ["a container", '1a2b  zookeeper:3.8  "/docker-entrypoint…"  2 hours ago  Up 2 hours  2888/tcp  zoo1\n', 4],
+  [
+    "one that its health check fails",
+    '1a2b  zookeeper:3.8  "/docker-entrypoint…"  2 hours ago  Up 2 hours (unhealthy)  2888/tcp  zoo2\n',
+    1,
+    "not-ready [2]",
+  ],
+  ["a service", "● zookeeper.service - Apache ZooKeeper\n   Active: active (running) since Tue; 2h ago\n", 4],
+])("%s", async (_, text, ...expected) => {
+  expect(await told(text)).toEqual(expected);
+});
+
+test("a leader that counts fewer followers than there are others that vote", async () => {
+  const answer = (synced: number) =>
+    `$ echo mntr | nc zk2 2181\nzk_version\t3.6.3\nzk_server_state\tleader\nzk_synced_followers\t${synced}\nzk_quorum_size\t5\n`;
+  expect((await diagnosed({ "mntr.txt": answer(2) })).findings[0]).toMatchObject({
+    ...{ kind: "followers-missing", severity: "warning", sids: [2], synced: 2, voters: 5 },
+  });
+  expect((await diagnosed({ "mntr.txt": answer(4) })).findings).toMatchObject([{ kind: "answer" }]);
+});

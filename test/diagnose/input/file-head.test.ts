@@ -1,0 +1,12 @@
+import { expect, test } from "vitest";
+import { headOf, wholeText } from "../../../src/diagnose/input/read-input.ts";
+
+test("what a slow pipe gives line by line, in one buffer that is used again, is all there", async () => {
+  const lines = ["first\n", "second\n", "third\n", "fourth\n"];
+  async function* pieces(): AsyncGenerator<Uint8Array> {
+    const buffer = Buffer.alloc(100);
+    for (const line of lines) yield buffer.subarray(0, buffer.write(line));
+  }
+  const { head, rest } = await headOf(pieces());
+  expect([head, await wholeText(rest)]).toEqual([lines.join(""), lines.join("")]);
+});

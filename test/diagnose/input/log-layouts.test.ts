@@ -1,0 +1,65 @@
+/** The same logs in other layouts: what is wrong with a server does not depend on how its lines are written. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { run } from "../../cli/fake-io.ts";
+import { coarse, exact, type Layout, timeless } from "../../logs/support/collectors.ts";
+import { inTurn, logged } from "../../logs/support/layouts.ts";
+import { logOf } from "../support/log-builder.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs");
+
+function filesOf(name: string): Record<string, string> {
+  const files = readdirSync(join(folder, name)).filter((file) => file !== "observed.txt");
+  return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, name, file), "utf8")]));
+}
+
+async function told(files: Record<string, string>): Promise<string[]> {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
+  return findings.filter(({ explained }) => !explained).map(({ kind, sids }) => `${kind} ${sids}`);
+}
+
+function written(files: Record<string, string>, layout: Layout): Record<string, string> {
+  const rewritten = Object.entries(files).map(([file, text]): [string, string] => {
+    const sid = /zookeeper-(\d+)\.log$/.exec(file)?.[1];
+    if (sid === undefined) return [file, text];
+    const lines = logged(text).flatMap((line) => layout(line, sid));
+    return [file, `${lines.join("\n")}\n`];
+  });
+  return Object.fromEntries(rewritten);
+}
+
+/** Something is wrong in most of these, and each has lines that are easily taken for others. */
+const recordings = ["debug-staggered", "leader-port-blocked", "deposed-leader", "leader-crash", "port-taken"];
+
+test.each(Object.entries(exact).map(([name, layout], turn) => ({ name, layout, turn })))("$name", async ({
+  layout,
+  turn,
+}) => {
+  const files = filesOf(inTurn(recordings, turn));
+  expect(await told(written(files, layout))).toEqual(await told(files));
+});
+
+test.each(
+  Object.entries({ ...coarse, ...timeless }),
+)("no leader is taken for a second one where times do not tell: %s", async (_, layout) => {
+  for (const name of ["leader-crash", "3.8.0-reconfig-add-server"]) {
+    expect(await told(written(filesOf(name), layout))).toEqual([]);
+  }
+});
+
+test("exceptions without frames behind the name of a container are no lines that were broken", async () => {
+  const attempts = [0, 120, 240].map((at) =>
+    logOf(
+      1,
+      [at, "FOLLOWING"],
+      [at + 60, "Exception when following the leader", "java.net.SocketTimeoutException: Read timed out"],
+    ),
+  );
+  const text = attempts.join("").trimEnd().replace(/^/gm, "zoo1  | ");
+  for (const log of [text, text.replaceAll("zoo1  |", "[pod/zk-0/zookeeper]")]) {
+    expect(await told({ "all.log": log })).toEqual(["cannot-follow 1"]);
+  }
+});

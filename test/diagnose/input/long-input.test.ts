@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { Tail } from "../../../src/diagnose/evidence/server-log/tail-summary.ts";
+import { headOf, wholeText } from "../../../src/diagnose/input/read-input.ts";
+import { withoutComment } from "../../../src/diagnose/trailing-comment.ts";
+import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-runs.ts";
+import { searchable } from "../../../src/logs/repair/to-utf8.ts";
+import { LineFinder } from "../../../src/logs/scan/line-scanner.ts";
+
+async function* chunksOf(text: string) {
+  yield Buffer.from(text);
+}
+
+test.each([" ", "1", "a", ".", "/", ","])("no reader gets a run of %j that is longer than the limit", async (unit) => {
+  const text = `dataDir= ${unit.repeat(20_000)} x\nclientPort=2181\n`;
+  const tail = new Tail();
+  const texts = [await wholeText(tail.watch(chunksOf(text))), (await headOf(chunksOf(text))).head, tail.text];
+  const finder = new LineFinder(
+    ["dataDir=", "clientPort"],
+    (line) => texts.push(line.text()),
+    () => {},
+  );
+  finder.push(Buffer.from(text));
+  finder.end();
+  const line = `dataDir= ${unit.repeat(unit === " " ? maxRun - 2 : maxRun)} x`;
+  const whole = `${line}\nclientPort=2181\n`;
+  expect(texts).toEqual([whole, whole, whole, line, "clientPort=2181"]);
+});
+
+test("a file that arrives at once, as from a zip, is read in pieces of 1 MiB", async () => {
+  const lengths: number[] = [];
+  for await (const piece of searchable(chunksOf("\n".repeat(2 ** 21 + 5)))) lengths.push(piece.length);
+  expect(lengths).toEqual([2 ** 20, 2 ** 20, 5]);
+});
+
+test("long lists, command lines and JSON objects are kept whole", () => {
+  const hosts = Array.from({ length: 1000 }, (_, at) => `zk${at}:2888:3888`);
+  const text = [hosts.join(";"), hosts.join(","), hosts.join(" "), JSON.stringify({ hosts })].join("\n");
+  expect(shortenLongRuns(text)).toBe(text);
+});
+
+test("a comment is found after a long run of spaces or digits", () => {
+  expect(withoutComment(`10${" ".repeat(60_000)}# ticks`)).toBe("10");
+  expect(withoutComment(`${"1".repeat(60_000)}#ticks`)).toBe("1".repeat(60_000));
+  expect(withoutComment("/data1#2")).toBe("/data1#2");
+});
+
+test.each(["\n", "\r\n", "\r"])("only 30,000 lines that end with %j classify a file, and none is lost", async (end) => {
+  const text = end.repeat(400_000);
+  const { head, rest } = await headOf(chunksOf(text));
+  expect(head.length).toBe(30_000 * end.length);
+  expect((await wholeText(rest)).length).toBe(text.length);
+});

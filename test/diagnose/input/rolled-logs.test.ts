@@ -1,0 +1,53 @@
+/** Logs are rolled at any time, such as midnight. That changes nothing of what they show. */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { type Logs, logsOf, recorded } from "../../zookeeper/replay/support/trace-logs.ts";
+
+const time = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/g;
+
+interface Told {
+  readonly service: { readonly leader: number | null; readonly following: readonly number[] };
+  readonly findings: readonly { kind: string; severity: string; sids: number[]; explained?: true }[];
+}
+
+async function diagnosis(files: Logs) {
+  const { out, code } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { service, findings } = JSON.parse(out) as Told;
+  const problems = findings.filter(({ explained, severity }) => !explained && severity !== "note");
+  return [
+    code,
+    service.leader,
+    service.following,
+    problems.map(({ kind, sids }) => `${kind} ${sids.toSorted()}`).sort(),
+  ];
+}
+
+/** @param older the name of the piece with all that was logged before that time */
+function rolled(logs: Logs, at: string, older: (file: string) => string): Logs {
+  const pieces = Object.entries(logs).flatMap(([file, text]) => {
+    const entries = text.split(/(?<=\n)(?=\[?\d{4}-\d\d-\d\d )/);
+    const first = entries.findIndex((entry) => (entry.match(time)?.[0] ?? "") >= at);
+    if (first <= 0) return [[file, text]];
+    return [
+      [older(file), entries.slice(0, first).join("")],
+      [file, entries.slice(first).join("")],
+    ];
+  });
+  return Object.fromEntries(pieces);
+}
+
+const ways = [
+  [0.3, (file: string) => `${file}.1`],
+  [0.6, (file: string) => file.replace(/\.log$/, "-2026-11-22.log")],
+  [0.85, (file: string) => `${file}.2026-11-22`],
+] as const;
+
+// Of two servers with one id it is not known which of them goes on in a piece.
+test.each(recorded.filter((name) => name !== "duplicate-myid"))("%s", async (name) => {
+  const logs = logsOf(name);
+  const times = [...new Set(Object.values(logs).flatMap((text) => text.match(time) ?? []))].sort();
+  const whole = await diagnosis(logs);
+  for (const [part, older] of ways) {
+    expect(await diagnosis(rolled(logs, times[Math.floor(times.length * part)] ?? "", older))).toEqual(whole);
+  }
+});

@@ -1,0 +1,82 @@
+/** Parts of logs: lines without their ends, and lines that `grep` chose. What is not there is no evidence. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+type Lines = readonly string[];
+
+/** The logs of a recording, each changed. */
+function changed(recording: string, change: (lines: Lines, file: string) => Lines): Record<string, string> {
+  const folder = join(import.meta.dirname, "../../../fixtures/logs", recording);
+  const files = readdirSync(folder).filter((file) => file.endsWith(".log"));
+  return Object.fromEntries(
+    files.map((file) => {
+      const lines = readFileSync(join(folder, file), "utf8").trimEnd().split("\n");
+      return [file, `${change(lines, file).join("\n")}\n`];
+    }),
+  );
+}
+
+async function told(files: Record<string, string>, stdin?: string) {
+  const names = stdin === undefined ? Object.keys(files) : ["-"];
+  const { code, out } = await run(["diagnose", ...names, "--json"], stdin === undefined ? { files } : { stdin });
+  const { findings, verdict } = JSON.parse(out) as {
+    findings: { kind: string; severity: string }[];
+    verdict: { doubt?: { why: string } };
+  };
+  const kinds = findings.filter(({ severity }) => severity !== "note").map(({ kind }) => kind);
+  return { code, kinds, why: verdict.doubt?.why };
+}
+
+/** As `grep -n -B1 -A2` prints them. */
+function around(lines: Lines, sought: RegExp, name: string): string[] {
+  const shown = new Set(lines.flatMap((line, at) => (sought.test(line) ? [at - 1, at, at + 1, at + 2] : [])));
+  return [...lines.entries()].flatMap(([at, line]) => {
+    if (!shown.has(at)) return [];
+    const sign = sought.test(line) ? ":" : "-";
+    return [...(shown.has(at - 1) ? [] : ["--"]), `${name}${sign}${at + 1}${sign}${line}`];
+  });
+}
+
+test.each([
+  "leader-crash",
+  "3.5.8-seq3-leader-killed",
+  "3.4.0-once5-leader-killed",
+])("lines that are cut off after 200 characters: %s", async (recording) => {
+  const cut = changed(recording, (lines) => lines.map((line) => line.slice(0, 200)));
+  expect(await told(cut)).toEqual({ code: 0, kinds: [], why: undefined });
+});
+
+describe("what grep leaves out may have happened", () => {
+  test.each([
+    "leader-crash",
+    "follower-restarts",
+    "3.4.0-once5-leader-killed",
+  ])("around exceptions: %s", async (name) => {
+    const files = changed(name, (lines, file) => around(lines, /Exception/, file));
+    expect(await told({}, Object.values(files).join("--\n"))).toEqual({ code: 4, kinds: [], why: "excerpt" });
+  });
+
+  test.each(["leader-crash", "cold-start-sequential", "3.8.0-leader-disk-full"])("grep -i leader: %s", async (name) => {
+    const files = changed(name, (lines) => lines.filter((line) => /leader/i.test(line)));
+    expect(await told(files)).toEqual({ code: 4, kinds: [], why: "excerpt" });
+  });
+
+  test("every exception", async () => {
+    const files = changed("3.4.14-pause3-restart", (lines) => lines.filter((line) => /^\d{4}-/.test(line)));
+    expect(await told(files)).toEqual({ code: 4, kinds: [], why: "excerpt" });
+  });
+
+  test("and what it shows did", async () => {
+    const files = changed("3.4.14-pause3-restart", (lines, file) => around(lines, /Exception|state|ING$/, file));
+    expect(await told({}, Object.values(files).join("--\n"))).toMatchObject({ code: 1, kinds: ["quorum-lost"] });
+  });
+});
+
+test("a log and its copy, one after the other, are one log", async () => {
+  const files = changed("leader-crash", (lines) => [...lines, ...lines]);
+  expect(await told(files)).toEqual({ code: 0, kinds: [], why: undefined });
+  const { err } = await run(["trace", "--list", ...Object.keys(files)], { files });
+  expect(err).toContain("the log begins again here");
+});

@@ -1,0 +1,124 @@
+/** Logs of real servers as people give them: the last lines, one server's, warnings alone, or what has a word in it. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { property, runs } from "../../property-runs.ts";
+import "../../seed.ts";
+import { logOf, refused, type Said } from "../support/log-builder.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs");
+
+/** All of these lead and follow at the end; in the others nobody is served then. */
+const well = ["all-at-once-debug", "cold-start-sequential", "debug-staggered", "ensemble-restarts", "lagging-follower"];
+const more = ["five-strimzi", "rejoin-established", "restarted-ensemble", "three-confluent", "time-zones"];
+const ill = ["cut-in-halves", "hierarchical", "no-quorum", "rolling-upgrade-without-snapshot", "swapped-ids"];
+
+/** Where a leader was killed, its own log ends as if all were well. */
+const killedLeaders: ReadonlySet<string> = new Set(["hierarchical 5", "hierarchical 8"]);
+
+type Cut = (lines: readonly string[]) => readonly string[];
+
+const having =
+  (pattern: RegExp): Cut =>
+  (lines) =>
+    lines.filter((line) => pattern.test(line));
+
+const cut = fc.oneof(
+  fc.constant<Cut>((lines) => lines),
+  fc.integer({ min: 5, max: 1000 }).map(
+    (count): Cut =>
+      (lines) =>
+        lines.slice(-count),
+  ),
+  fc
+    .constantFrom(/\b(?:WARN|ERROR)\b/, /LEADING/, /LOOKING|FOLLOWING|LEADING/, /QuorumPeer/, /Notification/, /LOOKING/)
+    .map(having),
+);
+
+/** The exit code for a recording that is cut so, of all its servers or of one. */
+async function codeOf(name: string, change: Cut, only: number | undefined): Promise<number> {
+  const names = readdirSync(join(folder, name)).filter((file) => file.endsWith(".log"));
+  const chosen = only === undefined ? names : [names[only % names.length] ?? ""];
+  const files: Record<string, string> = {};
+  for (const file of chosen) {
+    const lines = readFileSync(join(folder, name, file), "utf8")
+      .trimEnd()
+      .split("\n");
+    const left = change(lines);
+    if (left.length > 0) files[file] = `${left.join("\n")}\n`;
+  }
+  return Object.keys(files).length === 0 ? 4 : (await run(["diagnose", ...Object.keys(files)], { files })).code;
+}
+
+const one = fc.option(fc.nat(8), { nil: undefined });
+
+test("no piece of a healthy ensemble's logs raises an alarm", property, async () => {
+  const cuts = fc.asyncProperty(fc.constantFrom(...well, ...more), cut, one, async (name, change, only) => {
+    expect([0, 4]).toContain(await codeOf(name, change, only));
+  });
+  await fc.assert(cuts, runs(40));
+});
+
+test("no piece of the logs of one that nobody leads is taken for health", property, async () => {
+  const cuts = fc.asyncProperty(fc.constantFrom(...ill), cut, one, async (name, change, only) => {
+    fc.pre(only === undefined || !killedLeaders.has(`${name} ${only}`));
+    expect(await codeOf(name, change, only)).not.toBe(0);
+  });
+  await fc.assert(cuts, runs(40));
+});
+
+test("who seeks a word leaves out what else happened", async () => {
+  for (const name of [...well, ...more])
+    expect([name, await codeOf(name, having(/election/), undefined)]).toEqual([name, 4]);
+});
+
+test.each([
+  ["joined-between-epochs", /Notification/, 0],
+  ["ensemble-restarts", /Notification/, 2],
+  ["ensemble-restarts", /LOOKING$/, undefined],
+  ["lagging-follower", /LOOKING/, 0],
+  ["cold-start-sequential", /time ?out/i, undefined],
+])("that a leader was found is not among the lines sought: %s %s", async (name, sought, only) => {
+  expect(await codeOf(name, having(sought), only)).toBe(4);
+});
+
+const until =
+  (time: string): Cut =>
+  (lines) => {
+    const end = lines.findIndex((line) => /^\d{4}-/.test(line) && line.slice(11, 23) > time);
+    return end < 0 ? lines : lines.slice(0, end);
+  };
+
+test.each([
+  ["the leader before has just begun again", "3.5.8-seq3-leader-killed", "06:10:03,715", undefined],
+  ["one goes, and the others begin again", "lagging-follower", "20:46:24,477", undefined],
+  ["the third of five has just begun", "cold-start-sequential", "09:53:35,970", undefined],
+  ["the first of five has just begun", "cold-start-sequential", "09:53:33,000", 0],
+])("logs that were copied while servers start: %s", async (_, name, time, only) => {
+  expect([0, 4]).toContain(await codeOf(name, until(time), only));
+});
+
+test("the first lines of each log do not show whether one came that was called in vain", async () => {
+  const startOf = (sid: number, ...said: readonly Said[]) =>
+    logOf(sid, [0, `Starting quorum peer, myid=${sid}`], [0.1, "LOOKING"], refused(0.2, 1), ...said).replace(
+      /WARN /g,
+      "INFO ",
+    );
+  const files = {
+    "zk2.log": startOf(2, [1, "FOLLOWING"], [2, "Peer state changed: following - broadcast"]),
+    "zk3.log": startOf(...([3, [1, "LEADING"]] as const), [
+      2,
+      "Have quorum of supporters, sids: [[2, 3]]; starting up and setting last processed zxid: 0x100000000",
+    ]),
+  };
+  const doubtIn = async (logs: Record<string, string>) => {
+    const { out } = await run(["diagnose", ...Object.keys(logs), "--json"], { files: logs });
+    return (JSON.parse(out) as { verdict: object }).verdict;
+  };
+  expect(await doubtIn(files)).toEqual({ kind: "undecided", doubt: { why: "awaited", sids: [1] } });
+  // One that goes on was not cut there.
+  const longer = `${files["zk2.log"]}${logOf(2, [3, "Something"]).replace("WARN ", "INFO ")}`;
+  expect(await doubtIn({ ...files, "zk2.log": longer })).toEqual({ kind: "healthy" });
+});

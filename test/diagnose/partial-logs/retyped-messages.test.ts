@@ -1,0 +1,73 @@
+/** Messages as people type them off, quote them, or copy them without what stood around. */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { cfg, logOf, refused } from "../support/log-builder.ts";
+import { diagnosed } from "../support/rule-tester.ts";
+
+async function told(text: string): Promise<{ code: number; kinds: string[] }> {
+  const { out, code } = await run(["diagnose", "note.md", "--json"], { files: { "note.md": text } });
+  const { findings } = JSON.parse(out === "" ? '{"findings":[]}' : out) as { findings: object[] };
+  return {
+    code,
+    kinds: findings.map((one) =>
+      Object.values(one)
+        .filter((each) => typeof each === "string")
+        .join(" "),
+    ),
+  };
+}
+
+test.each([
+  ["between backquotes", "We only see\n`Unable to load database on disk`\nin its log.\n", "database"],
+  ["in bold", "**Unable to load database on disk**\n", "database"],
+  [
+    "with its exception behind it",
+    "Unable to load database on disk java.io.IOException: Unreasonable length=2429535\n",
+    "too-long",
+  ],
+  [
+    "an exception of the journal alone",
+    "Sep 29 09:35:47 node1 zk-start[216]: java.io.IOException: Unable to create data directory /srv/zk/version-2\n",
+    "disk-failed",
+  ],
+  ["no TLS without Netty", "java.lang.UnsupportedOperationException: SSL isn't supported in NIOServerCnxn\n", "netty"],
+])("%s", async (_, text, said) => {
+  const { code, kinds } = await told(text);
+  expect(code).toBe(1);
+  expect(kinds.join()).toContain(said);
+});
+
+test("a configuration that was refused before the server looked for a leader is mended", async () => {
+  const log = logOf(
+    2,
+    [0, "Reading configuration from: /etc/zoo.cfg"],
+    [1, "Invalid config, exiting abnormally", "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: x"],
+    [60, "Reading configuration from: /etc/zoo.cfg"],
+    [61, "Starting quorum peer, myid=2"],
+    [62, "LOOKING"],
+    [62.1, "New election. My id = 2, proposed zxid=0x0"],
+    refused(63, 1),
+    refused(80, 1),
+  );
+  const { findings } = await diagnosed({ "zoo.cfg": cfg([1, 2, 3]), "zk2.log": log });
+  expect(findings.map(({ kind, severity }) => `${severity} ${kind}`)).toEqual([
+    "error no-quorum",
+    "warning invalid-config",
+  ]);
+});
+
+test("a server that runs alone is not the one whose election follows in the same text", async () => {
+  const alone =
+    "2026-11-22 09:59:00,000 [myid:] - WARN  [main:Some@1] - Either no config or no quorum defined in config, running in standalone mode\n";
+  const { findings } = await diagnosed({ "a.txt": alone + logOf(2, [0, "LOOKING"], refused(1, 1), refused(20, 1)) });
+  expect(findings.find(({ kind }) => kind === "stand-alone")).toMatchObject({ severity: "error", sids: [1] });
+});
+
+test("a machine to which there is no route, as the last line of a log", async () => {
+  const below = "java.net.NoRouteToHostException: No route to host";
+  const call = "Cannot open channel to 1 at election address /10.0.0.1:3888";
+  const looks = [0, "New election. My id = 3, proposed zxid=0x0"] as const;
+  const { code, kinds } = await told(logOf(3, looks, [0.1, call, below]));
+  expect(code).toBe(1);
+  expect(kinds).toEqual(["warning unreachable /10.0.0.1:3888 no-route"]);
+});

@@ -1,0 +1,55 @@
+/** Logs at level WARN, as most are in production: that a server is back is said at level INFO alone. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { run } from "../../cli/fake-io.ts";
+import { logged } from "../../logs/support/layouts.ts";
+import { logOf, refused, type Said } from "../support/log-builder.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs");
+
+function warningsOf(name: string): Record<string, string> {
+  const files = readdirSync(join(folder, name)).filter((file) => file.endsWith(".log"));
+  return Object.fromEntries(
+    files.map((file) => {
+      const lines = logged(readFileSync(join(folder, name, file), "utf8")).filter(({ level }) =>
+        /WARN|ERROR/.test(level),
+      );
+      const written = lines.flatMap(({ at, myid, level, thread, place, message, below }) => [
+        `${at} [myid:${myid}] - ${level.padEnd(5)} [${thread}:${place}] - ${message}`,
+        ...below,
+      ]);
+      return [file, `${written.join("\n")}\n`];
+    }),
+  );
+}
+
+async function told(files: Record<string, string>) {
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { findings } = JSON.parse(out) as { findings: Finding[] };
+  return { code, findings };
+}
+
+test.each([
+  "leader-crash",
+  "rejoin-established",
+  "3.5.8-seq3-leader-killed",
+  "observer-leader-crash",
+])("%s: whoever was away for a moment is not told as gone", async (name) => {
+  expect(await told(warningsOf(name))).toEqual({ code: 4, findings: [] });
+});
+
+test("what closing connections brings with it is no error of its own", async () => {
+  const { code, findings } = await told(warningsOf("3.8.0-reconfig-add-server"));
+  expect([code, ...findings.map(({ severity }) => severity)]).toEqual([4, "note"]);
+});
+
+test("of one that was missed long ago it is said that it may be back", async () => {
+  const slow: Said = [
+    900,
+    "fsync-ing the write ahead log in SyncThread:1 took 1200ms which will adversely effect operation latency.",
+  ];
+  const { findings } = await told({ "zk1.log": logOf(1, refused(0, 3), refused(20, 3), slow) });
+  expect(findings.map(({ kind, severity }) => `${kind} ${severity}`)).toContain("server-down note");
+});

@@ -1,0 +1,18 @@
+/** One figure for the time without service, whoever tells it. */
+import { expect, test } from "vitest";
+import { runIn } from "../../cli/fake-io.ts";
+
+const root = `${import.meta.dirname}/../../..`;
+const recordings = ["leader-crash", "observer-leader-crash", "paused-leader", "partition"];
+
+test.each(recordings)("%s: a diagnosis and the board say the same", async (name) => {
+  const logs = `fixtures/logs/${name}`;
+  const [diagnosis, board] = await Promise.all([
+    runIn(root, ["diagnose", logs]),
+    runIn(root, ["trace", logs, "--all", "--format", "table"]),
+  ]);
+  const [, diagnosed] = /service was back after (\d+) ms/.exec(diagnosis.out) ?? [];
+  const [, shown] = /Clients could not write for (?:at least )?(\d+) ms/.exec(board.out) ?? [];
+  expect(diagnosed).toBeDefined();
+  expect(diagnosed).toBe(shown);
+});

@@ -1,0 +1,61 @@
+/** Servers of which nothing but a name tells the id: they are told by that name. */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+const broken = `2026-01-30 06:11:20,733 [myid:] - ERROR [main:o.a.z.s.q.QuorumPeer@1210] - Unable to load database on disk
+java.io.IOException: The current epoch, 5, is older than the last zxid, 25769803802
+`;
+const pods = `NAME   READY   STATUS             RESTARTS     AGE
+zk-0   1/1     Running            3 (2d ago)   9d
+zk-1   0/1     CrashLoopBackOff   41 (3m ago)  9d
+zk-2   1/1     Running            0            9d
+`;
+
+async function told(files: Record<string, string>): Promise<{ names: string; heads: string[] }> {
+  const args = ["diagnose", ...Object.keys(files)];
+  const { names } = JSON.parse((await run([...args, "--json"], { files })).out) as {
+    names: { sid: number; name: string }[];
+  };
+  const { out } = await run(args, { files });
+  const heads = out.split("\n\n").map((part) => part.split(":")[0] ?? "");
+  return { names: names.map(({ sid, name }) => `${sid} ${name}`).join(), heads: heads.slice(0, -1) };
+}
+
+const broke = (name: string) => `${name} cannot load its data`;
+
+test.each([
+  ["a file alone, which may be that of a pod", { "zk-1.log": broken }, "1 zk-1", "zk-1"],
+  ["beside a list of pods", { "pods.txt": pods, "zk-1.log": broken }, "2 zk-1,1 zk-0,3 zk-2", "zk-1"],
+  ["below its command", { a: `${pods}$ kubectl logs zk-1\n${broken}` }, "2 zk-1,1 zk-0,3 zk-2", "zk-1"],
+  ["below it without a prompt", { a: `oc logs a-zk-2 -n one\n${broken}` }, "3 a-zk-2", "a-zk-2"],
+  ["a container", { a: broken.replaceAll(/^/gm, "zoo2  | ").replace(/zoo2 {2}\| $/, "") }, "2 zoo2", "zoo2"],
+  ["a folder", { "node3/zookeeper.log": broken }, "3 node3", "node3"],
+])("%s", async (_, files, names, name) => {
+  expect(await told(files as Record<string, string>)).toEqual({ names, heads: [broke(name)] });
+});
+
+test("a line with its id proves it", async () => {
+  expect(await told({ "zk-1.log": broken.replace("[myid:]", "[myid:2]") })).toEqual({
+    names: "",
+    heads: [broke("S2")],
+  });
+});
+
+test("and that of others that are called alike", async () => {
+  const files = { "zk-1.log": broken.replace("[myid:]", "[myid:1]"), "zk-3.log": broken };
+  expect((await told(files)).names).toBe("");
+});
+
+test("two pods with one number are not one server", async () => {
+  const { heads } = await told({ a: `kubectl logs a-zk-0 -n a\n${broken}kubectl logs b-zk-0 -n b\n${broken}` });
+  expect(heads[0]).toBe(broke("a-zk-0/b-zk-0"));
+});
+
+test("whoever was killed once and runs again comes after one that does not start", async () => {
+  const killed = "$ kubectl describe pod zk-0\n      Reason:       OOMKilled\n    Restart Count:  3\n";
+  const { heads } = await told({ a: `${pods}$ kubectl logs zk-1\n${broken}${killed}` });
+  expect(heads).toEqual([
+    broke("zk-1"),
+    "Server zk-0 was killed for using too much memory, and started again 3 times.\n  a",
+  ]);
+});

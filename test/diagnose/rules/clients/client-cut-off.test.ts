@@ -1,0 +1,92 @@
+/** Clients that get nowhere, though the servers are well by their own logs. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { logOf, type Said } from "../../support/log-builder.ts";
+
+const alone: Said = [1, "Either no config or no quorum defined in config, running in standalone mode"];
+const listens: Said = [2, "binding to port 0.0.0.0/0.0.0.0:2181"];
+const unset: Said[] = [
+  [0, "clientPort is not set"],
+  [0, "secureClientPort is not set"],
+];
+const environment: Said = [1.1, "Server environment:os.name=Linux"];
+
+async function told(files: Readonly<Record<string, string>>) {
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { findings } = JSON.parse(out) as { findings: { kind: string; severity: string; listens?: number[] }[] };
+  return { code, problems: findings.filter(({ severity }) => severity !== "note") };
+}
+
+/** What Kafka says, seconds after the server's day began. */
+const calls = (second: number, what: string) =>
+  `[2026-11-22 10:00:0${second},500] INFO ${what} (org.apache.zookeeper.ClientCnxn)\n`;
+const refused = (second: number, at: string) => calls(second, `Socket error occurred: ${at}: Connection refused`);
+const zoo = "zoo/10.0.0.3";
+
+describe("a server that runs alone", () => {
+  test("without a port for clients", async () => {
+    const closed = await told({ "zk.log": logOf(1, ...unset, alone) });
+    expect(closed).toMatchObject({ code: 1, problems: [{ kind: "no-client-port" }] });
+  });
+
+  test("with the port that its server line has, or so far only", async () => {
+    expect(await told({ "zk.log": logOf(1, ...unset, alone, environment, listens) })).toEqual({
+      code: 0,
+      problems: [],
+    });
+    expect(await told({ "zk.log": logOf(1, ...unset, alone, environment) })).toEqual({ code: 4, problems: [] });
+  });
+});
+
+describe("a client that is refused", () => {
+  const log = logOf(1, alone, listens);
+
+  test.each([
+    ["at another port", "2182", [2181]],
+    ["at the port of the server", "2181", []],
+  ])("%s", async (_, port, ports) => {
+    const expected = { code: 1, problems: [{ kind: "client-cut-off", listens: ports }] };
+    const client = refused(5, `${zoo}:${port}`);
+    expect(await told({ "up.txt": log + client })).toMatchObject(expected);
+    expect(await told({ "zk.log": log, "kafka.log": client })).toMatchObject(expected);
+  });
+
+  test("before the server listens, or before it has a session, is none", async () => {
+    const early = refused(1, `${zoo}:2181`);
+    expect(await told({ "up.txt": early + log })).toEqual({ code: 0, problems: [] });
+    expect(await told({ "zk.log": log, "kafka.log": early })).toEqual({ code: 0, problems: [] });
+    const later = refused(5, `${zoo}:2181`) + calls(6, `Session establishment complete on server ${zoo}:2181`);
+    expect(await told({ "up.txt": log + later })).toEqual({ code: 0, problems: [] });
+  });
+
+  test("by servers that are ill is no news", async () => {
+    const ill = logOf(1, [0, "Unexpected exception, exiting abnormally", "java.io.IOException: x"]);
+    const { problems } = await told({ "up.txt": ill + refused(5, `${zoo}:2181`) });
+    expect(problems.map(({ kind }) => kind)).not.toContain("client-cut-off");
+  });
+});
+
+describe("a client that hears nothing", () => {
+  const log = logOf(1, alone, [2, "binding to port 0.0.0.0/0.0.0.0:2182"]);
+  const silent = (what: string) =>
+    calls(3, `${what} localhost/127.0.0.1:2181`) +
+    calls(9, "Client session timed out, have not heard from server in 6003ms for sessionid 0x0");
+
+  test("is not at a port where nobody listens, if it has a connection", async () => {
+    const client = silent("Socket connection established to");
+    expect(await told({ "zk.log": log, "kafka.log": client })).toMatchObject({
+      code: 1,
+      problems: [{ kind: "client-cut-off", trouble: "silent", listens: [] }],
+    });
+  });
+
+  test("from the proxy on its machine has the trouble of that", async () => {
+    const proxy =
+      "2026.11.22 10:00:08 LOG3[1:1]: connect_blocking: s_poll_wait 10.0.0.3:2181: TIMEOUTconnect exceeded\n";
+    const client = silent("Socket connection established to");
+    expect(await told({ "zk.log": log, "kafka.log": client, "stunnel.log": proxy })).toMatchObject({
+      code: 1,
+      problems: [{ kind: "client-cut-off", trouble: "unreached", servers: ["10.0.0.3:2181"], listens: [] }],
+    });
+  });
+});

@@ -1,0 +1,415 @@
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { logOf, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+describe("clients that open more connections than maxClientCnxns", () => {
+  const refused = "Too many connections from /10.0.0.7 - max is 60";
+
+  test.each([
+    ["3.4, and Netty", refused],
+    ["3.5", `Error accepting new connection: ${refused}`],
+    ["3.5, again", `[12 times] Error accepting new connection: ${refused}`],
+    ["3.6 to 3.9", `Message:Error accepting new connection: ${refused} Value:null`],
+    ["3.6 to 3.9, again", `[12 times] Message: Error accepting new connection: ${refused}`],
+    ["an address whose name is known", refused.replace("/", "app7.example/")],
+  ])("in the words of %s", async (_, message) => {
+    const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, message]) });
+    expect(findings).toMatchObject([
+      {
+        kind: "too-many-connections",
+        severity: "warning",
+        sids: [1],
+        clients: ["10.0.0.7"],
+        limit: 60,
+        evidence: [{ file: "zk1.log", line: 1, text: message }],
+      },
+    ]);
+  });
+
+  test("are told together, whatever server refuses them", async () => {
+    const other = refused.replace("10.0.0.7", "0:0:0:0:0:0:0:1");
+    const { findings } = await diagnosed({
+      "zk1.log": logOf(1, [0, refused], [1, refused], [2, other]),
+      "zk2.log": logOf(2, [3, refused]),
+    });
+    expect(findings).toMatchObject([
+      { kind: "too-many-connections", sids: [1, 2], clients: ["10.0.0.7", "0:0:0:0:0:0:0:1"], count: 4 },
+    ]);
+  });
+
+  test("but not the limit of all connections together, which is another setting", async () => {
+    const all = "Error accepting new connection: Too many connections max allowed is 1000";
+    expect((await diagnosed({ "zk1.log": logOf(1, [0, all]) })).findings).toEqual([]);
+  });
+});
+
+describe("clients that are turned away for as long as the log goes on", () => {
+  const every = (message: string, count: number) =>
+    logOf(2, ...Array.from({ length: count }, (_, at) => [at * 10, message] as const));
+
+  test("since the server has no leader", async () => {
+    const message = "Exception causing close of session 0x0 due to java.io.IOException: ZooKeeperServer not running";
+    expect((await diagnosed({ "zk2.log": every(message, 9) })).findings).toMatchObject([
+      { kind: "not-serving", sids: [2], count: 9 },
+    ]);
+    expect((await diagnosed({ "zk2.log": every(message, 1) })).findings).toEqual([]);
+  });
+
+  test("since they have seen newer data", async () => {
+    const message =
+      "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x700000001 our last zxid is 0x30000000a client must try another server";
+    expect((await diagnosed({ "zk2.log": every(message, 9) })).findings).toMatchObject([
+      { kind: "client-ahead", seen: "0x700000001", own: "0x30000000a" },
+    ]);
+    // A follower may lag for a moment.
+    expect((await diagnosed({ "zk2.log": every(message, 3) })).findings).toEqual([]);
+    // One that has nothing does not.
+    const empty = message.replace("0x30000000a", "0x0");
+    expect((await diagnosed({ "zk2.log": every(empty, 3) })).findings).toMatchObject([{ kind: "client-ahead" }]);
+    // Nor does one that runs alone: leaders begin with an epoch.
+    const alone = message.replace("0x700000001", "0x3f1").replace("0x30000000a", "0x6b");
+    expect((await diagnosed({ "zk2.log": every(alone, 1) })).findings).toMatchObject([
+      { kind: "client-ahead", alone: true },
+    ]);
+    // That it began with nothing says where the data are that they know.
+    const fresh = logOf(2, [0, "Snapshotting: 0x0 to /data/version-2/snapshot.0"]) + every(alone, 1);
+    expect((await diagnosed({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
+  });
+});
+
+test("clients without TLS at the port for it", async () => {
+  const log = (count: number) =>
+    logOf(
+      1,
+      ...Array.from(
+        { length: count },
+        (_, at): Said => [
+          at * 10,
+          "Exception caught",
+          "io.netty.handler.codec.DecoderException: io.netty.handler.ssl.NotSslRecordException: not an SSL/TLS record: 0000002d",
+        ],
+      ),
+    );
+  expect((await diagnosed({ "zk1.log": log(4) })).findings).toMatchObject([{ kind: "client-refused", plain: true }]);
+  expect((await diagnosed({ "zk1.log": log(1) })).findings).toEqual([]);
+});
+
+describe("the log of a client", () => {
+  const told = async (log: string) => {
+    const { code, out } = await run(["diagnose", "kafka.log", "--json"], { files: { "kafka.log": `${log}\n` } });
+    const { findings, verdict } = JSON.parse(out) as { findings: object[]; verdict: object };
+    return { code, findings, verdict };
+  };
+  const at = "[2026-11-22 10:11:00,111]";
+  const opening = `${at} INFO Opening socket connection to server zoo1/10.0.0.3:2181. (org.apache.zookeeper.ClientCnxn)`;
+
+  test.each([
+    [
+      "refused",
+      `${at} INFO Socket error occurred: zoo1/10.0.0.3:2181: Connection refused (org.apache.zookeeper.ClientCnxn)`,
+    ],
+    ["closed", `${at} INFO Unable to read additional data from server sessionid 0x0, likely server has closed socket`],
+    ["silent", `${at} WARN Client session timed out, have not heard from server in 6666ms for sessionid 0x10`],
+    ["unreached", "java.net.ConnectException: Connection timed out: no further information"],
+    ["unreached", `${at} WARN Client session timed out, have not heard from server in 6666ms for sessionid 0x0`],
+    ["refused", "java.net.ConnectException: 拒绝连接"],
+    ["closed", "INFO [main-EventThread] o.a.c.f.state.ConnectionStateManager State change: SUSPENDED"],
+    ["silent", "org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss"],
+    ["none", `${at} INFO Session establishment complete on server zoo1/10.0.0.3:2181`],
+  ])("shows who does not answer, and not why: %s", async (trouble, line) => {
+    expect(await told(`${opening}\n${line}`)).toMatchObject({
+      code: 4,
+      findings: [{ kind: "client-log", severity: "note", trouble, servers: ["zoo1/10.0.0.3:2181"] }],
+      verdict: { kind: "undecided", doubt: { why: "client" } },
+    });
+  });
+
+  test.each([
+    ["unreached", "LOG3[1:1]: connect_blocking: s_poll_wait 10.0.0.3:2181: TIMEOUTconnect exceeded"],
+    [
+      "unreached",
+      'upstream timed out (110: Connection timed out) while connecting to upstream, server: 0.0.0.0:2181, upstream: "10.0.0.3:2181"',
+    ],
+    ["refused", "socat[11] E connect(5, AF=2 10.0.0.3:2181, 16): Connection refused"],
+  ])("may be that of a proxy: %s", async (trouble, line) => {
+    expect(await told(line)).toMatchObject({
+      code: 4,
+      findings: [{ kind: "client-log", trouble, servers: ["10.0.0.3:2181"] }],
+    });
+  });
+
+  test("is also ClickHouse's, whose session expired", async () => {
+    const log =
+      "2024.08.25 17:20:12.037182 [ 3634395 ] {} <Warning> my_db.t: ZooKeeper session has expired. Switching to a new session.";
+    expect(await told(log)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "silent" }] });
+  });
+
+  test("is also what zkCli.sh shows, and Strimzi's operator", async () => {
+    const shown = "2019-02-12 08:22:02,88";
+    const cli = `${shown}2 [myid:] - INFO  [main:ZooKeeper@442] - Initiating client connection, connectString=localhost:2181
+${shown}5 [myid:] - INFO  [main-SendThread(localhost:2181):ClientCnxn$SendThread@1162] - Unable to read additional data from server sessionid 0x0, likely server has closed socket
+Exception in thread "main" org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /`;
+    expect(await told(cli)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "closed" }] });
+    const operator = `2019-01-27 22:51:05 INFO  ZookeeperSetOperator:327 - my-cluster-zookeeper-0 is not a leader
+io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
+    expect(await told(operator)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "leaderless" }] });
+  });
+
+  test.each([
+    ["0x0", false],
+    ["0x35a384d476e093b", true],
+  ])("whose session was %s when its server went away", async (id, hadSession) => {
+    const line = `${at} INFO Unable to read additional data from server sessionid ${id}, likely server has closed socket`;
+    expect(await told(`${opening}\n${line}`)).toMatchObject({ code: 4, findings: [{ trouble: "closed", hadSession }] });
+  });
+
+  test.each([
+    ["too-long", null, "java.io.IOException: Packet len17315950 is out of range!"],
+    ["foreign", "http", "java.io.IOException: Packet len 1213486160 is out of range!"],
+    // An alert: the server wants TLS.
+    ["foreign", "tls", "java.io.IOException: Packet len352518912 is out of range!"],
+    ["too-new", null, "KeeperException$UnimplementedException: KeeperErrorCode = Unimplemented for /consumers"],
+    ["unknown-user", null, "KeeperException$AuthFailedException: KeeperErrorCode = AuthFailed for /consumers"],
+    ["unknown-user", null, "ERROR SASL authentication failed using login context 'Client'."],
+    ["forbidden", null, "KeeperException$NoAuthException: KeeperErrorCode = NoAuth for /consumers"],
+    ["unresolved", null, "IllegalArgumentException: Unable to canonicalize address x:1 because it's not resolvable"],
+    ["paused", null, "Client session timed out, have not heard from server in 431000ms for sessionid 0x10"],
+  ])("shows what is wrong with the client itself: %s", async (trouble, speaks, line) => {
+    const closing = `${at} WARN Session 0x0 for server zoo1/10.0.0.3:2181, unexpected error, closing socket connection`;
+    expect(await told(`${opening}\n${closing}\n${line}`)).toMatchObject({
+      code: 1,
+      findings: [{ kind: "client-log", severity: "error", trouble, speaks, servers: ["zoo1/10.0.0.3:2181"] }],
+    });
+  });
+
+  test.each([
+    [
+      "2016-11-03 19:20:01,101:17(0x7f1d):ZOO_ERROR@handle_socket_error_msg@1697: Socket [10.0.3.2:2181] zk retcode=-4, errno=111(Connection refused): server refused to accept the client",
+      "10.0.3.2:2181",
+    ],
+    [
+      "INFO:kazoo.client:Connecting to zk2(10.0.0.2):2181, use_ssl: False\nWARNING:kazoo.client:Connection dropped: socket connection error: Connection refused",
+      "zk2(10.0.0.2):2181",
+    ],
+    [
+      "Coordination::Exception: All connection tries failed while connecting to ZooKeeper. nodes: 10.0.1.5:2181\nCode: 210. DB::NetException: Connection refused (10.0.1.5:2181)",
+      "10.0.1.5:2181",
+    ],
+    [
+      "2021/05/05 10:10:10 Failed to connect to zk1:2181: dial tcp 10.0.0.1:2181: connect: connection refused",
+      "zk1:2181",
+    ],
+  ])("in other languages than Java: %s", async (log, server) => {
+    expect(await told(log)).toMatchObject({ code: 4, findings: [{ trouble: "refused", servers: [server] }] });
+  });
+});
+
+test.each([
+  ["kazoo.client WARNING Cannot resolve zk-hs: [Errno -2] Name or service not known", "zk-hs"],
+  ["2026/11/22 10:00:01 error connecting: lookup zk-hs.ops on 10.96.0.10:53: no such host", "zk-hs.ops"],
+  ["org.apache.curator.X: Failed\nCaused by: java.net.UnknownHostException: zk-hs: Name or service not known", "zk-hs"],
+])("a client that finds no address, in other words: %s", async (text, server) => {
+  const { code, out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": `${text}\n` } });
+  const { findings } = JSON.parse(out) as { findings: unknown[] };
+  expect([code, findings]).toMatchObject([1, [{ kind: "client-log", trouble: "unresolved", servers: [server] }]]);
+});
+
+test("a client that notices too late that nobody answers stood still itself", async () => {
+  const session = "INFO Session establishment complete on server zk1/10.0.0.1:2181, negotiated timeout = 18000\n";
+  const unheard = (ms: number) =>
+    `${session}WARN Client session timed out, have not heard from server in ${ms}ms for sessionid 0x1 (x.ClientCnxn)\n`;
+  const slept =
+    "WARN util.Sleeper: We slept 97452ms instead of 3000ms\norg.apache.zookeeper.KeeperException$SessionExpiredException: KeeperErrorCode = Session expired\n";
+  const told = async (text: string) => {
+    const { code, out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": text } });
+    const { findings } = JSON.parse(out) as { findings: { trouble: string; pausedMs?: number }[] };
+    return [code, findings[0]?.trouble, findings[0]?.pausedMs];
+  };
+  expect(await told(unheard(43_000))).toEqual([1, "paused", 43_000]);
+  expect(await told(unheard(12_004))).toEqual([4, "silent", undefined]);
+  expect(await told(`${session}${slept}`)).toEqual([1, "paused", 97_452]);
+});
+
+describe("beside what servers say", () => {
+  const told = async (files: Readonly<Record<string, string>>) => {
+    const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+    const { findings } = JSON.parse(out) as { findings: { kind: string; explained?: true }[] };
+    return { code, kinds: findings.flatMap(({ kind, explained }) => (explained ? [] : [kind])) };
+  };
+  const answer =
+    "$ echo srvr | nc zk 2181\nZookeeper version: 3.4.6-1569965\nZxid: 0x1c\nMode: standalone\nNode count: 7\n";
+  const reset =
+    "WARN Session 0x0 for server zk/10.0.0.3:2181, closing socket (x.ClientCnxn)\nConnection reset by peer\n";
+
+  test("a client is not well since a server answers", async () => {
+    const old =
+      "ERROR x - it broke\norg.apache.zookeeper.KeeperException$UnimplementedException: KeeperErrorCode = Unimplemented for /a\n";
+    expect(await told({ "a.txt": `${old}\n${answer}` })).toEqual({ code: 1, kinds: ["client-log", "stand-alone"] });
+    expect(await told({ "a.txt": `${reset}\n${answer}` })).toMatchObject({ code: 4 });
+  });
+
+  test("what a client sees of their trouble is not told again", async () => {
+    const server = logOf(1, [0, "Too many connections from /10.0.0.7 - max is 60"]);
+    expect(await told({ "zk.log": server, "app.log": reset })).toEqual({ code: 1, kinds: ["too-many-connections"] });
+    const login = logOf(1, [0, "cnxn.saslServer is null: cnxn object did not initialize its saslServer properly."]);
+    const failed = "ERROR SASL authentication failed using login context 'Client'. (x.ClientCnxn)\n";
+    expect(await told({ "zk.log": login, "app.log": failed })).toEqual({ code: 1, kinds: ["mishap"] });
+  });
+});
+
+test("a client that gives up, in the words of Kafka, HBase, Dubbo and ZkClient", async () => {
+  const texts = [
+    "kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING",
+    "x.SomeException: Failed\nCaused by: org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /hbase",
+    "java.lang.IllegalStateException: zookeeper not connected",
+    "x.ZkTimeoutException: Unable to connect to zookeeper server within timeout: 5000",
+  ];
+  for (const text of texts) {
+    const { code, out } = await run(["diagnose", "node1.log", "--json"], { files: { "node1.log": `${text}\n` } });
+    const { verdict } = JSON.parse(out) as { verdict: object };
+    expect([text, code, verdict]).toEqual([text, 4, { kind: "undecided", doubt: { why: "client" } }]);
+  }
+});
+
+test("lines that say that it does not run, and no others, are enough", async () => {
+  const line =
+    "2026-11-22 10:00:00,608 [myid:2] - WARN  [nioEventLoopGroup-7-2:NettyServerCnxn@9] - Closing connection";
+  for (const cause of ["ZK down", "ZooKeeperServer not running"]) {
+    const text = `${line}\njava.io.IOException: ${cause}\n`;
+    const { code, out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": text } });
+    expect([code, out.split("\n")[0]]).toEqual([1, "Server zk2 tells clients that it does not serve."]);
+  }
+});
+
+test("a client that is refused at ::1, and then has a session, has no trouble", async () => {
+  const client = (text: string) =>
+    `2021-11-02 21:15:02,152 [myid:localhost:2181] - INFO  [main-SendThread(localhost:2181):ClientCnxn$SendThread@1112] - ${text}\n`;
+  const refused = client("Socket error occurred: localhost/0:0:0:0:0:0:0:1:2181: Connection refused");
+  const done = client("Session establishment complete on server localhost/127.0.0.1:2181, sessionid = 0x1");
+  const kindOf = async (text: string) => {
+    const { out } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
+    return (JSON.parse(out) as { findings: { trouble: string }[] }).findings[0]?.trouble;
+  };
+  expect(await kindOf(refused)).toBe("refused");
+  expect(await kindOf(refused + done)).toBe("none");
+  expect(await kindOf(done + refused)).toBe("refused");
+  const python =
+    "kazoo.client WARNING Cannot resolve zk1: not known\nkazoo.client INFO Zookeeper connection established\n";
+  expect(await kindOf(python)).toBe("none");
+});
+
+test("a shell of zkCli.sh that stays without a session", async () => {
+  const text =
+    "Connecting to localhost:2181\n[zk: localhost:2181(CONNECTING) 0] ls /\nKeeperErrorCode = ConnectionLoss for /\n";
+  const { out, code } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
+  const { findings } = JSON.parse(out) as { findings: { kind: string; trouble: string }[] };
+  expect([code, findings[0]?.kind, findings[0]?.trouble]).toEqual([4, "client-log", "silent"]);
+});
+
+test("a client whose session is gone when it finds a server again", async () => {
+  const client = (id: string) =>
+    `2026-11-22 10:00:00,000 INFO [org.apache.zookeeper.ClientCnxn] - Unable to read additional data from server sessionid ${id}, likely server has closed socket, closing socket connection\n`;
+  const server = logOf(3, [7, "Expiring session 0x205f, timeout of 5000ms exceeded"]);
+  const findings = async (id: string) => {
+    const files = { "client.log": client(id), "zk3.log": server };
+    const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+    return (JSON.parse(out) as { findings: unknown[] }).findings;
+  };
+  expect(await findings("0x205f")).toMatchObject([{ kind: "client-log", severity: "warning", expiredMs: 5000 }]);
+  expect(await findings("0x1111")).toMatchObject([{ kind: "client-log", severity: "note" }]);
+});
+
+test("clients that have seen a new epoch begin", async () => {
+  const refusal = (at: number): Said => [
+    at,
+    "Refusing session request for client /10.0.0.9:4 as it has seen zxid 0x300000000 our last zxid is 0x200000009 client must try another server",
+  ];
+  const { findings } = await diagnosed({ "zk1.log": logOf(1, refusal(0), refusal(90)) });
+  expect(findings).toMatchObject([{ kind: "client-ahead", begun: true }]);
+});
+
+test("a client that knows no address of its server is a problem by itself", async () => {
+  const said = [1, 2, 3].map(
+    (second) =>
+      `[2026-11-22 10:00:0${second},113] ERROR Unable to resolve address: zookeeper:2181 (org.apache.zookeeper.client.StaticHostProvider)\njava.net.UnknownHostException: zookeeper: Name or service not known\n`,
+  );
+  const { code, out } = await run(["diagnose", "a.log"], { files: { "a.log": said.join("") } });
+  expect([code, out.split("\n")[0]]).toEqual([1, "A client cannot resolve the host name of zookeeper:2181."]);
+});
+
+describe("clients with which TLS fails", () => {
+  const caught = "Exception caught";
+  const unsuccessful: Said = [1, "Unsuccessful handshake with session 0x0"];
+  const thrice = (...said: Said[]) => logOf(2, ...said, ...said, ...said);
+  const netty = (exception: string, ...causes: string[]): Said => [
+    1,
+    caught,
+    `io.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException: ${exception}`,
+    `Caused by: javax.net.ssl.SSLHandshakeException: ${exception}`,
+    ...causes.map((cause) => `Caused by: ${cause}`),
+  ];
+
+  test.each<[string, string, "server" | "client", Said[]]>([
+    [
+      "a certificate that has expired",
+      "time",
+      "server",
+      [
+        netty(
+          "PKIX path validation failed",
+          "java.security.cert.CertificateExpiredException: NotAfter: Sat Nov 21 10:00:00 UTC 2026",
+        ),
+        unsuccessful,
+      ],
+    ],
+    [
+      "theirs are not trusted",
+      "untrusted",
+      "server",
+      [netty("PKIX path building failed: unable to find valid certification path")],
+    ],
+    ["they do not trust the server's", "refused", "client", [unsuccessful, netty("Received fatal alert: unknown_ca")]],
+    ["they have none", "missing", "server", [netty("Empty client certificate chain"), unsuccessful]],
+    [
+      "they have none, 3.5",
+      "missing",
+      "server",
+      [[1, "Error getting peer certificates", "javax.net.ssl.SSLPeerUnverifiedException: peer not authenticated"]],
+    ],
+    [
+      "an old version of TLS",
+      "version",
+      "server",
+      [netty("The client supported protocol versions[TLSv1] are not accepted by server preferences [TLS12]")],
+    ],
+  ])("%s", async (_, problem, by, said) => {
+    const { findings } = await diagnosed({ "zk2.log": thrice(...said) });
+    expect(findings).toMatchObject([
+      { kind: "client-refused", severity: "warning", sids: [2], count: 3, tls: { problem, by } },
+    ]);
+  });
+
+  test("with a name that does not fit are no servers", async () => {
+    const failed: Said[] = [
+      [
+        1,
+        "Failed to verify hostname: app1",
+        "javax.net.ssl.SSLPeerUnverifiedException: Certificate for <app1> doesn't match any of the subject alternative names: [app2]",
+      ],
+      netty("Failed to verify both host address and host name"),
+    ];
+    const { findings } = await diagnosed({ "zk2.log": thrice(...failed) });
+    expect(findings).toMatchObject([{ kind: "client-refused", tls: { problem: "name" } }]);
+  });
+
+  test("are told without a reason where warnings are not logged", async () => {
+    const { findings } = await diagnosed({ "zk2.log": thrice(unsuccessful) });
+    expect(findings).toMatchObject([{ kind: "client-refused", count: 3, tls: { problem: "other", reason: null } }]);
+  });
+
+  test("are no matter where somebody only hangs up", async () => {
+    const reset: Said = [1, caught, "java.io.IOException: Connection reset by peer"];
+    expect((await diagnosed({ "zk2.log": thrice(unsuccessful, reset) })).findings).toEqual([]);
+  });
+});

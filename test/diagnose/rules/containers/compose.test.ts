@@ -1,0 +1,326 @@
+/** Host names in a docker-compose file. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { logOf } from "../../support/log-builder.ts";
+
+const compose = (hosts: readonly string[], more = "") =>
+  `services:\n${[1, 2, 3]
+    .map(
+      (id) =>
+        `  zoo${id}:\n    image: zookeeper:3.8\n${more}    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: ${hosts.map((host, at) => `server.${at + 1}=${host}:${2888 + at}:${3888 + at};2181`).join(" ")}\n`,
+    )
+    .join("")}`;
+
+async function found(text: string) {
+  const { out } = await run(["diagnose", "docker-compose.yml", "--json"], { files: { "docker-compose.yml": text } });
+  const { findings } = JSON.parse(out) as { findings: { kind: string; ids: number[]; self: boolean }[] };
+  return findings.map(({ kind, ids, self }) => `${kind} ${ids}${self ? " itself" : ""}`);
+}
+
+test("those of services, and of another network, are right", async () => {
+  expect(await found(compose(["zoo1", "zoo2", "zoo3"]))).toEqual([]);
+  expect(await found(compose(["zk1.example.net", "10.0.0.2", "zoo3"]))).toEqual([]);
+});
+
+test("one that no container has, unless a service adds it", async () => {
+  const hosts = ["zoo1", "zookeeper2", "zoo3"];
+  expect(await found(compose(hosts))).toEqual(["no-such-host 2"]);
+  expect(await found(compose(hosts, '    extra_hosts: ["zookeeper2:10.0.0.2"]\n'))).toEqual([]);
+});
+
+test("names of servers that run on other hosts may be right", async () => {
+  const text = compose(["zoo1", "zookeeper2", "zoo3"]);
+  expect(await found(text.slice(0, text.indexOf("  zoo2:")))).not.toContain("no-such-host 2");
+});
+
+test("localhost is the container itself, but for those with the network of the host", async () => {
+  const hosts = ["localhost", "localhost", "localhost"];
+  expect(await found(compose(hosts))).toContain("no-such-host 1,2,3 itself");
+  expect(await found(compose(hosts, "    network_mode: host\n"))).not.toContain("no-such-host 1,2,3 itself");
+});
+
+test("0.0.0.0 matters where the image is one that passes it on to the others", async () => {
+  const own = (version: string) =>
+    compose(["zoo1", "zoo2", "zoo3"])
+      .replaceAll("zookeeper:3.8", `zookeeper:${version}`)
+      .replace(/(ZOO_MY_ID: (\d)\n.*server\.\2=)zoo\d/g, "$10.0.0.0");
+  const { code, out } = await run(["diagnose", "docker-compose.yml"], {
+    files: { "docker-compose.yml": own("3.5.6") },
+  });
+  expect(code).toBe(1);
+  expect(out).toContain("0.0.0.0 as their own election address");
+  const later = await run(["diagnose", "docker-compose.yml"], { files: { "docker-compose.yml": own("3.8.4") } });
+  expect(later.code).toBe(0);
+  expect(later.out).not.toContain("0.0.0.0 as its own election address");
+});
+
+test("settings that a shell fills in are taken for the usual ones", async () => {
+  expect(
+    await found(compose(["zoo1", "zoo2", "zoo3"]).replaceAll("ZOO_MY_ID", "ZOO_TICK_TIME: $TICK\n      ZOO_MY_ID")),
+  ).toEqual([]);
+  const variables = ["CLIENT_PORT", "TICK_TIME", "INIT_LIMIT", "SYNC_LIMIT"].map(
+    (name) => `ZOOKEEPER_${name}: $${name}`,
+  );
+  const servers = "ZOOKEEPER_SERVERS: zk1:2888:3888;zk2:2888:3888;zk3:2888:3888";
+  const confluents = [1, 2, 3].map((id) => {
+    const all = [`ZOOKEEPER_SERVER_ID: ${id}`, servers, ...variables].join("\n      ");
+    return `  zk${id}:\n    image: confluentinc/cp-zookeeper:7.0.1\n    environment:\n      ${all}\n`;
+  });
+  expect(await found(`services:\n${confluents.join("")}`)).toEqual([]);
+});
+
+test("several containers of one service have one id, unless the swarm numbers them", async () => {
+  const stack = (id: string, deploy: string) =>
+    `services:\n  zk:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181\n    deploy:\n      ${deploy}\n`;
+  for (const deploy of ["mode: global", "replicas: 3"])
+    expect((await found(stack("1", deploy)))[0]).toMatch(/^duplicate-sid/);
+  expect((await found(stack("1", "replicas: 1"))).join()).not.toContain("duplicate-sid");
+  const numbered = (replicas: number) =>
+    stack('"{{.Task.Slot}}"', `replicas: ${replicas}`).replace("image:", 'hostname: "zk{{.Task.Slot}}"\n    image:');
+  expect(await found(numbered(3))).toEqual([]);
+  expect((await found(numbered(4))).join()).toMatch(/^not-in-list/);
+  // The id that a shell fills in is any of them; the list is judged all the same.
+  expect((await found(stack("$ID", "replicas: 1").replace("server.3", "server.2")))[0]).toMatch(/^id-twice/);
+});
+
+test("Kubernetes manifests that give each server its id", async () => {
+  const deployment = (name: string, id: string, more = "") =>
+    `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n    spec:\n      containers:\n        - name: zk\n          image: zookeeper:3.8\n${more}          env:\n            - name: ZOO_MY_ID\n              value: "${id}"\n            - name: ZOO_SERVERS\n              value: server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181\n`;
+  const kinds = async (text: string) => {
+    const { out, code } = await run(["diagnose", "zk.yaml", "--json"], { files: { "zk.yaml": text } });
+    const findings =
+      out === "" ? [] : (JSON.parse(out) as { findings: { kind: string; evidence: { line: number }[] }[] }).findings;
+    return [code, ...findings.map(({ kind, evidence }) => `${kind} ${evidence.map(({ line }) => line)}`)];
+  };
+  expect(await kinds(`${deployment("a", "1")}---\n${deployment("b", "1")}`)).toEqual([1, "duplicate-sid 12,28"]);
+  expect(await kinds(`${deployment("a", "1")}---\n${deployment("b", "2")}`)).toEqual([0]);
+  // A script of its own may set another.
+  expect(await kinds(deployment("a", "1", "          command: [start.sh]\n"))).toEqual([2]);
+});
+
+test("Confluent's image wants semicolons between addresses, and has limits of its own for an ensemble", async () => {
+  const stack = (servers: string, more = "") =>
+    `services:\n${[1, 2, 3]
+      .map(
+        (id) =>
+          `  zk${id}:\n    image: confluentinc/cp-zookeeper:7.3.0\n    environment:\n      ZOOKEEPER_SERVER_ID: ${id}\n      ZOOKEEPER_CLIENT_PORT: 2181\n      ZOOKEEPER_SERVERS: ${servers}\n${more}`,
+      )
+      .join("")}`;
+  const limits = "      ZOOKEEPER_INIT_LIMIT: 5\n      ZOOKEEPER_SYNC_LIMIT: 2\n";
+  const kinds = async (text: string) => [...new Set((await found(text)).map((one) => one.split(" ")[0]))];
+  expect(await kinds(stack("zk1:2888:3888;zk2:2888:3888;zk3:2888:3888", limits))).toEqual([]);
+  expect(await kinds(stack("zk1:2888:3888;zk2:2888:3888;zk3:2888:3888"))).toEqual([]);
+  expect(await kinds(stack("zk1:2888:3888,zk2:2888:3888,zk3:2888:3888", limits))).toEqual(["bad-server-line"]);
+});
+
+test("variables that are for another image", async () => {
+  const stack = (image: string, id: string) =>
+    `services:\n${[1, 2, 3]
+      .map(
+        (sid) =>
+          `  zk${sid}:\n    image: ${image}\n    environment:\n      - ${id}=${sid}\n      - ZOO_SERVERS=zk1:2888:3888,zk2:2888:3888,zk3:2888:3888\n`,
+      )
+      .join("")}`;
+  const kinds = async (text: string) => [...new Set((await found(text)).map((one) => one.split(" ")[0]))];
+  expect(await kinds(stack("bitnami/zookeeper:3.8", "ZOO_MY_ID"))).toEqual(["ignored-variable", "duplicate-sid"]);
+  expect(await kinds(stack("bitnami/zookeeper:3.8", "ZOO_SERVER_ID"))).toEqual([]);
+  // Who made this one, nobody knows.
+  expect(await kinds(stack("registry.example/bitnami-like:1", "ZOO_MY_ID"))).toEqual([]);
+});
+
+describe("an environment that is pasted alone", () => {
+  const list = [1, 2, 3].map((id) => `server.${id}=zoo${id}:2888:3888;2181`).join(" ");
+  const kinds = async (text: string) => {
+    const { out, code } = await run(["diagnose", "-", "--json"], { stdin: text });
+    const { findings } = JSON.parse(out) as { findings: { kind: string }[] };
+    return [code, ...findings.map(({ kind }) => kind)];
+  };
+
+  test.each([
+    ["the list of servers alone", `ZOO_SERVERS=${list}\n`, [0]],
+    ["in quotes, for a shell", `export ZOO_SERVERS="${list}"\n`, [0]],
+    ["one id twice", `ZOO_MY_ID=1\nZOO_SERVERS=${list}\n\nZOO_MY_ID=1\nZOO_SERVERS=${list}\n`, [1, "duplicate-sid"]],
+    [
+      "of docker inspect",
+      `"Env": [\n  "ZOO_MY_ID=5",\n  "ZOO_SERVERS=${list}",\n  "PATH=/bin"\n]\n`,
+      [1, "not-in-list"],
+    ],
+    ["of Bitnami's image", "ZOO_SERVER_ID=2\nZOO_SERVERS=a:2888:3888::1,b:2888:3888::2,c:2888:3888::3\n", [0]],
+  ])("%s", async (_, text, expected) => {
+    expect(await kinds(text)).toEqual(expected);
+  });
+});
+
+test("so it is with docker run, and 0.0.0.0 for the others", async () => {
+  const runs = (host: string, more = "") =>
+    [1, 2, 3]
+      .map(
+        (id) =>
+          `docker run -d --name zk${id} ${more}-e ZOO_MY_ID=${id} -e "ZOO_SERVERS=server.1=${host}:2888:3888;2181 server.2=${host}:2889:3889;2182 server.3=${host}:2890:3890;2183" zookeeper:3.8\n`,
+      )
+      .join("");
+  expect(await found(runs("localhost"))).toEqual(["no-such-host 1,2,3 itself"]);
+  expect(await found(runs("0.0.0.0"))).toContain("no-such-host 1,2,3 itself");
+  expect((await found(runs("localhost", "--net=host "))).join()).not.toContain("itself");
+});
+
+test("containers on several hosts need their ports published", async () => {
+  const runs = (more: string, host = "192.168.3.1") =>
+    [1, 2, 3]
+      .map((id) => {
+        const lines = [1, 2, 3].map((one) => `server.${one}=${one === id ? "0.0.0.0" : host + one}:2888:3888;2181`);
+        return `docker run -d --name zk${id} -p 2181:2181 ${more}-e ZOO_MY_ID=${id} -e "ZOO_SERVERS=${lines.join(" ")}" zookeeper:3.8\n`;
+      })
+      .join("");
+  expect(await found(runs(""))).toContain("unpublished undefined");
+  for (const open of ["-p 2888:2888 -p 3888:3888 ", "-p 2888-3888:2888-3888 ", "--network host ", "-P "])
+    expect((await found(runs(open))).join()).not.toContain("unpublished");
+  expect((await found(runs("", "172.18.0.1"))).join()).not.toContain("unpublished");
+});
+
+describe("containers without a list of servers", () => {
+  const stack = (image: string, more = "", client = "") =>
+    `services:\n${[1, 2, 3].map((id) => `  zk${id}:\n    image: ${image}\n    ports: ["${2180 + id}:2181"]\n${more}`).join("")}${client}`;
+  const client = (address: string) =>
+    `  kafka:\n    image: kafka\n    environment:\n      KAFKA_ZOOKEEPER_CONNECT: ${address}\n`;
+
+  test.each([
+    "zookeeper:3.8",
+    "wurstmeister/zookeeper",
+    "bitnami/zookeeper:3.9",
+  ])("%s: each runs alone", async (image) => {
+    expect(await found(stack(image))).toEqual(["no-server-list undefined"]);
+  });
+
+  test("those that take it from elsewhere may have one", async () => {
+    expect(await found(stack("zookeeper:3.8", "    env_file: zk.env\n"))).toEqual([]);
+    expect(await found(stack("zookeeper:3.8", '    volumes: ["./zoo.cfg:/conf/zoo.cfg"]\n'))).toEqual([]);
+  });
+
+  test("two of two systems are meant to be alone, unless a client calls both", async () => {
+    const two = (more: string) => `${stack("zookeeper:3.8").replace(/ {2}zk3:.*$/s, "")}${more}`;
+    expect(await found(two(""))).toEqual([]);
+    expect(await found(two(client("zk1:2181,zk2:2181/kafka")))).toEqual(["no-server-list undefined"]);
+  });
+
+  test("a client in a container cannot use ports of the host", async () => {
+    const one = (address: string) =>
+      `services:\n  zk:\n    image: zookeeper:3.8\n    ports: ["32181:2181"]\n${client(address)}`;
+    expect(await found(one("zk:32181"))).toEqual(["host-port undefined"]);
+    expect(await found(one("zk:2181"))).toEqual([]);
+  });
+});
+
+describe("the cure names what the image reads", () => {
+  const said = async (text: string) => (await run(["diagnose", "a"], { files: { a: text } })).out.replace(/\s+/g, " ");
+
+  test("Bitnami's numbers the list", async () => {
+    const servers = [1, 4, 7].map((id) => `zk${id}:2888:3888`).join();
+    const text = `services:\n${[1, 4, 7]
+      .map(
+        (id) =>
+          `  zk${id}:\n    image: bitnami/zookeeper:3\n    environment:\n      - ZOO_SERVER_ID=${id}\n      - ZOO_SERVERS=${servers}\n`,
+      )
+      .join("")}`;
+    const out = await said(text);
+    expect(out).toContain("S4 and S7 do not find their own ids");
+    expect(out).toContain("HOST:2888:3888::4");
+  });
+
+  test("a host on which no id is set has that of another", async () => {
+    const list = [0, 1, 2].map((id) => `server.${id}=10.4.0.${id + 5}:2888:3888`).join("\n");
+    const log =
+      "2018-10-30 12:43:06,813 [myid:1] - ERROR [ListenerThread:QuorumCnxManager$Listener@763] - Exception while listening\njava.net.BindException: Cannot assign requested address (Bind failed)\n";
+    const out = await said(
+      `docker run --network=host -v /etc/zoo.cfg:/conf/zoo.cfg zookeeper\n\ntickTime=2000\ndataDir=/data\nclientPort=2181\ninitLimit=5\nsyncLimit=2\n${list}\n\n${log}`,
+    );
+    expect(out).toContain("-e ZOO_MY_ID=N");
+    expect(out).not.toContain("quorumListenOnAllIPs");
+  });
+});
+
+test("containers of one file that are to listen on the address of their host", async () => {
+  const service = (id: number) =>
+    `  zk${id}:\n    image: bitnami/zookeeper:3.8\n    environment:\n      - ZOO_SERVER_ID=${id}\n      - ZOO_SERVERS=\${HOST}:20001:30001,\${HOST}:20002:30002\n`;
+  const log = logOf(1, [
+    0,
+    "Exception while listening to address /192.0.2.7:30001",
+    "java.net.BindException: Cannot assign requested address (Bind failed)",
+  ]);
+  const files = { "a.log": log, "docker-compose.yml": `services:\n${service(1)}${service(2)}` };
+  const { out, err } = await run(["diagnose", ...Object.keys(files)], { files });
+  expect(err).not.toContain("docker-compose.yml");
+  expect(out.replace(/\s+/g, " ")).toContain("zk1:2888:3888::1,zk2:2888:3888::2");
+});
+
+test("a zoo.cfg with another data folder than that of the image", async () => {
+  const missing = (path: string) =>
+    logOf(1, [
+      0,
+      "Invalid config, exiting abnormally",
+      "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing /conf/zoo.cfg",
+      `Caused by: java.lang.IllegalArgumentException: ${path}/myid file is missing`,
+    ]);
+  const start = "$ docker run -d -e ZOO_MY_ID=1 -v /etc/zoo.cfg:/conf/zoo.cfg zookeeper:3.8\n";
+  const cure = async (path: string) => (await run(["diagnose", "a"], { files: { a: start + missing(path) } })).out;
+  expect(await cure("/srv/zk")).toContain("from ZOO_MY_ID");
+  expect(await cure("/data")).not.toContain("from ZOO_MY_ID");
+});
+
+test("who looks into a container starts no second server", async () => {
+  const start = "$ docker run --rm -e ZOO_MY_ID=1 -v /etc/zoo.cfg:/conf/zoo.cfg zookeeper:3.8";
+  const text = `${start}\nInvalid config, exiting abnormally\n${start} bash\nbash-4.3# cat /data/myid\n1\n`;
+  const { out } = await run(["diagnose", "a"], { files: { a: text } });
+  expect(out).not.toContain("given twice");
+  const other = `${text}$ docker run --rm -e ZOO_MY_ID=1 -v /etc/two.cfg:/conf/zoo.cfg zookeeper:3.8\n`;
+  expect((await run(["diagnose", "a"], { files: { a: other } })).out).toContain("given twice");
+});
+
+describe("several containers of one description", () => {
+  const deployed = (replicas: number, variables: string, kind = "Deployment") => `apiVersion: apps/v1
+kind: ${kind}
+metadata: { name: coord }
+spec:
+  replicas: ${replicas}
+  template:
+    spec:
+      containers:
+        - name: main
+          image: zookeeper:3.8
+          env: [${variables}]
+`;
+  const id = "{ name: ZOO_MY_ID, value: '1' }";
+
+  test("have no list, and each runs alone", async () => {
+    expect(await found(deployed(2, id))).toEqual(["no-server-list undefined"]);
+    expect(await found(deployed(3, "", "StatefulSet"))).toEqual(["no-server-list undefined"]);
+    expect(await found(deployed(1, id))).toEqual([]);
+    const scaled = "services:\n  coord:\n    image: bitnami/zookeeper:3.9\n    deploy: { replicas: 3 }\n";
+    expect(await found(scaled)).toEqual(["no-server-list undefined"]);
+    expect(await found(scaled.replace("3 }", "1 }"))).toEqual([]);
+  });
+});
+
+test.each([
+  ["zookeeper:3.9", "ZOO_MY_ID", "ZOO_INIT_LIMIT"],
+  ["bitnami/zookeeper:3.8", "ZOO_SERVER_ID", "ZOO_INIT_LIMIT"],
+  ["confluentinc/cp-zookeeper:7.5.0", "ZOOKEEPER_SERVER_ID", "ZOOKEEPER_INIT_LIMIT"],
+])("what to write where %s makes zoo.cfg", async (image, id, limit) => {
+  const list =
+    id === "ZOO_MY_ID" ? "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181" : "";
+  const addresses = ["a", "b", "c"].map((host) => `${host}:2888:3888`).join(id === "ZOO_SERVER_ID" ? "," : ";");
+  const variable = id.startsWith("ZOOKEEPER") ? "ZOOKEEPER_SERVERS" : "ZOO_SERVERS";
+  const services = ["a", "b", "c"].map(
+    (host, at) =>
+      `  ${host}:\n    image: ${image}\n    environment:\n      ${id}: ${at + 1}\n      ${variable}: ${list || addresses}\n      ${limit}: 20000\n`,
+  );
+  const text = `services:\n${services.join("")}`;
+  const { out } = await run(["diagnose", "compose.yml"], { files: { "compose.yml": text } });
+  expect(out).toContain(`compose.yml:7  ${limit}: 20000`);
+  expect(out).toContain(`Set ${limit}=10`);
+  // Beside a zoo.cfg that is mounted it is that which counts.
+  const files = {
+    "compose.yml": text.replaceAll("    environment", "    volumes: [./zoo.cfg:/conf/zoo.cfg]\n    environment"),
+  };
+  expect((await run(["diagnose", "compose.yml"], { files })).out).toContain("Set initLimit=10");
+});

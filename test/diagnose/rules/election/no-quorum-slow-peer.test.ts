@@ -1,0 +1,54 @@
+/** A server that does not answer holds up the votes of the others, up to 3.5.7. */
+import { expect, test } from "vitest";
+import { cfg, heard, logOf, type Said, timedOut } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const three = { "zoo.cfg": cfg([1, 2, 3]) };
+const old = (seconds: number, from: number, state = "LOOKING"): Said => [
+  seconds,
+  `Notification: 1 (message format version), 3 (n.leader), 0x0 (n.zxid), 0x2 (n.round), ${state} (n.state), ${from} (n.sid), 0x1 (n.peerEpoch) LOOKING (my state)`,
+];
+const refused: Said = [6.2, "Exception when following the leader", "java.net.ConnectException: Connection refused"];
+const follower = logOf(
+  1,
+  [0, "LOOKING"],
+  old(0.1, 3),
+  timedOut(5, 2),
+  [5.2, "FOLLOWING"],
+  refused,
+  [6.3, "LOOKING"],
+  old(6.4, 3),
+  timedOut(11, 2),
+  timedOut(16, 2),
+  old(19, 3, "LEADING"),
+);
+const leader = logOf(3, [0, "LOOKING"], old(5, 1), timedOut(5.1, 2), [8, "LEADING"], timedOut(10, 2), timedOut(19, 2));
+
+test.each([
+  ["both", { "zk1.log": follower, "zk3.log": leader }],
+  ["who follows too early", { "zk1.log": follower }],
+  ["who leads nobody", { "zk3.log": leader }],
+])("by the logs of %s", async (_, logs) => {
+  const { findings } = await diagnosed({ ...three, ...logs });
+  expect(findings).toMatchObject([
+    { kind: "no-quorum", looking: [1, 3], missing: [{ sid: 2, why: "timeout" }], support: { have: 2, need: 2 } },
+  ]);
+});
+
+test("who gives up for want of followers, and begins anew, is held up all the same", async () => {
+  const again = logOf(
+    3,
+    [24, "Unexpected exception", "java.lang.InterruptedException: Timeout while waiting for epoch from quorum"],
+    [24.1, "LOOKING"],
+    old(24.2, 1),
+    timedOut(29, 2),
+  );
+  const { findings } = await diagnosed({ ...three, "zk1.log": follower, "zk3.log": leader + again });
+  expect(findings).toMatchObject([{ kind: "no-quorum", support: { have: 2, need: 2 } }]);
+});
+
+test("later versions do not wait", async () => {
+  const log = logOf(1, [0, "LOOKING"], heard(0.1, 3), timedOut(5, 2), timedOut(10, 2), heard(12, 3, "LEADING"));
+  const { findings } = await diagnosed({ ...three, "zk1.log": log });
+  expect(findings.filter(({ kind }) => kind === "no-quorum")).toEqual([]);
+});

@@ -1,0 +1,145 @@
+/** Errors after which a server goes on: each is told with its cure, and not where something says more. */
+import { expect, test } from "vitest";
+import { findingsOf, logOf, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const kinds = async (...said: readonly Said[]) =>
+  (await diagnosed({ "zk1.log": logOf(1, ...said) })).findings.map((one) =>
+    one.kind === "mishap" ? `${one.severity} ${one.what} ${one.about}`.trim() : one.kind,
+  );
+
+test.each([
+  [[0, "Error writing next dynamic config file to disk: "], "members-unwritten"],
+  [[0, "Error writing next dynamic config file to disk", "java.io.IOException: Read-only"], "members-unwritten"],
+  [[0, "setLastSeenQuorumVerifier called with stale config 4. Current version: 7"], "members-stale"],
+  [[0, "Failed to write new file /data/version-2/currentEpoch"], "epoch-unwritten /data/version-2/currentEpoch"],
+  [[0, "problem reading snap file /d/snapshot.1", "java.io.EOFException"], "snapshot-damaged /d/snapshot.1"],
+  [[0, "Unable to read txnlog from disk", "java.io.EOFException"], "log-damaged"],
+  [[0, "Enough followers present. Perhaps the initTicks need to be increased."], "init-short"],
+  [[0, "too many concurrent snapshots: org.a.SnapshotThrottleException: 11; maximum is 10"], "syncs-limited"],
+  [[0, "Error occurred while purging.", "java.io.IOException: Permission denied"], "unpurged"],
+  [[0, "User 'peer' not found in list of DIGEST-MD5 authenticateable users."], "user-unknown peer"],
+  [[0, "cnxn.saslServer is null: cnxn object did not initialize its saslServer properly."], "no-login"],
+  [[0, "Error from callback", "java.lang.RuntimeException: org.a.SSLContextException: No"], "keys-unread"],
+  [[0, "Failed to create trust manager", "org.a.TrustManagerException: No such file"], "keys-unread"],
+  [[0, "Watch key no longer valid, maybe the directory is inaccessible?"], "keys-unwatched"],
+  [[0, "Could not refresh TGT for principal: zookeeper/zk1@EXAMPLE.ORG."], "login-ended"],
+  [[0, "Could not renew TGT due to problem running shell command: 'kinit -R'. Exiting refresh thread."], "login-ended"],
+  [[0, "Error in runLoop()", "java.nio.file.ClosedWatchServiceException"], "keys-unwatched"],
+  [[0, "Unable to delete tmp file /d/version-2/currentEpoch.tmp"], "epoch-unwritten /d/version-2/currentEpoch"],
+  [
+    [0, "Problems loading org.example.Tickets", "java.lang.ClassNotFoundException"],
+    "auth-unloaded org.example.Tickets",
+  ],
+  [[0, "Unexpected ensemble name: ensemble name: blue client ip: 10.1.1.1"], "ensemble-strange blue"],
+  [[0, "Unable to truncate /d/version-2/log.300000001"], "log-uncut /d/version-2/log.300000001"],
+  [
+    [0, "Highest txn zxid 0x3 is not covering the snapshot digest zxid 0x9, which might lead to inconsistent state"],
+    "log-short",
+  ],
+  [[0, "Committing 300000004 without seeing txn"], "proposal-missed"],
+  [[0, "Committing 0x300000004, but next proposal is 0x300000003"], "proposal-missed"],
+  [[0, "Got zxid 0x30000000b expected 0x300000009"], "proposal-missed"],
+  [[0, "Message:Quota exceeded: /a [current bytes=9, hardByteLimit=8] Value:null"], "quota-exceeded /a"],
+  [
+    [0, "Skipping the processing of a partial / malformed response message sent by sid=3 (message length: 9)"],
+    "vote-unread 3",
+  ],
+  [
+    [0, "nextRefresh:Sun Nov 22 10:00:00 UTC 2026 is in the past: exiting refresh thread. Check clock sync between …"],
+    "login-ended",
+  ],
+] as const)("%s", async (said, expected) => {
+  expect(await kinds(said)).toEqual([`warning ${expected}`]);
+});
+
+test("a damaged file that the server could do without is a note, and one without which it does not start no finding of its own", async () => {
+  const partial: Said = [0, "Last transaction was partial."];
+  const serves: Said[] = [
+    [1, "Starting quorum peer, myid=1"],
+    [1, "FOLLOWING"],
+    [2, "Peer state changed: following - broadcast"],
+  ];
+  expect(await kinds(partial, ...serves)).toEqual(["note log-damaged"]);
+  const log = logOf(1, partial, [0.1, "Unable to load database on disk"]);
+  const { findings } = await diagnosed({ "zk1.log": log });
+  expect(findings).toMatchObject([{ kind: "database", problem: "cut-short" }]);
+});
+
+test("what happens to everybody now and then is a note until it is often", async () => {
+  const unknown = "No authentication provider for scheme: jwt has ip digest ";
+  for (const [text, what] of [
+    [unknown, "auth-refused jwt"],
+    ["Too busy to snap, skipping", "snapshots-skipped"],
+  ] as const) {
+    expect(await kinds([0, text])).toEqual([`note ${what}`]);
+    expect(await kinds([0, text], [5, text], [9, text])).toEqual([`warning ${what}`]);
+  }
+  // The class that was not found is why.
+  const unloaded: Said = [0, "Problems loading org.example.Tickets"];
+  expect(await kinds(unloaded, [1, unknown], [2, unknown], [3, unknown])).toEqual([
+    "warning auth-unloaded org.example.Tickets",
+  ]);
+  expect(await kinds([0, "Quota exceeded: /a bytes=9 limit=8"])).toEqual(["note quota-exceeded /a"]);
+});
+
+test("the first proposal of a learner, and one that comes again, are no gap", async () => {
+  for (const text of [
+    "Got zxid 0x30000000b expected 0x1",
+    "Got zxid 0x300000001 expected 0x200000009",
+    "Got zxid 0x300000002 expected 0x300000009",
+  ])
+    expect(await kinds([0, text])).toEqual([]);
+});
+
+test("clients that misread what 3.9.0 to 3.9.2 answer them", async () => {
+  const release = (text: string): Said => [
+    0,
+    `Server environment:zookeeper.version=${text}-1234567, built on 2023-10-05 10:34 UTC`,
+  ];
+  const from = (seconds: number, port = 40000 + seconds): Said => [
+    seconds,
+    `Connection request from old client /10.4.4.4:${port}; will be dropped if server is in r-o mode`,
+  ];
+  const often = [1, 2, 3, 4, 5].map((at) => from(at));
+  expect(await kinds(release("3.9.1"), ...often)).toEqual(["warning answer-misread 10.4.4.4"]);
+  expect(await kinds(release("3.9.1"), ...[1, 99, 200, 300, 400].map((at) => from(at)))).toEqual([
+    "note answer-misread 10.4.4.4",
+  ]);
+  expect(await kinds(release("3.9.3"), ...often)).toEqual([]);
+  expect(await kinds(release("3.8.4"), ...often)).toEqual([]);
+});
+
+test("without a key of its own no server speaks TLS", async () => {
+  const missing: Said = [0, "zookeeper.ssl.quorum.keyStore.location not specified"];
+  const fails: Said = [
+    1,
+    "Cannot open secure channel to 2 at election address zk2/10.0.0.2:3888",
+    "javax.net.ssl.SSLHandshakeException: Received fatal alert: handshake_failure",
+  ];
+  expect(await kinds(missing, fails)).toEqual(["key-store"]);
+  // A client needs none, and Java has a trust store.
+  expect(
+    await kinds(
+      [0, "zookeeper.ssl.keyStore.location not specified"],
+      [0, "zookeeper.ssl.quorum.trustStore.location not specified"],
+    ),
+  ).toEqual([]);
+});
+
+test("a server that is too old for the connections of others", async () => {
+  const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, "Invalid server id: -65536"]) });
+  expect(findings).toMatchObject([{ kind: "bad-greeting", speaks: "much-newer" }]);
+});
+
+const windows = (text: string) => text.replace(/\n/g, "\r\n");
+const plain = "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n";
+
+test("line ends of Windows in a zoo.cfg, also as cat -A shows them", async () => {
+  expect(await findingsOf({ "zoo.cfg": windows(plain) })).toEqual(["warning line-ends [] zoo.cfg:1"]);
+  expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "^M$\n") })).toEqual(["warning line-ends [] zoo.cfg:1"]);
+  expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "$\n") })).toEqual([]);
+  expect(await findingsOf({ "zookeeper.properties": windows(plain) })).toEqual([]);
+  // There it has them by right.
+  expect(await findingsOf({ "zoo.cfg": windows(plain).replace("/data", "D:/zk") })).toEqual([]);
+});

@@ -1,0 +1,74 @@
+/** Logs of several servers that were not written at the same time. */
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { heard, logOf, type Said } from "../../support/log-builder.ts";
+
+const hour = 3600;
+
+/** An election that S2 wins, as both tell it. */
+const election = (sid: number, from: number): Said[] => [
+  [from, `New election. My id = ${sid}, proposed zxid=0x0`],
+  heard(from + 0.1, sid),
+  heard(from + 0.11, 3 - sid),
+  ...(sid === 1 ? [heard(from + 0.12, 1, "LOOKING", 2)] : []),
+  [from + 0.4, sid === 1 ? "FOLLOWING" : "LEADING"],
+  [
+    from + 0.5,
+    sid === 1
+      ? "Peer state changed: following - broadcast"
+      : "Have quorum of supporters, sids: [[1, 2],[1, 2]]; starting up and setting last processed zxid: 0x100000000",
+  ],
+  [from + 60, "Peer state changed: x"],
+];
+
+async function diagnosis(first: string, second: string) {
+  const files = { "zk1.log": first, "zk2.log": second };
+  const { code, out, err } = await run(["diagnose", "zk1.log", "zk2.log", "--json"], { files });
+  const { findings, verdict } = JSON.parse(out) as { findings: { kind: string }[]; verdict: object };
+  return { code, kinds: findings.map(({ kind }) => kind), verdict, err };
+}
+
+test("say nothing of each other", async () => {
+  const nextDay = logOf(2, ...election(2, 0))
+    .replaceAll("2026-11-22", "2026-11-23")
+    .replaceAll("n.round:0x1", "n.round:0x5");
+  expect(await diagnosis(logOf(1, ...election(1, 0)), nextDay)).toEqual({
+    code: 4,
+    kinds: ["other-times"],
+    verdict: { kind: "undecided", doubt: { why: "times" } },
+    err: "",
+  });
+});
+
+test("the same votes, hours or years apart, are those of clocks that differ", async () => {
+  const one = logOf(1, ...election(1, 0));
+  const zone = await diagnosis(one, logOf(2, ...election(2, 8 * hour)));
+  expect(zone).toMatchObject({ code: 0, kinds: [] });
+  expect(zone.err).toContain("S2 writes times 8 h later than S1: another time zone, not a wrong clock");
+  const half = await diagnosis(one, logOf(2, ...election(2, 5.5 * hour)));
+  expect(half.err).toContain("5 h 30 min later");
+  const wrong = await diagnosis(one, logOf(2, ...election(2, 8 * hour + 100)));
+  expect(wrong.err).toMatch(/the clock of S2 is \d+ ms ahead/);
+  const unset = await diagnosis(one, logOf(2, ...election(2, 0)).replaceAll("2026-11-22", "1970-01-01"));
+  expect(unset).toMatchObject({ code: 0, kinds: [] });
+});
+
+test("a log that goes on in another file has the time of both", async () => {
+  const files = {
+    "zk1.log.1": logOf(1, ...election(1, 0)),
+    "zk1.log": logOf(1, ...election(1, 5 * hour)),
+    "zk2.log": logOf(2, ...election(2, 0), ...election(2, 5 * hour)),
+  };
+  const { out } = await run(["diagnose", ...Object.keys(files)], { files });
+  expect(out).not.toContain("no time in common");
+});
+
+test("without dates, a log that begins after midnight is not a day behind", async () => {
+  const atNight = (sid: number) =>
+    logOf(sid, ...election(sid, 0)).replaceAll(
+      /^2026-11-22 10(:\d\d:\d\d),(\d+) .*?\] - (?!WARN)/gm,
+      `00$1.$2 [QuorumPeer[myid=${sid}]] INFO  o.a.z.s.q.QuorumPeer - `,
+    );
+  const evening = "23:59:59.000 [QuorumPeer[myid=1]] INFO  o.a.z.s.q.QuorumPeer - LOOKING\n";
+  expect(await diagnosis(evening + atNight(1), atNight(2))).toMatchObject({ code: 0, err: "" });
+});

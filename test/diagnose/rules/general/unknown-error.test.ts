@@ -1,0 +1,166 @@
+/** Errors that no rule knows are told where nothing else is, so that nobody is calmed by mistake. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+
+const line = (at: number, level: string, text: string) =>
+  `2026-11-22 10:00:0${at},000 [myid:1] - ${level.padEnd(5)} [QuorumPeer[myid=1]:Some@1] - ${text}`;
+
+async function told(...lines: readonly string[]): Promise<[number, string[]]> {
+  const { code, out } = await run(["diagnose", "zk1.log", "--json"], { files: { "zk1.log": `${lines.join("\n")}\n` } });
+  const { findings } = JSON.parse(out) as {
+    findings: { kind: string; reason: string; evidence: { line: number }[] }[];
+  };
+  return [code, findings.map(({ kind, reason, evidence }) => `${kind} ${reason} :${evidence[0]?.line}`)];
+}
+
+const error = [line(2, "ERROR", "Nobody foresaw this"), "java.lang.IllegalStateException: it broke"];
+
+test("while a server looks for a leader, and where its log has nothing that is known", async () => {
+  expect(await told(line(1, "INFO", "LOOKING"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
+  expect(await told(line(1, "INFO", "Something"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
+});
+
+test("of several errors that come of each other the first", async () => {
+  const next = line(2, "ERROR", "That came of it");
+  expect(await told(line(1, "INFO", "LOOKING"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
+  expect(await told(line(1, "INFO", "Something"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
+  // One that was long before has nothing to do with it.
+  const later = line(9, "ERROR", "That is another one");
+  expect((await told(line(1, "INFO", "LOOKING"), ...error, later))[1]).toEqual(["unknown-error null :4"]);
+});
+
+test("but not of single clients, nor before a server came to serve", async () => {
+  const ofClient = line(2, "ERROR", "Unsuccessful handshake with session 0x0");
+  expect(await told(line(1, "INFO", "LOOKING"), ofClient)).toEqual([4, []]);
+  const follows = [line(3, "INFO", "FOLLOWING"), line(4, "INFO", "Getting a diff from the leader 0x100000001")];
+  expect((await told(line(1, "INFO", "LOOKING"), ...error, ...follows))[1]).toEqual([]);
+});
+
+describe("of an ensemble that serves", () => {
+  const follows = (sid: number, ...more: readonly string[]) =>
+    [
+      `[myid:${sid}] - INFO  [Q:Some@1] - FOLLOWING`,
+      `[myid:${sid}] - INFO  [Q:Some@1] - Peer state changed: following - broadcast`,
+    ]
+      .map((text) => `2026-11-22 10:00:02,000 ${text}`)
+      .concat(more)
+      .join("\n");
+  const leads = [
+    "2026-11-22 10:00:01,000 [myid:3] - INFO  [Q:Some@1] - LEADING",
+    "2026-11-22 10:00:02,000 [myid:3] - INFO  [Q:Some@1] - Have quorum of supporters, sids: [[1, 3]]; starting up and setting last processed zxid: 0x100000000",
+    "2026-11-22 10:00:02,100 [myid:3] - INFO  [Q:Some@1] - Peer state changed: leading - broadcast",
+  ].join("\n");
+  const found = async (...more: readonly string[]) => {
+    const files = { "zk1.log": `${follows(1, ...more)}\n`, "zk2.log": `${follows(2)}\n`, "zk3.log": `${leads}\n` };
+    const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+    const { findings } = JSON.parse(out) as { findings: { severity: string; kind: string; reason?: string }[] };
+    return [code, ...findings.map(({ severity, kind, reason }) => `${severity} ${kind} ${reason}`)];
+  };
+  const said = (text: string) => line(9, "ERROR", text);
+
+  test("what lasts until the next start is told also where much was written since", async () => {
+    const since = Array.from({ length: 600 }, () => line(9, "INFO", "Processing ruok command from /10.0.0.9:50000"));
+    const broken = [said("Cannot boot MetricsProvider org.example.Meter"), "java.lang.ClassNotFoundException: Meter"];
+    expect(await found(...broken, ...since)).toEqual([1, "warning unknown-error Meter"]);
+    expect(await found(...since, ...broken)).toEqual([1, "warning unknown-error Meter"]);
+  });
+
+  test("an error is told all the same, with what caused it in the end", async () => {
+    const deep = [
+      "java.lang.RuntimeException: outer",
+      "Caused by: java.io.IOException: keystore password was incorrect",
+    ];
+    expect(await found()).toEqual([0]);
+    expect(await found(said("Nobody foresaw this"), ...deep)).toEqual([
+      1,
+      "warning unknown-error keystore password was incorrect",
+    ]);
+    expect(await found(said("Error from callback"), ...deep)).toEqual([
+      1,
+      "warning mishap keystore password was incorrect",
+    ]);
+    expect(await found(said("Error reconfiguring client port to /0.0.0.0:2182"))).toEqual([
+      1,
+      "warning unknown-error null",
+    ]);
+  });
+
+  test("but for what servers say of connections that end, and of themselves when nothing is wrong", async () => {
+    for (const text of [
+      "Unhandled scenario for peer sid: 2 fall back to use snapshot",
+      "Failed connect to zk3/10.0.0.3:2888",
+      "Exception while sending packets in LearnerHandler",
+      "Unexpected exception during unregister of [InMemoryDataTree]. It should be reviewed and fixed.",
+    ])
+      expect(await found(said(text), "java.io.IOException: it broke"), text).toEqual([0]);
+  });
+
+  test("what a client asked for is its own trouble, and an AdminServer nobody's", async () => {
+    expect(await found(said("Failed to process sessionid:0x1 type:create"))).toEqual([0, "note unknown-error null"]);
+    const admin = [
+      line(2, "WARN", "Problem starting AdminServer"),
+      "org.apache.zookeeper.server.admin.AdminServer$AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands",
+      "Caused by: java.net.BindException: Address already in use",
+    ];
+    expect(await found(...admin)).toEqual([0, "note harmless undefined"]);
+  });
+
+  test("digests that differ after a snapshot was read", async () => {
+    expect(await found(line(9, "WARN", "Message:Digests are not matching. Value is Zxid. Value:4294967301"))).toEqual([
+      1,
+      "error digest undefined",
+    ]);
+  });
+});
+
+test("a change of members that is refused", async () => {
+  const off = line(2, "ERROR", "Reconfig operation requested but reconfig feature is disabled.");
+  expect((await told(line(1, "INFO", "LEADING"), off))[1]).toEqual(["reconfig-refused undefined :2"]);
+});
+
+test("a follower that comes again and again, by the log of its leader alone", async () => {
+  const comes = (minute: number) =>
+    `2026-11-22 10:${String(minute).padStart(2, "0")}:00,000 [myid:1] - INFO  [LearnerHandler-/10.0.0.2:4100:LearnerHandler@346] - Follower sid: 2 : info : org.apache.zookeeper.server.quorum.QuorumPeer$QuorumServer@4fc3a4a`;
+  const lines = [line(0, "INFO", "LEADING"), ...Array.from({ length: 8 }, (_, at) => comes(at))];
+  expect((await told(...lines))[1]).toEqual(["follower-returns undefined :2"]);
+  expect((await told(...lines.slice(0, 4)))[1]).toEqual([]);
+});
+
+test("the same, as zkCli.sh tells it", async () => {
+  const said =
+    "No quorum of new config is connected and up-to-date with the leader of last commmitted config - try invoking reconfiguration";
+  expect((await told(said))[1]).toEqual(["reconfig-refused undefined :1"]);
+});
+
+test("nor of other programs in the same log, nor of a server that is alone", async () => {
+  const kafka = "[2026-11-22 10:00:09,410] ERROR Fatal error during KafkaServer startup (kafka.server.KafkaServer)";
+  expect((await told(line(1, "INFO", "LOOKING"), kafka))[1]).toEqual([]);
+  const alone = line(1, "WARN", "Either no config or no quorum defined in config, running in standalone mode");
+  expect((await told(alone, ...error))[1]).toEqual(["stand-alone undefined :1"]);
+});
+
+test("an observer that reaches its leader's quorum port at no try, in a few lines", async () => {
+  const lines = [
+    line(
+      1,
+      "ERROR",
+      "Unexpected exception, retries exceeded. tries=4, remaining init limit=998, connecting to zk2/10.0.0.2:2888",
+    ),
+    "java.net.ConnectException: Connection timed out",
+    line(2, "WARN", "Exception when observing the leader"),
+    "java.net.ConnectException: Connection timed out",
+  ];
+  expect((await told(...lines))[1]).toEqual(["cannot-follow Connection timed out :3"]);
+  const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": `${lines.join("\n")}\n` } });
+  expect(out).toContain("Observers have no vote");
+});
+
+test("a server that writes no log is not taken for one whose log is short", async () => {
+  const text =
+    "log4j:WARN No appenders could be found for logger (org.apache.zookeeper.server.quorum.QuorumPeerConfig).\n";
+  const { code, out } = await run(["diagnose", "zookeeper.out"], { files: { "zookeeper.out": text } });
+  expect([code, out.split("\n")[0]]).toEqual([
+    4,
+    "Not decided: The server writes no log: it finds no configuration for one.",
+  ]);
+});

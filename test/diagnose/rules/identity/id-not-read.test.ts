@@ -1,0 +1,53 @@
+/** A myid file that is not the one with which its server started. */
+
+import { expect, test } from "vitest";
+import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { cfg, logOf, type Said } from "../../support/log-builder.ts";
+
+async function told(files: Record<string, string>) {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  return (JSON.parse(out) as Diagnosis).findings.filter((one) => !("explained" in one) && one.kind !== "no-quorum");
+}
+
+const start: Said = [0, "Starting quorum peer, myid=2"];
+const foreign: Said = [1, "Exception while listening", "java.net.BindException: Cannot assign requested address"];
+const looks: Said[] = [
+  [2, "LOOKING"],
+  [9, "Notification time out: 6400"],
+];
+const log = logOf(2, start, foreign, ...looks);
+const zoo = cfg([1, 2, 3]);
+
+const shell = (written: string) =>
+  `ops@zk3:~$ cat /data/myid\n3\nops@zk3:~$ ls -l /data/myid\n-rw-r--r-- 1 zk zk 2 ${written} /data/myid\n`;
+
+test.each([
+  ["changed", "2026-11-23 14:29:47.118402917 +0000"],
+  ["changed", "Nov 23 14:29"],
+  ["elsewhere", "2026-11-20 14:29:47.118402917 +0000"],
+  // `ls` leaves out the year of what is younger than half a year: that was in the year before.
+  ["elsewhere", "Dec 20 14:29", "2026-01-05"],
+])("that was %s, by its time", async (how, written, day = "2026-11-22") => {
+  const findings = await told({
+    "zk3.log": log.replaceAll("2026-11-22", day),
+    "zoo.cfg": zoo,
+    "shell.txt": shell(written),
+  });
+  expect(findings).toMatchObject([{ kind: "id-not-read", severity: "error", sids: [2], host: "zk3", file: 3, how }]);
+});
+
+test("beside the only log", async () => {
+  const changed = { kind: "id-not-read", severity: "error", file: 3, how: "changed" };
+  expect(await told({ "zookeeper.log": log, "zoo.cfg": zoo, myid: "3\n" })).toMatchObject([changed]);
+  // Where nothing else tells, it may be that of another server.
+  const findings = await told({ "zookeeper.log": logOf(2, start, ...looks), myid: "3\n" });
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "id-not-read", severity: "note", how: "unknown" }));
+});
+
+test("of a server whose log is here, or is that of several, is no news", async () => {
+  const kinds = async (files: Record<string, string>) => (await told(files)).map(({ kind }) => kind);
+  expect(await kinds({ "a.log": log, myid: "2\n" })).not.toContain("id-not-read");
+  expect(await kinds({ "a.log": log, "b.log": logOf(3, ...looks), myid: "3\n" })).not.toContain("id-not-read");
+  expect(await kinds({ "a.log": log, "b.log": logOf(1, ...looks), myid: "3\n" })).not.toContain("id-not-read");
+});

@@ -1,0 +1,69 @@
+/** Servers that have the ids of others. */
+
+import { describe, expect, test } from "vitest";
+import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { cfg, logOf, type Said } from "../../support/log-builder.ts";
+
+/** What people are told, the ids of each host where these are moved. */
+async function moved(files: Record<string, string>) {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const findings = (JSON.parse(out) as Diagnosis).findings.filter((one) => !("explained" in one));
+  return findings.map((one) =>
+    one.kind === "ids-moved" ? one.hosts.map(({ host, id, wanted }) => `${host}: ${id}, not ${wanted}`) : one.kind,
+  );
+}
+const loop = (...ids: number[]) =>
+  `$ for i in 0 1 2; do kubectl exec my-zk-$i -- sh -c 'hostname; cat /data/myid'; done\n${ids.map((id, at) => `my-zk-${at}\n${id}\n`).join("")}`;
+const foreign = logOf(2, [
+  0,
+  "Exception while listening to address my-zk-1.my-zk-hs.x.svc.cluster.local/10.2.0.9:3888",
+  "java.net.BindException: Cannot assign requested address (Bind failed)",
+]);
+
+test("by the names in server lines", async () => {
+  const config = cfg([1, 2, 3]);
+  const folders = (...ids: number[]) =>
+    Object.fromEntries(
+      ids.flatMap((id, at) => [
+        [`zk${at + 1}/myid`, `${id}\n`],
+        [`zk${at + 1}/zoo.cfg`, config],
+      ]),
+    );
+  expect(await moved(folders(2, 1, 3))).toEqual([["zk1: 2, not 1", "zk2: 1, not 2"]]);
+  expect(await moved(folders(1, 2, 3))).toEqual([]);
+  expect(await moved(folders(1, 1, 3))).toEqual(["duplicate-sid"]);
+});
+
+test("by the numbers of pods, where one cannot listen; that says why", async () => {
+  const all = ["my-zk-0: 2, not 1", "my-zk-1: 3, not 2", "my-zk-2: 1, not 3"];
+  expect(await moved({ "my-zk-0.log": foreign, "ids.txt": loop(2, 3, 1) })).toEqual([all]);
+  expect(await moved({ "my-zk-0.log": foreign, "ids.txt": loop(1, 2, 3) })).toEqual(["id-not-read"]);
+  expect(await moved({ "ids.txt": loop(2, 3, 1) })).toEqual([]);
+});
+
+describe("by the host that a server names at its start", () => {
+  const starts = (sid: number, host: string, at: number): Said[] => [
+    [at, `Starting quorum peer, myid=${sid}`],
+    [at + 0.1, `Server environment:host.name=${host}`],
+    [at + 1, "LOOKING"],
+  ];
+  const config = { "zoo.cfg": cfg([1, 2, 3]) };
+  const copied = logOf(2, ...starts(2, "zk3", 20), [40, "Notification time out: 12800 ms"]);
+
+  test("a copied machine, beside the server that it was copied from and without it", async () => {
+    const real = logOf(2, ...starts(2, "zk2", 0), [60, "Notification time out: 25600 ms"]);
+    expect(await moved({ ...config, "a.log": real, "b.log": copied })).toEqual([["zk3: 2, not 3"]]);
+    expect(await moved({ ...config, "b.log": copied })).toEqual([["zk3: 2, not 3"]]);
+  });
+
+  test("but not where all are on one machine, whose first name they say", async () => {
+    const logs = [1, 2, 3].map((sid) => [`zk${sid}.log`, logOf(sid, ...starts(sid, "zk1", 0))]);
+    expect(await moved({ ...config, ...Object.fromEntries(logs) })).toEqual([]);
+  });
+
+  test("nor once that is mended", async () => {
+    const mended = logOf(3, ...starts(3, "zk3", 90));
+    expect(await moved({ ...config, "b.log": copied + mended })).toEqual([]);
+  });
+});

@@ -1,0 +1,66 @@
+/** A server that others call at another port than its own: one finding, and which side is wrong. */
+import { expect, test } from "vitest";
+import { cfg, logOf, refused, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+/** The files of these servers; that of S1 has another port for itself. */
+const configs = (...sids: readonly number[]) =>
+  Object.fromEntries(
+    sids.map((sid) => [`zk${sid}-zoo.cfg`, sid === 1 ? cfg([2, 3], "server.1=zk1:2888:3988") : cfg([1, 2, 3])]),
+  );
+const dropped = (at: number, to: number): Said => [
+  at,
+  `Have smaller server identifier, so dropping the connection: (myId:1 --> sid:${to})`,
+];
+const logs = {
+  "zk1.log": logOf(
+    1,
+    [0, "1 is accepting connections now, my election bind port: zk1/10.0.0.1:3988"],
+    [1, "LOOKING"],
+    ...[2, 5, 12, 25].flatMap((at) => [dropped(at, 2), dropped(at, 3)]),
+    [26, "Notification time out: 25600 ms"],
+  ),
+  "zk2.log": logOf(2, [0, "FOLLOWING"], refused(2, 1), refused(12, 1), refused(25, 1)),
+};
+const right = "server.1=zk1:2888:3888";
+
+test.each([
+  ["most have the other", [1, 2, 3]],
+  ["nobody calls it back", [1, 2]],
+])("the line of its own configuration is wrong where %s", async (_, sids) => {
+  const { findings } = await diagnosed({ ...configs(...sids), ...logs });
+  expect(findings).toMatchObject([
+    { kind: "members-differ", files: ["zk1-zoo.cfg"], right, standing: { without: [1], left: [2, 3] } },
+  ]);
+});
+
+test("without logs, or where it has another host, nobody knows more than the files", async () => {
+  const [two] = (await diagnosed(configs(1, 2))).findings;
+  expect(two).toMatchObject({ kind: "members-differ" });
+  expect(two).not.toHaveProperty("right");
+  const moved = cfg([2, 3], "server.1=new1:2888:3888");
+  const [other] = (await diagnosed({ ...configs(2, 3), "zk1-zoo.cfg": moved })).findings;
+  expect(other).not.toHaveProperty("right");
+});
+
+test("logs alone show the two ports", async () => {
+  expect((await diagnosed(logs)).findings).toMatchObject([{ kind: "unreachable", sids: [2], peer: 1, port: 3988 }]);
+});
+
+test("a server that does not serve, and whose log says why, is told once", async () => {
+  const log = logOf(1, [
+    0,
+    "Exception when following the leader",
+    "java.io.IOException: Unreasonable length = 2100000",
+  ]);
+  const answers = [
+    "$ echo srvr | nc zk1 2181",
+    "This ZooKeeper instance is not currently serving requests",
+    "$ echo srvr | nc zk3 2181",
+    "Zookeeper version: 3.6.2, built on 09/04/2020 12:44 GMT",
+    "Mode: leader",
+    "Node count: 5",
+  ];
+  const { findings } = await diagnosed({ "zk1.log": log, "srvr.txt": `${answers.join("\n")}\n` });
+  expect(findings.map(({ kind }) => kind)).not.toContain("not-serving");
+});

@@ -1,0 +1,176 @@
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { cfg, heard, logOf, refused, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+// Members that change while servers run. The lines are those of 3.8.0 after such changes.
+
+const follows = (at: number): Said[] => [
+  [at, "FOLLOWING"],
+  [at + 0.5, "Peer state changed: following - broadcast"],
+];
+const joins = (at: number, sid: number, role = "participant"): Said => [
+  at,
+  `Follower sid: ${sid} : info : zk${sid}:2888:3888:${role};0.0.0.0:2181`,
+];
+const isUnlisted = (at: number, sid: number, version: string): Said => [
+  at,
+  `Follower sid: ${sid} not in the current config ${version}`,
+];
+const leads = (at: number, sids: string): Said[] => [
+  [at, `Have quorum of supporters, sids: [[${sids}]]; starting up and setting last processed zxid: 0x200000000`],
+  [at + 0.1, "Peer state changed: leading - broadcast"],
+];
+const loses = (at: number, sid: number): Said => [at, `Synchronously closing socket to learner ${sid}.`];
+
+test("a server whose list has only members that were removed is told so, and not to start them", async () => {
+  const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map(
+    (wait): Said => [20 + wait, `Notification time out: ${wait * 1000} ms`],
+  );
+  const { findings, service } = await diagnosed({
+    "zk3.log": logOf(
+      3,
+      [20, "LOOKING"],
+      refused(20.1, 1),
+      refused(20.2, 2),
+      ...waits,
+      refused(33, 1),
+      refused(33.1, 2),
+    ),
+    "zk4.log": logOf(
+      ...([4, [0, "LEADING"], joins(0.2, 5), ...leads(0.4, "4, 5")] as const),
+      ...[isUnlisted(0.6, 1, "100000009"), isUnlisted(0.7, 2, "100000009"), loses(4, 1), loses(4.1, 2)],
+    ),
+    "zk5.log": logOf(5, ...follows(0.1)),
+  });
+  expect(findings).toMatchObject([
+    { kind: "left-out", sids: [3], leader: 4, why: { is: "old-list", removed: [1, 2] } },
+  ]);
+  expect(service).toMatchObject({ leader: 4, following: [5], missing: [3] });
+});
+
+test("a follower that its leader lost follows no more, though nobody looks for it", async () => {
+  const { service } = await diagnosed({
+    "zk1.log": logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.3, 4), ...leads(0.4, "1, 2"), loses(4, 4), joins(20, 2)),
+    "zk2.log": logOf(2, ...follows(0.1)),
+    "zk4.log": logOf(4, ...follows(0.1)),
+  });
+  expect(service).toMatchObject({ leader: 1, isSeen: true, following: [2], missing: [4] });
+});
+
+test.each([
+  ["0", "warning", true],
+  ["100000000", "note", false],
+])("a follower that is on no list has no vote: version %s", async (version, severity, isStatic) => {
+  const { findings, service } = await diagnosed({
+    "zk1.log": logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.2, 3), ...leads(0.4, "1, 2"), isUnlisted(9, 4, version)),
+    "zk2.log": logOf(2, ...follows(0.1)),
+    "zk3.log": logOf(3, ...follows(0.1)),
+    "zk4.log": logOf(4, ...follows(8)),
+  });
+  expect(findings).toMatchObject([{ kind: "no-vote", severity, sids: [4], leader: 1, isStatic }]);
+  expect(service).toMatchObject({ isSeen: true, following: [2, 3, 4] });
+});
+
+test("who joins is a stranger until the members change", async () => {
+  const stranger: Said = [5, "Invalid server id: 4"];
+  const log = (...more: Said[]) => ({ "zk1.log": logOf(1, ...follows(0), stranger, ...more) });
+  expect((await diagnosed(log())).findings).toMatchObject([{ kind: "members-disagree", stranger: 4 }]);
+  expect((await diagnosed(log([9, "Restarting Leader Election"]))).findings).toEqual([]);
+});
+
+test("an observer that its leader takes for a voter", async () => {
+  const { findings } = await diagnosed({
+    "zk1.log": logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.2, 4), ...leads(0.4, "1, 2")),
+    "zk2.log": logOf(2, ...follows(0.1)),
+    "zk4.log": logOf(4, [0.1, "OBSERVING"], [0.6, "Peer state changed: observing - broadcast"]),
+  });
+  expect(findings).toMatchObject([{ kind: "observer-counted", sids: [4], leader: 1 }]);
+});
+
+test("observers alone elect nobody", async () => {
+  const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map((wait): Said => [wait, `Notification time out: ${wait * 1000} ms`]);
+  const calls = [0.1, 13].flatMap((at) => [1, 2, 3].map((sid) => refused(at + sid / 100, sid)));
+  const { findings } = await diagnosed({
+    "zoo.cfg": `${cfg([1, 2, 3])}server.4=zk4:2888:3888:observer\n`,
+    "zk4.log": logOf(4, [0, "LOOKING"], ...calls.slice(0, 3), ...waits, ...calls.slice(3)),
+  });
+  expect(findings).toMatchObject([{ kind: "no-quorum", looking: [4], support: { have: 0, need: 2, of: 3 } }]);
+});
+
+test("a list that a later one has replaced does not count, also where that is only named", async () => {
+  const old =
+    "server.1=zk1:2888:3888:participant\nserver.2=zk2:2888:3888:participant\nserver.3=zk3:2888:3888:participant\n";
+  const { service } = await diagnosed({
+    "zoo-1.cfg": `${cfg([])}dynamicConfigFile=/conf/zoo.cfg.dynamic.100000005\n`,
+    "zoo-1.cfg.dynamic.100000000": old,
+    "zk1.log": logOf(
+      1,
+      [0, "LEADING"],
+      joins(0.2, 2),
+      ...leads(0.4, "1, 2"),
+      isUnlisted(1, 3, "100000005"),
+      loses(2, 3),
+    ),
+    "zk2.log": logOf(2, ...follows(0.1)),
+  });
+  expect(service).toMatchObject({ leader: 1, following: [2], missing: [], unlogged: [] });
+});
+
+test("whom a server does not call after a change of members was removed", async () => {
+  const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map(
+    (wait): Said => [30 + wait, `Notification time out: ${wait * 1000} ms`],
+  );
+  const change: Said = [20, "Restarting Leader Election"];
+  const log = (...more: Said[]) =>
+    logOf(
+      ...([1, [0, "LOOKING"], heard(0.1, 2), heard(0.2, 3), ...follows(1), ...more] as const),
+      ...[[30, "LOOKING"] as Said, refused(30.1, 2), ...waits, refused(43, 2)],
+    );
+  const supportIn = async (text: string) => (await diagnosed({ "zk1.log": text })).findings;
+  expect(await supportIn(log(change))).toMatchObject([{ kind: "no-quorum", support: { have: 1, need: 2, of: 2 } }]);
+  expect(await supportIn(log())).toMatchObject([{ kind: "no-quorum", support: { have: 1, need: 2, of: 3 } }]);
+});
+
+test("who may have ended unseen since the members changed is not shown to follow", async () => {
+  const follower = (sid: number, ...more: Said[]) =>
+    logOf(sid, [0, "LOOKING"], heard(0.1, 3 - sid), heard(0.2, 3, "LEADING"), ...follows(1), ...more);
+  const { service } = await diagnosed({ "zk1.log": follower(1), "zk2.log": follower(2) });
+  expect(service).toMatchObject({ leader: 3, isSeen: true, following: [1, 2] });
+  // The leader alone would tell: the others have no connection to each other until they look for a leader again.
+  const change = (at: number): Said => [at, "Restarting Leader Election"];
+  const changed = await diagnosed({ "zk1.log": follower(1, change(20)), "zk2.log": follower(2, change(20.1)) });
+  expect(changed.service).toMatchObject({ leader: null, isSeen: false, following: [2] });
+});
+
+describe("a member that was removed and added again", () => {
+  const full = (text: string) => text.replace(/ WARN /g, " INFO ");
+  const closes = (at: number, sid: number): Said => [
+    at,
+    `Connection broken for id ${sid}, my id = 1`,
+    "java.net.SocketException: Socket closed",
+  ];
+  const leader = (...said: readonly Said[]) =>
+    full(logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.3, 3), ...leads(0.4, "1, 2, 3"), ...said, [900, "Something"]));
+  const told = async (files: Record<string, string>) => {
+    const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+    return (JSON.parse(out) as { findings: { kind: string; sids: number[]; severity: string }[] }).findings;
+  };
+  const follower = full(logOf(2, ...follows(0.3), [900, "Something"]));
+
+  test("is no less there when its own log has nothing to say for long", async () => {
+    const quiet = full(logOf(3, ...follows(0.3), [61, "Restarting Leader Election"]));
+    const logs = { "zk1.log": leader(closes(60, 3)), "zk2.log": follower };
+    expect(await told({ ...logs, "zk3.log": quiet })).toEqual([]);
+    expect(await told(logs)).toEqual([]);
+  });
+
+  test("is down where its leader lost it for good, be there a log of it or not", async () => {
+    const down = [{ kind: "server-down", sids: [3], severity: "warning" }];
+    const logs = { "zk1.log": leader(closes(60, 3), loses(80, 3)), "zk2.log": follower };
+    expect(await told(logs)).toMatchObject(down);
+    expect(await told({ ...logs, "zk3.log": full(logOf(3, ...follows(0.3))) })).toMatchObject(down);
+    const back = { ...logs, "zk1.log": leader(closes(60, 3), loses(80, 3), joins(90, 3)) };
+    expect(await told(back)).toEqual([]);
+  });
+});

@@ -1,0 +1,265 @@
+import { describe, expect, test } from "vitest";
+import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { cfg, findingsOf, heard, logOf, refused, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const three = { "zoo.cfg": cfg([1, 2, 3]) };
+const waits: Said = [20, "Notification time out: 25600 ms"];
+
+test("who says nothing any more is up for others only where it is known to serve", async () => {
+  const looks = logOf(1, [60, "LOOKING"], heard(60, 1), [90, "Notification time out: 25600 ms"]);
+  const found = await findingsOf({ ...three, "zk1.log": looks, "zk2.log": logOf(2, [0, "LOOKING"], [1, "FOLLOWING"]) });
+  expect(found.join()).not.toContain("one-way");
+});
+
+test("servers that listen on the loopback interface while the others are elsewhere", async () => {
+  const log = (sid: number, host: string) =>
+    logOf(sid, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], refused(1, 3), refused(15, 3), waits);
+  const { findings } = await diagnosed({
+    ...three,
+    "zk1.log": log(1, "zk1/127.0.1.1"),
+    "zk2.log": log(2, "zk2/127.0.1.1"),
+  });
+  expect(findings).toMatchObject([{ kind: "loopback", sids: [1, 2], evidence: [{ line: 1 }, { line: 1 }] }]);
+  const found = await findingsOf({ ...three, "zk1.log": log(1, "zk1/10.0.0.1") });
+  expect(found.join()).not.toContain("loopback");
+});
+
+test("one that listens on the loopback interface and hears nobody, where only its own log is there", async () => {
+  const log = (host: string, ...more: Said[]) =>
+    logOf(3, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], ...more, waits);
+  expect(await findingsOf({ "zk3.log": log("zk3/127.0.0.1") })).toEqual(["error loopback [3] zk3.log:1"]);
+  // Others that run there, too, show that all are on one host.
+  const other = logOf(2, [0, "My election bind port: /127.0.0.1:3889"], [0, "LOOKING"], waits);
+  expect((await findingsOf({ "zk3.log": log("/127.0.0.1"), "zk2.log": other })).join()).not.toContain("loopback");
+  const peer = "Cannot open channel to 2 at election address /127.0.0.1:3889";
+  const found = await findingsOf({
+    "zk3.log": log("/127.0.0.1", [1, peer, "java.net.ConnectException: Connection refused"]),
+  });
+  expect(found.join()).not.toContain("loopback");
+});
+
+test("servers that are called on the machine of who looks for them", async () => {
+  const call = (to: number): Said => [
+    1,
+    `Cannot open channel to ${to} at election address /127.0.0.1:3888${to}`,
+    "java.net.ConnectException: Connection refused",
+  ];
+  const { findings } = await diagnosed({ ...three, "zk1.log": logOf(1, [0, "LOOKING"], call(2), call(3), waits) });
+  expect(findings).toMatchObject([
+    {
+      kind: "no-quorum",
+      missing: [
+        { sid: 2, why: "local" },
+        { sid: 3, why: "local" },
+      ],
+    },
+  ]);
+});
+
+test("a server that turns away whoever does not authenticate", async () => {
+  const below = "javax.security.sasl.SaslException: Learner not trying to authenticate and authentication is required";
+  const refuses: Said[] = [
+    [0, "FOLLOWING"],
+    [2, "Failed to authenticate using SASL", below],
+    [2, "Exception handling connection, addr: /10.0.0.1:40210, closing server connection"],
+  ];
+  const observer = { "zoo.cfg": cfg([2, 3], "server.1=zk1:2888:3888:observer") };
+  const { findings } = await diagnosed({
+    ...observer,
+    "zk1.log": logOf(1, [0, "LOOKING"], waits),
+    "zk2.log": logOf(2, ...refuses),
+  });
+  expect(findings[0]).toMatchObject({
+    kind: "sasl-refused",
+    sids: [2],
+    peer: 1,
+    observes: true,
+    addresses: ["10.0.0.1"],
+  });
+});
+
+test("a server that cannot authenticate, by its own log", async () => {
+  const fails = (reason: string): Said => [
+    1,
+    "Exception while connecting, id: 2, addr: zk2/10.0.0.2:3888, closing learner connection",
+    reason,
+  ];
+  const log = (reason: string) => logOf(1, [0, "LOOKING"], fails(reason), waits);
+  const gss = "GSS initiate failed [Caused by GSSException: (Mechanism level: Clock skew too great (37))]";
+  const { findings } = await diagnosed({ ...three, "zk1.log": log(`javax.security.sasl.SaslException: ${gss}`) });
+  expect(findings[0]).toMatchObject({ kind: "sasl-failed", sids: [1], peers: [2], reason: "Clock skew too great" });
+  const other = await findingsOf({ ...three, "zk1.log": log("java.net.SocketException: Broken pipe") });
+  expect(other.join()).not.toContain("sasl-failed");
+});
+
+test("of servers that cannot authenticate to each other the odd one", async () => {
+  const said = "javax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.";
+  const refuses: Said = [1, "Failed to authenticate using SASL", said];
+  const fails = (to: number): Said => [
+    1,
+    `Exception while connecting, id: ${to}, addr: zk${to}/10.0.0.${to}:3888, closing learner connection`,
+    "javax.security.sasl.SaslException: Authentication failed against server addr: /10.0.0.2:3888",
+  ];
+  const own = { "zk1.log": logOf(1, [0, "LOOKING"], fails(2), fails(3), refuses, waits) };
+  const others = Object.fromEntries(
+    [2, 3].map((sid) => [`zk${sid}.log`, logOf(sid, [0, "LOOKING"], refuses, fails(1), [3, "FOLLOWING"])]),
+  );
+  const all = await diagnosed({ ...three, ...own, ...others });
+  expect(all.findings).toMatchObject([{ kind: "sasl-refused", sids: [2, 3], peer: 1 }]);
+  const alone = await diagnosed({ ...three, ...own });
+  expect(alone.findings).toMatchObject([{ kind: "sasl-failed", sids: [1], peers: [2, 3] }]);
+});
+
+test("connections that are taken and end at once", async () => {
+  const lost = (at: number): Said => [at, "Connection broken for id 1, my id = 2, error = ", "java.io.EOFException"];
+  const log = (count: number) =>
+    logOf(2, [0, "LOOKING"], ...Array.from({ length: count }, (_, at) => lost(at + 1)), waits);
+  const { findings } = await diagnosed({ ...three, "zk2.log": log(3) });
+  expect(findings).toMatchObject([{ kind: "ends-at-once", sids: [2], peers: [1], count: 3 }]);
+  expect((await findingsOf({ ...three, "zk2.log": log(2) })).join()).not.toContain("ends-at-once");
+  // Lines from the middle may begin with one, and show only later that it looks for a leader.
+  const piece = logOf(2, lost(0), [0.4, "Notification time out: 400"], lost(0.5), lost(1));
+  expect((await diagnosed({ "zk2.log": piece })).findings).toMatchObject([{ kind: "ends-at-once", count: 3 }]);
+});
+
+describe("a packet that is too long", () => {
+  const log = (length: number) =>
+    logOf(1, [0, "Exception when following the leader", `java.io.IOException: Unreasonable length = ${length}`]);
+
+  test("is one, unless its length is text of another protocol", async () => {
+    const { findings } = await diagnosed({ ...three, "zk1.log": log(5_242_880) });
+    expect(findings).toMatchObject([{ kind: "too-long", length: 5_242_880 }]);
+    // "GET "
+    expect((await findingsOf({ ...three, "zk1.log": log(0x47455420) })).join()).not.toContain("too-long");
+  });
+});
+
+describe("answers to srvr and mntr", () => {
+  const srvr = (mode: string) =>
+    `Zookeeper version: 3.8.4, built on 2024-02-12\nZxid: 0x900000009\nMode: ${mode}\nNode count: 5\n`;
+
+  test("say what a server is, and are not enough", async () => {
+    const { findings, verdict, looked } = await diagnosed({ "srvr-zk2.txt": srvr("follower") });
+    const answers = [{ sid: 2, mode: "follower", zxid: "0x900000009", leader: null }];
+    expect(findings).toMatchObject([{ kind: "answer", sids: [2], answers }]);
+    expect({ verdict, answers: looked.answers }).toEqual({
+      verdict: { kind: "undecided", doubt: { why: "answers" } },
+      answers: 1,
+    });
+  });
+
+  test("of two leaders, and of one that does not serve", async () => {
+    const asked = (host: string, answer: string) => `$ echo srvr | nc ${host} 2181\n${answer}`;
+    const two = asked("zk1", srvr("leader")) + asked("zk2", srvr("leader"));
+    expect((await diagnosed({ "all.txt": two })).findings[0]).toMatchObject({ kind: "two-leaders", leaders: [1, 2] });
+    const silent = asked("zk1", "This ZooKeeper instance is not currently serving requests\n");
+    expect((await diagnosed({ "all.txt": silent })).findings[0]).toMatchObject({ kind: "not-serving", sids: [1] });
+  });
+
+  test("of all servers show a leader with a quorum", async () => {
+    const all = ["follower", "follower", "leader"].map(
+      (mode, at) => `$ echo srvr | nc zk${at + 1} 2181\n${srvr(mode)}`,
+    );
+    const { verdict, service } = await diagnosed({ "all.txt": all.join("") });
+    expect({ verdict, leader: service.leader }).toEqual({ verdict: { kind: "healthy" }, leader: 3 });
+  });
+});
+
+test("with Kerberos, a server whose host no server line has", async () => {
+  const log = logOf(
+    1,
+    [0, "SASL authorization completed, zk/b.example@EXAMPLE is not authorized to connect"],
+    [0, "Failed to authenticate using SASL", "javax.security.sasl.SaslException: not authorized"],
+  );
+  expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([
+    { kind: "sasl-refused", principal: "zk/b.example@EXAMPLE" },
+  ]);
+});
+
+test("TLS that breaks with the first byte, by the log of the one that is called", async () => {
+  const name = "javax.net.ssl.SSLException: CertificateException: Failed to verify both host address and host name";
+  const said = (cause: string) => logOf(1, [0, "Exception reading or writing challenge", cause]);
+  expect((await diagnosed({ "zk1.log": said(name) })).findings).toMatchObject([{ kind: "tls", problem: "name" }]);
+  expect((await diagnosed({ "zk1.log": said("java.io.EOFException") })).findings).toEqual([]);
+});
+
+test("TLS that fails between several servers and the same other one is told once, with who is left", async () => {
+  const below = "javax.net.ssl.SSLHandshakeException: Path does not chain with any of the trust anchors";
+  const log = (sid: number) =>
+    logOf(
+      sid,
+      [0, "LOOKING"],
+      [1, "Cannot open secure channel to 3 at election address zk3/10.0.0.3:3888", below],
+      [2, sid === 2 ? "LEADING" : "FOLLOWING"],
+    );
+  const { findings } = await diagnosed({ "zk1.log": log(1), "zk2.log": log(2) });
+  const standing = { without: [3], left: [1, 2], support: { have: 2, need: 2, of: 3 } };
+  expect(findings).toMatchObject([{ kind: "tls", sids: [1, 2], peers: [3], problem: "untrusted", standing }]);
+});
+
+test("a key store that cannot be read is told with the reason, which the last exception has, and explains the others", async () => {
+  const opened = "Cannot open secure channel to 1 at election address zk1/10.0.0.1:3888";
+  const store = [
+    "org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager",
+    "\tat org.apache.zookeeper.common.X509Util.createSSLContextAndOptionsFromConfig(X509Util.java:360)",
+    "Caused by: org.apache.zookeeper.common.X509Exception$KeyManagerException: java.io.IOException: keystore password was incorrect",
+  ];
+  const ended = "javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake";
+  const { findings } = await diagnosed({
+    "zk2.log": logOf(2, [0, "LOOKING"], [1, opened, ...store], [9, opened, ...store]),
+    "zk1.log": logOf(1, [0, "LOOKING"], [1, "Cannot open channel to 2 at election address /10.0.0.2:3888", ended]),
+  });
+  expect(findings).toMatchObject([{ kind: "key-store", sids: [2], reason: "keystore password was incorrect" }]);
+});
+
+test("servers that cannot open TLS connections to each other are one finding, and all that is told", async () => {
+  const below = "javax.net.ssl.SSLHandshakeException: Received fatal alert: internal_error";
+  const log = (sid: number) => {
+    const calls = [1, 2, 3]
+      .filter((to) => to !== sid)
+      .flatMap((to) =>
+        [1, 20].map(
+          (at): Said => [
+            at,
+            `Cannot open secure channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
+            below,
+          ],
+        ),
+      );
+    return logOf(sid, [0, "LOOKING"], ...calls.sort(([one], [other]) => one - other), [
+      40,
+      "Notification time out: 51200 ms",
+    ]);
+  };
+  const { findings } = await diagnosed({ "zk1.log": log(1), "zk2.log": log(2), "zk3.log": log(3) });
+  expect(findings).toMatchObject([{ kind: "tls", sids: [1, 2, 3], peers: [1, 2, 3] }]);
+});
+
+test("a secure channel to a server that is down is no matter of TLS", async () => {
+  const said = (at: number, to: number): Said => [
+    at,
+    `Cannot open secure channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
+    "java.net.ConnectException: Connection refused",
+  ];
+  const { findings } = await diagnosed({ "zk2.log": logOf(2, said(0, 1), said(0, 3), said(15, 1), said(15, 3)) });
+  expect(findings).toMatchObject([{ kind: "unreachable", cause: "refused", peers: [1, 3] }]);
+});
+
+test("a name server that does not answer, unless the names are those of containers", async () => {
+  const log = (host: string) =>
+    logOf(1, [
+      0,
+      `Cannot open channel to 2 at election address ${host}:3888`,
+      `java.net.UnknownHostException: ${host}: Temporary failure in name resolution`,
+    ]);
+  for (const [host, unanswered] of [
+    ["zk2.example.net", true],
+    ["zoo2", false],
+    ["zk-1.zk.prod.svc", false],
+  ] as const) {
+    const { out } = await run(["diagnose", "zk1.log", "--json"], { files: { "zk1.log": log(host) } });
+    expect((JSON.parse(out) as Diagnosis).findings).toMatchObject([{ kind: "unresolved", unanswered }]);
+  }
+});

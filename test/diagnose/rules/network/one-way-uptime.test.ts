@@ -1,0 +1,47 @@
+/** Servers that are said to run, and not to be heard, must have been there at that time. */
+
+import { expect, test } from "vitest";
+import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { logOf, type Said } from "../../support/log-builder.ts";
+
+/** What a server hears, as it tells it while it is `state`. */
+const votes = (at: number, state: string, from: number, its: string, leader: number, round: number): Said => [
+  at,
+  `Notification: my state:${state}; n.sid:${from}, n.state:${its}, n.leader:${leader}, n.round:0x${round}, n.peerEpoch:0x1, n.zxid:0x100000000, message format version:0x2, n.config version:0x0`,
+];
+
+async function kindsOf(files: Readonly<Record<string, string>>): Promise<string[]> {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  return (JSON.parse(out) as Diagnosis).findings.map(({ kind }) => kind);
+}
+
+/** Of the lines with a state: S3 lost its leader S2, and hears S1 only when that is back. */
+const looking = logOf(
+  3,
+  [0, "FOLLOWING"],
+  [100, "LOOKING"],
+  votes(100.1, "LOOKING", 3, "LOOKING", 3, 5),
+  votes(118, "LOOKING", 1, "LOOKING", 1, 1),
+  [118.5, "FOLLOWING"],
+);
+
+/** S1, whose lines stop at `until` and go on with a vote in that round. */
+const other = (until: number, round: number) =>
+  logOf(
+    1,
+    [0, "LOOKING"],
+    votes(0.1, "LOOKING", 1, "LOOKING", 1, 4),
+    [1, "FOLLOWING"],
+    votes(until, "FOLLOWING", 2, "LOOKING", 2, 4),
+    [117.8, "LOOKING"],
+    votes(117.9, "LOOKING", 1, "LOOKING", 1, round),
+    [118.4, "LEADING"],
+  );
+
+test("a server that was started again was not there before, though no line says that it ended", async () => {
+  expect(await kindsOf({ "zk1.log": other(50, 1), "zk3.log": looking })).not.toContain("one-way");
+  expect(await kindsOf({ "zk1.log": other(50, 5), "zk3.log": looking })).toContain("one-way");
+  // So much of it lies within the time for which it was not heard.
+  expect(await kindsOf({ "zk1.log": other(115, 1), "zk3.log": looking })).toContain("one-way");
+});

@@ -1,0 +1,51 @@
+/** Servers that seem not to hear each other, and have only nothing to say. */
+import { expect, test } from "vitest";
+import { findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
+
+const tries: Said = [
+  52,
+  "Unexpected exception, tries=1, connecting to zk2/10.0.0.2:2888",
+  "java.net.SocketTimeoutException: connect timed out",
+];
+const first: Said = [42, "Unexpected exception, tries=0, connecting to zk2/10.0.0.2:2888", ...tries.slice(2)] as Said;
+
+/** A server that finds the second one leading, and whose calls to the quorum port there nobody answers. */
+function blocked(sid: number, ...meanwhile: readonly Said[]): string {
+  return logOf(
+    sid,
+    [30, "LOOKING"],
+    heard(30.1, 2),
+    heard(30.1, sid, "LOOKING", 2),
+    [31, "FOLLOWING"],
+    first,
+    ...meanwhile,
+    tries,
+    [75, "Exception when following the leader", "java.net.SocketTimeoutException: connect timed out"],
+    [75.1, "LOOKING"],
+  );
+}
+
+test("a port at which nobody answers is told at once where the leader is heard at the other", async () => {
+  expect(await findingsOf({ "zk1.log": blocked(1, heard(45, 2)) })).toEqual(["error cannot-follow [1] zk1.log:10"]);
+  // It may have gone.
+  expect(await findingsOf({ "zk1.log": blocked(1) })).toEqual([]);
+});
+
+const often = [0.1, 1, 3, 7, 13, 20, 27, 34, 41];
+const seldom = [0.1, 1, 3, 7, 24, 41];
+
+/** A server that looks for a leader all the time, and hears itself and another at these times. */
+function looking(sid: number, sent: readonly number[], other: number, came: readonly number[]): string {
+  const votes = [...sent.map((at) => heard(at, sid)), ...came.map((at) => heard(at + 0.01, other))];
+  const waits: Said[] = [[13.5, "Notification time out: 800 ms"]];
+  return logOf(sid, [0, "LOOKING"], ...[...votes, ...waits].sort(([a], [b]) => a - b));
+}
+
+test("who sends no vote for long, by its own log, is not unheard", async () => {
+  const kinds = async (sent: readonly number[]) =>
+    (await findingsOf({ "1.log": looking(1, often, 2, seldom), "2.log": looking(2, sent, 1, often) })).filter((one) =>
+      one.includes("one-way"),
+    );
+  expect(await kinds(often)).toHaveLength(1);
+  expect(await kinds(seldom)).toEqual([]);
+});

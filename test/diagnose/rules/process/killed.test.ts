@@ -1,0 +1,282 @@
+/** Processes that somebody else ended: their own logs do not say so. */
+import { expect, test } from "vitest";
+import type { Finding } from "../../../../src/diagnose/model/finding.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { cfg, logOf, refused } from "../../support/log-builder.ts";
+
+async function told(text: string): Promise<string[]> {
+  const { out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": text } });
+  const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
+  return findings
+    .filter(({ explained }) => !explained)
+    .map((one) =>
+      one.kind === "killed" ? `${one.by} [${one.sids}] ${one.restarts} :${one.evidence[0]?.line}` : one.kind,
+    );
+}
+
+const described = (reason: string, event: string) =>
+  `Name:         zk-1\nContainers:\n    Last State:     Terminated\n      Reason:       ${reason}\n      Exit Code:    137\n    Restart Count:  12\nEvents:\n  Warning  Unhealthy  2m (x90 over 3h)  kubelet  ${event}\n`;
+
+test.each([
+  ["kubectl describe", described("OOMKilled", "Liveness probe failed: "), "memory [2] 12 :4"],
+  ["a probe", described("Error", "Liveness probe failed: command timed out"), "probe [2] 12 :8"],
+  ["an exit by SIGTERM, over and over", described("Error", "").replace("137", "143"), "probe [2] 12 :5"],
+  [
+    "an exit by itself",
+    described("Error", "Back-off restarting failed container").replace("137", "1"),
+    "itself [2] 12 :5",
+  ],
+  [
+    "kubectl get pods",
+    "NAME   READY   STATUS      RESTARTS      AGE\nzk-0   0/1     OOMKilled   5 (2m ago)    1d\n",
+    "memory [1] 5 :2",
+  ],
+  ["events", "2m  Warning  Unhealthy  pod/zk-2  Liveness probe failed: timeout\n", "probe [3] null :1"],
+  ["docker compose", "zoo3 exited with code 137\n", "signal [3] null :1"],
+  [
+    "a pod that waits",
+    "NAME   READY   STATUS    RESTARTS   AGE\nzk-1   0/1     Pending   0          9m\nkafka-0   0/1   Pending   0   9m\n",
+    "pending [2] null :2",
+  ],
+  [
+    "a pod that does not stay up",
+    "NAME   READY   STATUS    RESTARTS   AGE\nzk-0   1/1     Running   7    9d\nzk-1   0/1     Running   322   19h\n",
+    "itself [2] 322 :3",
+  ],
+  [
+    "one container of two",
+    "NAME   READY   STATUS             RESTARTS   AGE\nzk-0   2/2     Running            62         3h\nzk-1   1/2     CrashLoopBackOff   61         3h\n",
+    "itself [2] 61 :3",
+  ],
+  ["supervisord", "INFO exited: zookeeper (exit status 1; not expected)\n", "itself [] null :1"],
+  ["docker ps", "1a4d  zookeeper:3.8  2 minutes ago  Restarting (1) 9 seconds ago   zoo2\n", "itself [2] null :1"],
+  ["the kernel", "[ 99.1] Out of memory: Killed process 4711 (java) total-vm:9kB\n", "memory [] null :1"],
+  [
+    "systemd",
+    "Nov 22 10:00:00 zk1 systemd[1]: zookeeper.service: Main process exited, code=killed, status=9/KILL\n",
+    "signal [] null :1",
+  ],
+])("%s", async (_, text, expected) => {
+  expect(await told(text)).toEqual([expected]);
+});
+
+test.each([
+  ["zoo1 exited with code 139", "crashed [1] null :1"],
+  ["zk-0   0/1   CrashLoopBackOff   4   9m\nName: zk-0\n      Exit Code:    134", "crashed [1] 4 :3"],
+  ["zookeeper.service: Main process exited, code=dumped, status=11/SEGV", "crashed [] null :1"],
+  ["zoo1 exited with code 127", "uncalled [1] null :1"],
+  ["1a4d  zookeeper:3.8  2 minutes ago  Restarting (126) 9 seconds ago   zoo2", "uncalled [2] null :1"],
+  ["zoo1 exited with code 143", "stopped [1] null :1"],
+  ["zoo1 exited with code 1", "itself [1] null :1"],
+])("the code with which a container ends tells why: %s", async (text, expected) => {
+  expect(await told(`${text}\n`)).toEqual([expected]);
+});
+
+test("the codes of ZooKeeper itself, and the last words of a container", async () => {
+  const { out } = await run(["diagnose", "a.txt"], {
+    files: { "a.txt": "zoo1  | no secret is there\nzoo1  | \tat a.B.c(B.java:1)\nzoo1 exited with code 3\n" },
+  });
+  expect(out).toContain("exit code 3 is ZooKeeper's for a dataDir");
+  expect(out).toContain("no secret is there");
+  expect(out).not.toContain("B.java");
+});
+
+test("an image for another CPU is what made it crash", async () => {
+  const warning = (name: string) =>
+    `${name}The requested image's platform (linux/amd64) does not match the detected host platform (linux/arm64/v8)\n`;
+  expect(await told(`${warning("zoo1 ")}zoo1 exited with code 139\n`)).toEqual(["emulated [1] null :1"]);
+  expect(await told(`${warning("kafka ")}zoo1 exited with code 139\n`)).toEqual(["crashed [1] null :2"]);
+  const { code, out } = await run(["diagnose", "a.txt"], { files: { "a.txt": warning("WARNING: ") } });
+  expect([code, out.includes("is emulated")]).toEqual([4, true]);
+});
+
+test("an exit long ago is none", async () => {
+  const log = logOf(2, [0, "LOOKING"]);
+  expect(await told(`${described("Error", "").replace("12", "1")}\n${log}`)).toEqual([]);
+});
+
+test("who ends a pod says more than that it does not stay up", async () => {
+  const pods = "zk-0   1/1     Running   0   96m\nzk-1   0/1   CrashLoopBackOff   15   96m\n";
+  const event = "Events:\n  Warning  Unhealthy  5m10s (x40 over 96m)  kubelet  Liveness probe failed:\n";
+  expect(await told(pods)).toEqual(["itself [2] 15 :2"]);
+  expect(await told(pods + event)).toEqual(["probe [2] null :4"]);
+  // Of several it may be any.
+  expect(await told(pods.replace("1/1     Running   0", "0/1     Running   14") + event)).toEqual([
+    "probe [] null :4",
+    "itself [1,2] 15 :1",
+  ]);
+});
+
+test("what names nobody is of the server whose log stands beside it", async () => {
+  const log = logOf(2, [0, "Starting quorum peer, myid=2"], [1, "LOOKING"]);
+  expect(await told(`${log}Memory cgroup out of memory: Killed process 9 (java) total-vm:9kB\n`)).toEqual([
+    "memory [2] null :3",
+  ]);
+});
+
+test("what ends by itself is told by its own log, where there is one", async () => {
+  const log = logOf(2, [
+    0,
+    "Invalid config, exiting abnormally",
+    "Caused by: java.lang.IllegalArgumentException: /data/myid file is missing",
+  ]);
+  expect(await told(`${log}zoo2 exited with code 2\n`)).toEqual(["myid-missing"]);
+});
+
+test("others that cannot reach it are told with that", async () => {
+  const log = logOf(1, refused(0, 2), refused(30, 2));
+  expect(await told(`${described("OOMKilled", "")}\n${log}`)).toEqual(["memory [2] 12 :4"]);
+});
+
+test.each([
+  ["zk-0   0/1   ImagePullBackOff   0   14m", "image [1] null :1"],
+  ["Error response from daemon: manifest for bitnami/zookeeper:3.8 not found: manifest unknown", "image [] null :1"],
+  ["zk-2   0/1   CreateContainerConfigError   0   14m", "setup [3] null :1"],
+  ["Name:   zk-1\n  Warning  FailedMount  2m  kubelet  Unable to attach or mount volumes", "volume [2] null :2"],
+  [
+    "Apr 02 09:13:01 zk2 systemd[1]: zookeeper.service: Main process exited, code=exited, status=1/FAILURE",
+    "itself [] null :1",
+  ],
+])("what never ran, or does not stay up: %s", async (text, expected) => {
+  expect(await told(`${text}\n`)).toEqual([expected]);
+});
+
+test.each([
+  ["zk-1   0/1   Evicted   0   3h", "evicted [2] null :1"],
+  ["zk-2   1/1   Unknown   0   5d", "node [3] null :1"],
+  ["  Process: 1822 ExecStart=/opt/zk/bin/zkServer.sh start (code=exited, status=203/EXEC)", "unit [] null :1"],
+  ["gave up: zookeeper entered FATAL state, too many start retries too quickly", "itself [] null :1"],
+  ["   Active: failed (Result: exit-code) since Tue 2026-11-24 10:00:00 UTC", "itself [] null :1"],
+])("what a cluster or a supervisor says: %s", async (text, expected) => {
+  expect(await told(`${text}\n`)).toEqual([expected]);
+});
+
+const stopped = "Jan 10 10:12:40 zk2 systemd[1]: Stopped Apache ZooKeeper.\n";
+
+test.each([
+  ["systemctl stop", stopped, ["stopped [2] null :1"]],
+  ["systemctl restart", `${stopped}Jan 10 10:12:41 zk2 systemd[1]: Started Apache ZooKeeper.\n`, []],
+  ["systemctl status", "● zookeeper.service - ZooKeeper\n   Active: inactive (dead)\n", ["stopped [2] null :2"]],
+  [
+    "the same of another unit",
+    `● kafka.service - Kafka\n   Active: inactive (dead)\n${stopped}`,
+    ["stopped [2] null :3"],
+  ],
+  ["docker ps -a", "1a2b  zookeeper:3.8  2 days ago  Exited (143) 5 hours ago  zoo2\n", ["stopped [2] null :1"]],
+])("whoever was stopped in order does not run until somebody starts it: %s", async (_, text, expected) => {
+  expect(await told(text + logOf(2, [0, "LOOKING"]))).toEqual(expected);
+});
+
+const numbered = (text: string) =>
+  text
+    .split("\n")
+    .map((line, at) => `${String(at + 1).padStart(6)}\t${line}`)
+    .join("\n");
+
+test.each<[string, (text: string) => string | Uint8Array]>([
+  ["quoted", (text) => text.replace(/^/gm, "> ")],
+  ["indented", (text) => text.replace(/^(?=.)/gm, "    ")],
+  ["behind numbers", numbered],
+  ["as Windows saves it", (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le")],
+])("the same in a text that was copied: %s", async (_, copied) => {
+  const text = "zoo1  | 2026-11-22 10:00:00,000 [myid:1] - INFO  [main:Some@1] - LOOKING\nzoo3 exited with code 137\n";
+  const { out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": copied(text) } });
+  expect(JSON.parse(out).findings).toContainEqual(expect.objectContaining({ kind: "killed", sids: [3] }));
+});
+
+const state = (end: string) => `"State": {\n  "Status": "exited",\n  ${end}\n},\n`;
+
+test.each([
+  ["docker inspect", `[{\n${state('"OOMKilled": true,')}"Name": "/zoo2",\n}]`, "memory [2] null :4"],
+  [
+    "docker inspect of two",
+    `${state('"ExitCode": 0')}"Name": "/zoo1",\n${state('"ExitCode": 137')}"Name": "/zoo3",\n`,
+    "signal [3] null :8",
+  ],
+  [
+    "docker inspect with a format",
+    `$ docker inspect --format '{{json .State}}' zoo3\n{"OOMKilled":true,"ExitCode":137}\n`,
+    "memory [3] null :2",
+  ],
+  ["docker ps -a", "1a2b  zookeeper:3.8  2 hours ago  Exited (137) 5 minutes ago  app-zoo-2\n", "signal [2] null :1"],
+  ["docker compose ps", "zoo2  zookeeper:3.8  zoo2  2 hours ago  Exited (1) 5 minutes ago\n", "itself [2] null :1"],
+  ["kubectl get pods -A", "kafka   zk-1   0/1   OOMKilled   14 (2m ago)   3d\n", "memory [2] 14 :1"],
+  ["a pasted text", described("OOMKilled", "").replace(/^/gm, "    "), "memory [2] 12 :4"],
+  ["words before the number of a pod", described("OOMKilled", "").replace("zk-1", "zk-prod-1"), "memory [2] 12 :4"],
+  ["a pod without a number", described("OOMKilled", "").replace("zk-1", "zk-7d9f8b6c5-x2k9z"), "memory [] 12 :4"],
+])("whose container it is: %s", async (_, text, expected) => {
+  expect(await told(text)).toEqual([expected]);
+});
+
+test("other containers are no servers", async () => {
+  const kafka = "1a2b  confluentinc/cp-kafka  2 hours ago  Exited (137) 5 minutes ago  kafka\n";
+  expect(await told(kafka + logOf(2, [0, "LOOKING"]))).toEqual([]);
+});
+
+test("a container that was killed weeks ago is no news", async () => {
+  const row = (ago: string) =>
+    `5f1d7a2ec001   zookeeper:3.8   "/docker-entrypoint.…"   8 months ago   Exited (137) ${ago} ago   zk1\n`;
+  expect(await told(row("3 days"))).toEqual(["signal [1] null :1"]);
+  const up = '9d4471bc7a52   zookeeper:3.8   "/docker-entrypoint.…"   2 hours ago   Up 2 hours   2181/tcp   zk2\n';
+  expect(await told(row("6 months") + up)).toEqual([]);
+});
+
+test.each([
+  ["docker-compose ps", "zoo2   /docker-entrypoint.sh zkSe ...   Exit 1    \n", "itself [2] null :1"],
+  ["docker-compose ps, killed", "zoo2   /docker-entrypoint.sh zkSe ...   Exit 137  \n", "signal [2] null :1"],
+  [
+    "docker compose ps -a",
+    'zoo2   zookeeper:3.9   "/docker-entrypoint.…"   zoo2   2 minutes ago   Exited (1) 2 minutes ago   \n',
+    "itself [2] null :1",
+  ],
+])("%s names a container first", async (_, row, expected) => {
+  expect(await told(row)).toEqual([expected]);
+});
+
+const pods = (...rows: string[]) => `NAME   READY   STATUS   RESTARTS   AGE\n${rows.join("\n")}\n`;
+
+async function listed(text: string): Promise<string> {
+  const { out } = await run(["diagnose", "pods.txt"], { files: { "pods.txt": text } });
+  return out.replace(/\s+/g, " ");
+}
+
+test("a list of Deployments that are a server each says what is left of the ensemble", async () => {
+  const text = pods(
+    "web-6d5f7c8b9d-x7k2p    1/1   Running            200   26h",
+    "my-zk-1-8964b55b4-kf6hg 0/1   OOMKilled          177   26h",
+    "my-zk-2-55f6744d9f-t9blr 1/1  Running            0     26h",
+    "my-zk-3-7d4fd5fb-pv42c  0/1   ImagePullBackOff   0     26h",
+  );
+  expect(await told(text)).toEqual(["memory [1] 177 :3", "image [3] null :5"]);
+  expect(await listed(text)).toContain("1 of the 3 servers is ready, and 2 are needed: nobody is served.");
+  // Those that count from 0 are called by their names all the same.
+  expect(await listed(text.replace("zk-3", "zk-0"))).toContain("Server my-zk-0 was never started");
+});
+
+test("ensembles of two namespaces are told apart, and the commands name the pod", async () => {
+  const rows = ["dev  zk-0  1/1  Running  0  9h", "dev  zk-1  1/1  Running  7  9h", "prod  zk-0  1/1  Running  0  9h"];
+  const text = pods(...rows, "prod  zk-1  0/1  CrashLoopBackOff  97 (2m ago)  9h");
+  expect(await listed(text)).toMatch(/97 times.* 1 of the 2 servers in prod is ready, and both are needed/);
+  expect(await listed(text)).toContain("kubectl logs --previous zk-1 -n prod");
+});
+
+test("who lists only what fails does not say how many there are", async () => {
+  const text = pods("zk-1  0/1  Error  9  9h", "zk-2  0/1  Error  9  9h");
+  expect(await listed(`$ kubectl get pods -n data\n${text}`)).toContain("of the 2 servers in data");
+  expect(await listed(`$ kubectl get pods -n data | grep -v Running\n${text}`)).not.toContain("of the 2 servers");
+});
+
+test("a container that is being created for hours lacks something", async () => {
+  expect(await told(pods("zk-1  0/1  ContainerCreating  0  3h"))).toEqual(["setup [2] null :2"]);
+  expect(await told(pods("zk-0  1/1  Running  0  3h", "zk-1  0/1  ContainerCreating  0  40s"))).toEqual([]);
+});
+
+test("of a quorum those that only configurations name are a part", async () => {
+  const files = {
+    "pods.txt": pods("pzoo-0 1/1 Running 0 63d", "pzoo-1 0/1 Pending 0 22m", "pzoo-2 1/1 Running 0 63d"),
+    "zoo.cfg": cfg([1, 2, 3, 4, 5]),
+  };
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { findings } = JSON.parse(out) as { findings: Finding[] };
+  expect(findings).toMatchObject([{ kind: "killed", by: "pending", sids: [2], ensemble: { ready: 2, of: 5 } }]);
+});

@@ -1,0 +1,55 @@
+/** Logs of the programs that start servers. */
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+
+async function told(text: string): Promise<[number, string[]]> {
+  const { code, out } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
+  const { findings, verdict } = JSON.parse(out) as {
+    findings: { kind: string; problem: string; from: string; to: string }[];
+    verdict: { doubt?: { why: string } };
+  };
+  const said = findings.map(({ kind, problem, from, to }) => `${kind} ${problem} ${from} ${to}`.trim());
+  return [code, verdict.doubt ? [verdict.doubt.why] : said];
+}
+
+const line = (time: string, said: string) => `Mon May 06 ${time} UTC 2019 INFO ${said}\n`;
+/** The newest line first, as Exhibitor shows them. */
+const restart = (stop: string, serves: string) =>
+  `${line(serves, "State: serving")}${line(stop, "Attempting to stop instance")}${line(stop, "State: not serving")}`;
+const fenced = (...logs: string[]) => logs.map((log) => `\`\`\`\n${log}\`\`\`\n`).join("\n");
+
+test("one that serves: the server's own log is wanted", async () => {
+  expect(await told(restart("07:00:00", "07:00:30"))).toEqual([4, ["supervisor"]]);
+  expect(await told("2024-05-06 07:08:10,126 INFO spawned: 'zookeeper' with pid 12\n")).toEqual([4, ["supervisor"]]);
+});
+
+test("one that does not", async () => {
+  expect(await told(line("07:00:09", "State: down") + line("07:00:00", "State: serving"))).toEqual([
+    1,
+    ["supervised down"],
+  ]);
+  expect(await told("[UTC May  6 07:08:09] error    : 'zookeeper' process is not running\n")).toEqual([
+    1,
+    ["supervised down"],
+  ]);
+});
+
+test("servers that are stopped at once, or one after another", async () => {
+  const atOnce = fenced(
+    restart("07:00:00", "07:00:30"),
+    restart("07:00:10", "07:00:32"),
+    restart("07:00:05", "07:00:40"),
+  );
+  expect(await told(atOnce)).toEqual([1, ["supervised together 07:00:05 07:00:32"]]);
+  const inTurn = fenced(
+    restart("07:00:00", "07:00:30"),
+    restart("07:01:00", "07:01:30"),
+    restart("07:02:00", "07:02:30"),
+  );
+  expect(await told(inTurn)).toEqual([4, ["supervisor"]]);
+});
+
+test("a host without its name", async () => {
+  const list = "Automatic Instance Management will change the server list:  ==> 1:unavailable";
+  expect(await told(line("07:00:09", "State: serving") + line("07:00:00", list))).toEqual([1, ["supervised nameless"]]);
+});

@@ -1,0 +1,68 @@
+/** Containers whose own server line has the address of their host. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+
+/** A service, as it stands in a compose file: `own` is its id, and each of the places that of a server. */
+const service = (own: number, places: readonly string[], ports: readonly string[], name = `zk${own}`, more = "") =>
+  `  ${name}:
+    image: zookeeper:3.9
+    ports: [${ports.map((port) => `"${port}"`).join(", ")}]
+${more}    environment:
+      ZOO_MY_ID: ${own}
+      ZOO_SERVERS: ${places.map((place, at) => `server.${at + 1}=${place};2181`).join(" ")}
+`;
+
+async function told(files: Record<string, string>) {
+  const names = Object.keys(files);
+  const json = JSON.parse((await run(["diagnose", ...names, "--json"], { files })).out) as {
+    findings: { kind: string; sids: number[] }[];
+  };
+  const { out } = await run(["diagnose", ...names], { files });
+  return { kinds: json.findings.map(({ kind, sids }) => `${kind} ${sids}`), out: out.replace(/\s+/g, " ") };
+}
+
+describe("all on one host, at ports that this forwards", () => {
+  const places = [1, 2, 3].map((id) => `10.20.0.5:${id}2888:${id}3888`);
+  const ports = (id: number) => [`${id}2181:2181`, `${id}2888:2888`, `${id}3888:3888`];
+  const stack = (more = "") =>
+    `services:\n${[1, 2, 3].map((id) => service(id, places, ports(id), `zk${id}`, more)).join("")}`;
+
+  test("it is one finding, and the services have names", async () => {
+    const { kinds, out } = await told({ "compose.yaml": stack() });
+    expect(kinds).toEqual(["cannot-bind 1,2,3"]);
+    expect(out).toContain("server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181");
+  });
+
+  test("with the network of the host they can listen there, and clash at the port for clients", async () => {
+    expect((await told({ "compose.yaml": stack("    network_mode: host\n") })).kinds).toEqual(["port-collision 1,2,3"]);
+  });
+});
+
+describe("one file on each host", () => {
+  const places = [1, 2, 3].map((id) => `10.20.0.${id}:2888:3888`);
+  const files = (placesOf: (id: number) => readonly string[], more = "") =>
+    Object.fromEntries(
+      [1, 2, 3].map((id) => [
+        `host${id}/compose.yaml`,
+        `services:\n${service(id, placesOf(id), ["2181:2181", "2888:2888", "3888:3888"], "zookeeper", more)}`,
+      ]),
+    );
+
+  test("the services have one name, which says nothing to the others", async () => {
+    const { kinds, out } = await told(files(() => places));
+    expect(kinds).toEqual(["cannot-bind 1,2,3"]);
+    expect(out).toContain("write 0.0.0.0 for its own entry");
+    expect(out).not.toContain("zookeeper:2888");
+  });
+
+  test("those that listen everywhere are right", async () => {
+    const own = (id: number) => places.map((place, at) => (at + 1 === id ? "0.0.0.0:2888:3888" : place));
+    expect((await told(files(own))).kinds.filter((one) => !one.startsWith("wildcard"))).toEqual([]);
+    const all = files(() => places, "");
+    const listening = Object.entries(all).map(([name, text]) => [
+      name,
+      text.replace("environment:", "environment:\n      ZOO_CFG_EXTRA: quorumListenOnAllIPs=true"),
+    ]);
+    expect((await told(Object.fromEntries(listening))).kinds).toEqual([]);
+  });
+});

@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { abortProblem } from "../../../../src/diagnose/parse/startup-errors.ts";
+
+test.each([
+  ["ICMP Port Unreachable", "kdc"],
+  ["Receive timed out", "kdc"],
+  ["Cannot locate KDC", "kdc"],
+  ["Connection refused (Connection refused)", "kdc"],
+  ["No password provided", "jaas"],
+  ["Checksum failed", "jaas"],
+])("a login at Kerberos that fails with %j", (reason, problem) => {
+  expect(abortProblem(`javax.security.auth.login.LoginException: ${reason}`)).toBe(problem);
+});

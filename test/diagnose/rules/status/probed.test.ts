@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { logOf, refused, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const hangsUp = (message: string, thrown = "java.io.EOFException"): Said[] =>
+  [20, 30, 40].map((at) => [at, message, thrown]);
+const follows: Said[] = [
+  [0, "LOOKING"],
+  [1, "FOLLOWING"],
+];
+
+test("health checks at the election port are a note, and not told beside a fault", async () => {
+  const probes = hangsUp("Exception reading or writing challenge");
+  const { findings } = await diagnosed({ "zk1.log": logOf(1, ...follows, ...probes) });
+  expect(findings).toMatchObject([{ kind: "probed", severity: "note", ports: ["election"], sids: [1], count: 3 }]);
+  const looks = logOf(1, [0, "LOOKING"], ...probes, refused(41, 2), refused(55, 2));
+  expect((await diagnosed({ "zk1.log": looks })).findings.map(({ kind }) => kind)).not.toContain("probed");
+});
+
+test("health checks at the quorum port have not said who they are, and followers have", async () => {
+  const handler = (address: string, text: string) =>
+    text.replaceAll("main:Some", `LearnerHandler-${address}:LearnerHandler`);
+  const leads = logOf(3, [0, "LOOKING"], [1, "LEADING"]);
+  const broken = logOf(3, ...hangsUp("Unexpected exception in LearnerHandler: "));
+  const { findings } = await diagnosed({ "zk3.log": leads + handler("/10.0.0.9:40000", broken) });
+  expect(findings).toMatchObject([{ kind: "probed", ports: ["quorum"], sids: [3] }]);
+  const learner = logOf(3, [2, "Follower sid: 1 : info : zk1:2888:3888:participant"]);
+  const known = await diagnosed({ "zk3.log": leads + handler("/10.0.0.1:40000", learner + broken) });
+  expect(known.findings.map(({ kind }) => kind)).not.toContain("probed");
+});
+
+test("where warnings alone are logged, a stack tells who had not said who it is", async () => {
+  const logged = async (line: number) => {
+    const stack = `\tat org.apache.zookeeper.server.quorum.LearnerHandler.run(LearnerHandler.java:${line})`;
+    const said = hangsUp("Unexpected exception causing shutdown while sock still open");
+    const broken = logOf(2, ...said.map(([at, message, ...below]): Said => [at, message, ...below, stack]));
+    return (await diagnosed({ "zk2.log": broken })).findings.map(({ kind }) => kind);
+  };
+  // Where 3.5.5, 3.7.2 and 3.9.4 read the first packet, and where 3.5.5 and 3.9.4 read the others.
+  for (const line of [379, 471, 473]) expect(await logged(line)).toEqual(["probed"]);
+  for (const line of [539, 657]) expect(await logged(line)).not.toContain("probed");
+});
+
+test("Netty's NullPointerException while there is no leader", async () => {
+  const log = logOf(1, ...hangsUp("Exception caught", "java.lang.NullPointerException: null"), ...follows);
+  expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "probed", ports: ["client"] }]);
+});

@@ -1,0 +1,65 @@
+/** What ZooKeeper throws where the files that it starts from are damaged. */
+import { expect, test } from "vitest";
+import { logOf, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const alone: Said = [0, "Either no config or no quorum defined in config, running in standalone mode"];
+const gaveUp = (seconds: number, ...below: string[]): Said => [
+  seconds,
+  "Unexpected exception, exiting abnormally",
+  ...below,
+];
+
+test.each([
+  ["java.io.IOException: CRC check failed", "log"],
+  ["java.io.IOException: Transaction log: /data/version-2/log.1 has invalid magic number 0 != 1514884167", "log"],
+  ["java.io.IOException: CRC corruption in snapshot :  /data/version-2/snapshot.1", "snapshot"],
+  ["java.io.IOException: Not able to find valid snapshots in /data/version-2", "snapshot"],
+  ["java.io.IOException: Invalid Datatree, unable to find parent /a of path /a/b", "inconsistent"],
+  ["java.lang.RuntimeException: Failed to fetch acls for 23", "inconsistent"],
+  ["java.lang.RuntimeException: Incorrent format of InputArchive when deserialize DataTree - missing acls", "snapshot"],
+  [
+    "java.lang.IllegalStateException: Committed proposal cached out of order: 0x500000007 is not the next proposal of 0x500000004",
+    "gap",
+  ],
+  ["java.lang.NegativeArraySizeException: -1191", "snapshot"],
+  ["java.io.IOException: Found null in /data/version-2/currentEpoch", "epoch-file"],
+])("%s", async (thrown, problem) => {
+  const { findings } = await diagnosed({ "zk.log": logOf(1, alone, gaveUp(1, thrown)) });
+  expect(findings).toMatchObject([
+    { kind: "database", problem, alone: true },
+    { kind: "stand-alone", severity: "note" },
+  ]);
+  const member = logOf(1, [0, "Unable to load database on disk", thrown]);
+  const [found] = (await diagnosed({ "zk.log": member })).findings;
+  expect(found).toMatchObject({ kind: "database", problem });
+  expect(found).not.toHaveProperty("alone");
+});
+
+test("the outer exception says what the inner one does not", async () => {
+  const log = gaveUp(
+    1,
+    "java.io.IOException: Failed to process transaction type: 1 error: KeeperErrorCode = NoNode for /a/b",
+    "\tat org.apache.zookeeper.server.persistence.FileTxnSnapLog.fastForwardFromEdits(FileTxnSnapLog.java:354)",
+    "Caused by: org.apache.zookeeper.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /a/b",
+  );
+  expect((await diagnosed({ "zk.log": logOf(1, log) })).findings).toMatchObject([
+    { kind: "database", problem: "inconsistent" },
+  ]);
+});
+
+test("who is started again, and gives up again for the same reason, has one trouble", async () => {
+  const life = (seconds: number): Said[] => [
+    gaveUp(seconds, "java.io.EOFException"),
+    [seconds + 0.1, "Exiting JVM with code 1"],
+  ];
+  expect((await diagnosed({ "zk.log": logOf(1, ...life(1), ...life(60)) })).findings).toMatchObject([
+    { kind: "database", problem: "cut-short", count: 2 },
+  ]);
+});
+
+test("a gap in a transaction log, where errors alone are logged", async () => {
+  const gap = "Committed proposal cached out of order: 0x500000007 is not the next proposal of 0x500000004";
+  const { findings } = await diagnosed({ "zk.log": logOf(1, [0, gap]) });
+  expect(findings).toMatchObject([{ kind: "database", problem: "gap", sids: [1] }]);
+});

@@ -1,0 +1,33 @@
+/** Servers that cannot write the epoch of a new leader, whatever language their system speaks. */
+import { expect, test } from "vitest";
+import { heard, logOf, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const file = "java.io.FileNotFoundException: /data/version-2/acceptedEpoch.tmp";
+
+const leads = (reason: string): Said[] => [
+  [0, "LOOKING"],
+  heard(0.1, 1, "LOOKING", 3),
+  [0.3, "LEADING"],
+  [1, "Unexpected exception causing shutdown while sock still open", `${file} (${reason})`],
+];
+const follows = (reason: string): Said[] => [
+  [0, "LOOKING"],
+  heard(0.1, 3),
+  [0.3, "FOLLOWING"],
+  [1, "Exception when following the leader", `${file} (${reason})`],
+  [1.1, "LOOKING"],
+];
+
+test.each([
+  ["Permission denied", "denied"],
+  ["Permission non accordée", "denied"],
+  ["Keine Berechtigung", "denied"],
+  ["Permesso negato", "denied"],
+  ["No queda espacio en el dispositivo", "full"],
+  ["デバイスに空き領域がありません", "full"],
+  ["На устройстве не осталось свободного места", "full"],
+])("%s: told at the first time, for leader and follower alike", async (reason, problem) => {
+  const files = { "zk2.log": logOf(2, ...follows(reason)), "zk3.log": logOf(3, ...leads(reason)) };
+  expect((await diagnosed(files)).findings).toMatchObject([{ kind: "disk-failed", problem, sids: [2, 3], runs: true }]);
+});

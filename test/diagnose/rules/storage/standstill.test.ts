@@ -1,0 +1,109 @@
+/** Servers that are busy with themselves for minutes, followers that a leader loses, and which limit was too short. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { logOf, type Said } from "../../support/log-builder.ts";
+import { diagnosed } from "../../support/rule-tester.ts";
+
+const problemsOf = async (files: Readonly<Record<string, string>>) =>
+  (await diagnosed(files)).findings.filter(({ severity }) => severity !== "note");
+
+describe("a server that stands still", () => {
+  const quits: Said = [
+    0,
+    "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]",
+  ];
+  const waits = [60, 120, 180, 240].map((at): Said => [at, "Notification time out: 60000"]);
+
+  test.each([
+    ["as it reads its transaction logs", [240, "fastForwardFromEdits elapsed 230000ms"], 230_000],
+    ["as it shuts down", [240, "LOOKING"], null],
+  ] as const)("%s is why another finds no quorum", async (_, back, dataMs) => {
+    const found = await problemsOf({ "zk2.log": logOf(2, ...waits), "zk3.log": logOf(3, quits, back) });
+    expect(found.map(({ kind }) => kind)).toEqual(["standstill"]);
+    expect(found[0]).toMatchObject({ sids: [3], ms: 240_000, dataMs, left: true });
+  });
+
+  test.each([
+    ["1200345 txns loaded in 95000 ms"],
+    ["Snapshot taken in 95000 ms"],
+    ["Snapshot loaded in 95000 ms, highest zxid is 0x100000001, digest is 1371985504"],
+  ])("is told by %s, and not where it took seconds", async (text) => {
+    const log = (said: string) => ({ "zk1.log": logOf(1, [0, "LOOKING"], [1, said], [2, "FOLLOWING"]) });
+    expect(await problemsOf(log(text))).toMatchObject([{ kind: "standstill", severity: "warning", dataMs: 95_000 }]);
+    expect(await problemsOf(log(text.replace("95000", "15000")))).toEqual([]);
+  });
+});
+
+test("several followers that a leader loses are named by their addresses", async () => {
+  const broken = "Unexpected exception causing shutdown while sock still open";
+  const loses = (at: number, address: string, cause: string): Said[] => [
+    [at, broken, cause],
+    [at, `******* GOODBYE /${address} ********`],
+  ];
+  const timeout = "java.net.SocketTimeoutException: Read timed out";
+  const silent = logOf(2, ...loses(0, "10.0.0.1:4001", timeout), ...loses(1, "10.0.0.3:4002", timeout));
+  expect(await problemsOf({ "zk2.log": silent })).toMatchObject([
+    { kind: "follower-silent", sids: [2], followers: [], hosts: ["10.0.0.1", "10.0.0.3"] },
+  ]);
+});
+
+test("so are those whose connections end at the same time, but not a health check that comes again and again", async () => {
+  const ended = (at: number, address: string): Said[] => [
+    [at, "Unexpected exception causing shutdown while sock still open", "java.io.EOFException"],
+    [at, `******* GOODBYE /${address} ********`],
+  ];
+  const told = async (...said: Said[]) => {
+    const { code, out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": logOf(2, ...said) } });
+    const { findings } = JSON.parse(out) as { findings: { kind: string; hosts?: string[] }[] };
+    return { code, hosts: findings.flatMap(({ hosts = [] }) => hosts) };
+  };
+  const both = [...ended(0, "10.0.0.1:4001"), ...ended(1, "10.0.0.3:4002")];
+  expect(await told(...both)).toEqual({ code: 1, hosts: ["10.0.0.1", "10.0.0.3"] });
+  const checks = [0, 5, 10, 15].flatMap((at) => [...ended(at, "10.0.0.8:4001"), ...ended(at + 1, "10.0.0.9:4002")]);
+  expect(await told(...checks)).toEqual({ code: 4, hosts: [] });
+});
+
+test("a peer that takes a connection and does not call back is reached, and is not down", async () => {
+  const drops = (sid: number) => `Have smaller server identifier, so dropping the connection: (${sid}, 1)`;
+  const log = logOf(1, [0, "Notification time out: 60000"], [0, drops(2)], [1, drops(3)]);
+  expect(await problemsOf({ "zk1.log": log })).toMatchObject([
+    {
+      kind: "no-quorum",
+      missing: [
+        { sid: 2, why: "mute" },
+        { sid: 3, why: "mute" },
+      ],
+    },
+  ]);
+});
+
+describe("where no line says the state", () => {
+  test("two lines of one failure count once", async () => {
+    const timeout = "java.lang.InterruptedException: Timeout while waiting for epoch to be acked by quorum";
+    const ends = (at: number): Said[] => [
+      [at, "Unexpected exception", timeout],
+      [at + 0.001, "Shutdown called", "java.lang.Exception: shutdown Leader! reason: Forcing shutdown"],
+    ];
+    const countOf = async (...said: Said[]) => (await problemsOf({ "zk3.log": logOf(3, ...said) }))[0]?.count;
+    expect(await countOf(...ends(0))).toBe(1);
+    expect(await countOf(...ends(0), ...ends(30))).toBe(2);
+  });
+
+  test.each([
+    ["registerWithLeader(Learner.java:276)", "cannot-follow"],
+    ["syncWithLeader(Learner.java:410)", "cannot-follow"],
+    ["readPacket(Learner.java:156)", "leader-silent"],
+  ])("the stack tells which limit was over: %s", async (called, kind) => {
+    const frames = [
+      "java.net.SocketInputStream.read(SocketInputStream.java:141)",
+      `org.apache.zookeeper.server.quorum.Learner.${called}`,
+    ];
+    const below = ["java.net.SocketTimeoutException: Read timed out", ...frames.map((one) => `\tat ${one}`)];
+    const log = logOf(
+      1,
+      [0, "Exception when following the leader", ...below],
+      [0.001, "shutdown called", "java.lang.Exception: shutdown Follower"],
+    );
+    expect(await problemsOf({ "zk1.log": log })).toMatchObject([{ kind, sids: [1] }]);
+  });
+});

@@ -1,0 +1,238 @@
+/** What trouble reports have in common: a few lines around the fault, copied by hand, the start script's among them. */
+import { describe, expect, test } from "vitest";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { run } from "../../cli/fake-io.ts";
+import { cfg, findingsOf, heard, logOf, refused, type Said } from "../support/log-builder.ts";
+import { diagnosed } from "../support/rule-tester.ts";
+
+const kindsIn = async (text: string) => (await diagnosed({ "zookeeper-1.log": text })).findings.map(({ kind }) => kind);
+
+/** By the program, which looks at the end of a log, too. */
+async function toldOf(files: Record<string, string>): Promise<Finding[]> {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  return (JSON.parse(out) as { findings: Finding[] }).findings;
+}
+
+describe("a start script that ends", () => {
+  const start = logOf(1, [0, "Starting quorum peer, myid=1"], [1, "LOOKING"]);
+  const missing = logOf(1, [
+    0,
+    "Invalid config, exiting abnormally",
+    "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing /conf/zoo.cfg",
+    "Caused by: java.lang.IllegalArgumentException: /data/myid file is missing",
+  ]);
+
+  test.each([
+    ["/usr/bin/configure.sh: line 30: /data/myid: Permission denied", "disk-failed"],
+    ["mkdir: cannot create directory '/data/version-2': Read-only file system", "disk-failed"],
+    ["keytool error: java.io.IOException: keystore password was incorrect", "key-store"],
+    ["/conf/java.env: line 2: syntax error: unexpected end of file", "aborted"],
+  ])("%s", async (line, kind) => {
+    expect(await kindsIn(`Preparing\n${line}\n`)).toEqual([kind]);
+    // One that goes on has started the server all the same.
+    expect(await kindsIn(`Preparing\n${line}\n${start}`)).toEqual([]);
+  });
+
+  test("says more than the file that is then missing", async () => {
+    expect(await kindsIn(`configure.sh: line 30: /data/myid: Permission denied\n${missing}`)).toEqual(["disk-failed"]);
+    expect(await kindsIn(missing)).toEqual(["myid-missing"]);
+  });
+});
+
+describe("a follower that cannot connect to its leader", () => {
+  const tries = (cause: string, ...more: Said[]) =>
+    logOf(
+      1,
+      ...[0, 1, 2].map(
+        (at): Said => [
+          at,
+          `Unexpected exception, tries=${at}, remaining init limit=9${at}00, connecting to zk3/10.0.0.3:2888`,
+          cause,
+        ],
+      ),
+      ...more,
+    );
+
+  test("is told before it gives up", async () => {
+    const refusal = await toldOf({ "zk1.log": tries("java.net.ConnectException: Connection refused") });
+    expect(refusal).toMatchObject([{ kind: "cannot-follow", cause: "unreachable", sids: [1], count: 3 }]);
+    const shut = await toldOf({
+      "zk1.log": tries("javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake"),
+    });
+    expect(shut).toMatchObject([{ kind: "cannot-follow", cause: "tls" }]);
+  });
+
+  test("and does in the end, is well", async () => {
+    const log = tries("java.net.ConnectException: Connection refused", [
+      3,
+      "Getting a diff from the leader 0x100000001",
+    ]);
+    expect(await kindsIn(log)).toEqual([]);
+  });
+});
+
+test("who refuses a certificate knows why, and the other only that it is refused", async () => {
+  const alert = "javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown";
+  const opened: Said = [0, "Cannot open secure channel to 2 at election address zk2/10.0.0.2:3888", alert];
+  const refusal: Said = [
+    0,
+    "Failed to verify hostname: 10-0-0-1.pod.local",
+    "javax.net.ssl.SSLPeerUnverifiedException: Certificate for <10-0-0-1.pod.local> doesn't match any of the subject alternative names: [zk1]",
+  ];
+  const both = await diagnosed({ "zk1.log": logOf(1, opened), "zk2.log": logOf(2, refusal) });
+  expect(both.findings).toMatchObject([{ kind: "tls", problem: "name", sids: [1], peers: [2] }]);
+  expect(both.findings[0]?.evidence.map(({ file }) => file)).toEqual(["zk1.log", "zk2.log"]);
+  const one = await diagnosed({ "zk2.log": logOf(2, refusal) });
+  expect(one.findings).toMatchObject([{ kind: "tls", problem: "name", sids: [2], peers: [] }]);
+  const other = await diagnosed({ "zk1.log": logOf(1, opened) });
+  expect(other.findings).toMatchObject([{ kind: "tls", problem: "refused" }]);
+});
+
+test("a stand-alone server whose data do not fit", async () => {
+  const log = logOf(1, [
+    0,
+    "Unexpected exception, exiting abnormally",
+    "java.io.IOException: No snapshot found, but there are log entries. Something is broken!",
+  ]);
+  expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "database", problem: "no-snapshot" }]);
+});
+
+test("an exception below a line that shows no time", async () => {
+  const log = `zk-1 fails with\n\n Unexpected exception, exiting abnormally\njava.lang.RuntimeException: My id 2 not in the peer list\n${logOf(2, [0, "Exiting JVM with code 1"])}`;
+  expect(await findingsOf({ "zk2.log": log })).toEqual(["error not-in-list [2] zk2.log:3"]);
+});
+
+test("exceptions between which a viewer puts lines of its own", async () => {
+  const log = logOf(1, [0, "LOOKING"], refused(0, 2), refused(20, 2)).replaceAll("\n", "\n I \n");
+  const { findings } = await diagnosed({ "zk1.log": log, "zoo.cfg": cfg([1, 2, 3]) });
+  expect(findings[0]).toMatchObject({ kind: "no-quorum", missing: [{ sid: 2, why: "refused" }, { sid: 3 }] });
+});
+
+test("who hears another while it looks is not deaf to it", async () => {
+  const wait: Said[] = [0, 60, 120].map((at) => [at, "Notification time out: 60000 ms"]);
+  const two = logOf(2, heard(0, 3), heard(60, 3), heard(120, 3));
+  const { findings } = await diagnosed({ "zk2.log": two, "zk3.log": logOf(3, ...wait) });
+  expect(findings).toMatchObject([{ kind: "one-way", sids: [3], peers: [2], mutual: false }]);
+});
+
+test("what an image says before it gives up", async () => {
+  const said = async (line: string) => (await diagnosed({ "zk1.log": `Preparing\n${line}\n` })).findings;
+  expect(await said("Command [/usr/local/bin/dub path /var/lib/zookeeper/data writable] FAILED !")).toMatchObject([
+    { kind: "disk-failed", problem: "denied" },
+  ]);
+  expect(await said("Error executing 'postInstallation': EROFS: read-only file system, utime '/x'")).toMatchObject([
+    { kind: "disk-failed", problem: "read-only" },
+  ]);
+  expect(await said("zookeeper 11:38:55.88 ERROR ==> The variable ZOO_X is wrong.")).toMatchObject([
+    { kind: "aborted", reason: "The variable ZOO_X is wrong" },
+  ]);
+});
+
+test("a line of zoo.cfg that keeps a server from its start is told once", async () => {
+  const log = logOf(1, [
+    0,
+    "Invalid config, exiting abnormally",
+    "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing /conf/zoo.cfg",
+    'Caused by: java.lang.NumberFormatException: For input string: "5 # ticks"',
+  ]);
+  const broken = cfg([1, 2, 3]).replace("syncLimit=5", "syncLimit=5 # ticks");
+  expect(await findingsOf({ "zk1.log": log, "zoo.cfg": broken })).toEqual([
+    "error misread-value [] zoo.cfg:3 zk1.log:1",
+  ]);
+  expect(await findingsOf({ "zk1.log": log, "zoo.cfg": cfg([1, 2, 3]) })).toEqual([
+    "error invalid-config [1] zk1.log:1",
+  ]);
+});
+
+test("one mistake in every server line, and in every server", async () => {
+  const lines = [1, 2, 3].map((id) => `server.${id}=2001:db8::${id}:2888:3888`);
+  expect((await diagnosed({ "zoo.cfg": cfg([], ...lines) })).findings).toMatchObject([
+    { kind: "bad-server-line", keys: ["server.1", "server.2", "server.3"] },
+  ]);
+  const broken = (sid: number) => logOf(sid, [0, "Unable to load database on disk", "java.io.EOFException"]);
+  expect(await findingsOf({ "zk1.log": broken(1), "zk2.log": broken(2) })).toEqual([
+    "error database [1,2] zk1.log:1 zk2.log:1",
+  ]);
+});
+
+test("a connection to itself, and data that differ from the leader's", async () => {
+  const own = logOf(2, [0, "Connection broken for id 2, my id = 2, error = ", "java.io.EOFException"]);
+  expect(await findingsOf({ "zk2.log": own })).toEqual(["error duplicate-sid [2] zk2.log:1"]);
+  const digest = logOf(2, [
+    0,
+    "First digest mismatch on txn: 1,2,3,4,1, , expected digest is 2,5 , actual digest is 6, ",
+  ]);
+  expect(await findingsOf({ "zk2.log": digest })).toEqual(["error digest [2] zk2.log:1"]);
+});
+
+test("lines that a mail program broke before their message", async () => {
+  const line = "> 2026-11-22 10:00:00,101 [myid:2] - WARN  [QuorumPeer[myid=2]/0.0.0.0:2181:QuorumCnxManager@584]\n";
+  const text = `Hi,\n${line}> - Cannot open channel to 3 at election address zk3/10.0.0.3:3888\n> java.net.NoRouteToHostException: No route to host\n`;
+  const [one] = await toldOf({ "mail.txt": text });
+  expect(one).toMatchObject({ kind: "unreachable", sids: [2], cause: "no-route", evidence: [{ line: 3 }] });
+});
+
+test("one line that a mail program broke anywhere", async () => {
+  const message = [
+    0,
+    "Exception when following the leader",
+    "java.io.IOException: Leaders epoch, 4 is less than accepted epoch, 6",
+  ];
+  const lines = logOf(3, [
+    ...message,
+    "        at o.a.z.server.quorum.Learner.registerWithLeader(Learner.java:458)",
+  ] as Said).split("\n");
+  const quoted = (text: string) => text.replace(/^(?=.)/gm, "> ");
+  expect(await findingsOf({ "mail.txt": lines.join("\n") })).toEqual(["error cannot-follow [3] mail.txt:1"]);
+  // The line of a message is the one in which it begins.
+  const known = expect.stringMatching(/^error cannot-follow \[3\] mail\.txt:[12]$/);
+  for (const [at, line] of lines.slice(0, 2).entries()) {
+    for (const { index } of line.slice(0, -1).matchAll(/(?<=.{45}) (?=\S)/g)) {
+      const text = lines.with(at, `${line.slice(0, index)}\n${line.slice(index + 1)}`).join("\n");
+      for (const mail of [text, quoted(text)]) expect(await findingsOf({ "mail.txt": mail }), mail).toEqual([known]);
+    }
+  }
+});
+
+test("a command that searches a log is no line of it", async () => {
+  const asked = '$ kubectl logs zk-0 | grep "Unable to load database on disk" | tail -n1';
+  const found =
+    "2026-11-22 10:00:00,806 ERROR Unable to load database on disk (org.apache.zookeeper.server.quorum.QuorumPeer) [main]";
+  const { out } = await run(["diagnose", "paste.txt"], { files: { "paste.txt": `${asked}\n${found}\n` } });
+  expect(out).toContain("the files cannot be read.\n  paste.txt:2 ");
+});
+
+test("a port that Docker cannot publish", async () => {
+  const line =
+    "ERROR: for zookeeper  Cannot start service zookeeper: Bind for 0.0.0.0:2181 failed: port is already allocated";
+  expect(await toldOf({ "up.log": `Creating zookeeper ... error\n${line}\n` })).toMatchObject([
+    { kind: "cannot-bind", port: "client", address: "0.0.0.0:2181", why: "in-use" },
+  ]);
+});
+
+test("a folder with logs and snapshots, after dataLogDir was set", async () => {
+  const thrown =
+    "org.apache.zookeeper.server.persistence.FileTxnSnapLog$SnapDirContentCheckException: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.";
+  const log = logOf(1, [0, "Unexpected exception, exiting abnormally", thrown]);
+  expect(await toldOf({ "zk1.log": log })).toMatchObject([{ kind: "database", problem: "mixed-up" }]);
+});
+
+test("a listener that leaves because its name does not resolve is one finding", async () => {
+  const log = logOf(
+    1,
+    [0, "Exception while listening", "java.net.SocketException: Unresolved address"],
+    [
+      3,
+      "As I'm leaving the listener thread, I won't be able to participate in leader election any longer: zk1.prod:3888",
+    ],
+  );
+  expect(await toldOf({ "zk1.log": log })).toMatchObject([
+    { kind: "cannot-bind", port: "election", why: "unresolved" },
+  ]);
+});
+
+test("a log that ends while the server starts", async () => {
+  const log = logOf(1, [0, "Reading configuration from: /conf/zoo.cfg"], [1, "Empty contextPath"]);
+  const { out, code } = await run(["diagnose", "zk1.log", "--json"], { files: { "zk1.log": log } });
+  expect([code, JSON.parse(out).verdict]).toEqual([4, { kind: "undecided", doubt: { why: "starting" } }]);
+});

@@ -1,0 +1,145 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { runIn } from "../../cli/fake-io.ts";
+import { diagnosed, diagnosedFolder } from "../support/rule-tester.ts";
+
+// Logs of real servers. What was wrong with them is known, and most were well.
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs");
+
+interface Expected {
+  readonly kind: Finding["kind"];
+  readonly sids: readonly number[];
+  /** A line that proves it. */
+  readonly file: string;
+  readonly says: string;
+}
+
+const one = (kind: Finding["kind"], sids: readonly number[], file: string, says: string): Expected => {
+  return { kind, sids, file, says };
+};
+const silent = "Exception when following the leader";
+const unheard = one("leader-silent", [1, 2], "zookeeper-1.log", silent);
+const notListed = "server.4=127.0.0.1:22804:23804";
+
+/** What is found in the recordings in which something was wrong, in order; in all others, nothing. */
+const ill: Record<string, readonly Expected[]> = {
+  "3.4.14-pause3-restart": [unheard],
+  "3.5.9-restarts-and-pauses": [one("leader-silent", [1], "zookeeper-1.log", silent)],
+  "3.8.0-leader-disk-full": [one("disk-failed", [3], "zookeeper-3.log", "Severe unrecoverable error, from thread")],
+  "accepted-epoch-behind": [one("database", [1], "zookeeper-1.log", "Unable to load database on disk")],
+  "cut-in-halves": [
+    one("partition", [3, 4, 1, 2], "zookeeper-1.log", silent),
+    one("even-ensemble", [1, 2, 3, 4], "zoo-1.cfg", "server.1=zoo1:2888:3888"),
+  ],
+  "damaged-log": [one("database", [1], "zookeeper-1.log", "Unable to load database on disk")],
+  "deposed-leader": [unheard],
+  "deposed-leader-killed": [unheard],
+  "deposed-leader-late": [unheard],
+  "duplicate-myid": [
+    one("duplicate-sid", [2], "zookeeper-3.log", "Exception while listening to address /127.0.0.1:23802"),
+  ],
+  "epoch-older-than-zxid": [one("database", [1], "zookeeper-1.log", "Unable to load database on disk")],
+  // Two of three groups were killed at last.
+  hierarchical: [one("no-quorum", [1, 2, 3, 5], "zookeeper-3.log", "Cannot open channel to 4 at election address")],
+  "id-not-in-list": [one("not-in-list", [4], "zookeeper-4.log", "Unexpected exception, exiting abnormally")],
+  "leader-port-blocked": [one("cannot-follow", [1, 2], "zookeeper-1.log", "Exception when following the leader")],
+  "left-behind": [one("left-out", [3], "zookeeper-3.log", "Notification time out: 12800 ms")],
+  "members-disagree": [
+    one("members-differ", [2, 4], "zoo-1.cfg", "server.3=127.0.0.1:22803:23803"),
+    one("members-differ", [1], "zoo-2.cfg", notListed),
+  ],
+  "missing-myid": [one("myid-missing", [3], "zookeeper-3.log", "Caused by: java.lang.IllegalArgumentException: myid")],
+  "no-quorum": [one("no-quorum", [1, 2], "zookeeper-1.log", "Cannot open channel to 3 at election address")],
+  "one-way": [
+    one("unreachable", [1, 3], "zookeeper-1.log", "Cannot open channel to 2 at election address"),
+    one("one-way", [3], "zookeeper-3.log", "Notification time out: 12800 ms"),
+  ],
+  // The leader was cut off, or paused, for longer than syncLimit.
+  partition: [one("partition", [1, 5, 2, 3, 4], "zookeeper-2.log", silent)],
+  "paused-leader": [unheard],
+  "port-taken": [one("cannot-bind", [2], "zookeeper-2.log", "Exception while listening to address /127.0.0.1:23802")],
+  // Server 1 reached 2 by way of a program that held its packets back.
+  "joined-between-epochs": [one("members-differ", [1], "zoo-1.cfg", "server.2=127.0.0.1:31292:31222")],
+  "removed-member": [one("no-quorum", [1], "zookeeper-1.log", "Cannot open channel to 2 at election address")],
+  "restored-copy": [one("overwritten", [3], "zookeeper-3.log", "New election. My id = 3, proposed zxid=0x200000015")],
+  "rolling-upgrade-without-snapshot": [one("database", [2, 3], "zookeeper-2.log", "Unable to load database on disk")],
+  "slow-snapshot": [
+    one("unreachable", [1, 3], "zookeeper-1.log", "Cannot open channel to 2 at election address zoo2"),
+    one(
+      "never-synchronised",
+      [3],
+      "zookeeper-3.log",
+      "Waiting for a quorum of followers, only synced with sids: [ [3] ]",
+    ),
+  ],
+  "started-twice": [one("cannot-bind", [2], "zookeeper-22.log", "Unexpected exception, exiting abnormally")],
+  "swapped-ids": [one("cannot-bind", [1, 2], "zookeeper-1.log", "Exception while listening to address zoo2")],
+  "swapped-ports": [one("members-differ", [3], "zoo-3.cfg", "server.1=zoo1:3888:2888")],
+  "unlisted-follower": [
+    one("members-differ", [4], "zoo-1.cfg", "server.3=127.0.0.1:22803:23803"),
+    one("members-differ", [1, 2], "zoo-4.cfg", notListed),
+  ],
+  "unresolved-host": [
+    one("unresolved", [1], "zookeeper-1.log", "Cannot open channel to 3 at election address no-such-host.invalid"),
+  ],
+  "wiped-majority": [
+    one("data-lost", [1, 2], "zookeeper-1.log", "New election. My id = 1, proposed zxid=0x0"),
+    one("cannot-follow", [3], "zookeeper-3.log", "Exception when following the leader"),
+  ],
+};
+
+describe.each(readdirSync(folder))("%s", (name) => {
+  const expected = ill[name] ?? [];
+
+  test(expected.length === 0 ? "is silent" : "names the cause, with its line", async () => {
+    const { findings: all, looked } = await diagnosedFolder(join(folder, name));
+    // That a server was killed at last, and the others go on, is a note; so is that one was started again and again.
+    // Nor are clocks of other time zones put right here.
+    const noted: ReadonlySet<string> = new Set(["server-down", "stopped-outside", "other-times"]);
+    const findings = all.filter(({ kind, severity }) => !noted.has(kind) || severity !== "note");
+    expect(looked.logs).toBeGreaterThan(1);
+    expect(findings.map(({ kind, sids }) => ({ kind, sids }))).toEqual(
+      expected.map(({ kind, sids }) => ({ kind, sids })),
+    );
+    for (const [at, { file, says }] of expected.entries()) {
+      const proof = findings[at]?.evidence.find((line) => line.file === file && line.text.startsWith(says));
+      const lines = readFileSync(join(folder, name, file), "utf8").split("\n");
+      expect(lines[(proof?.line ?? 0) - 1]).toContain(says);
+    }
+  });
+});
+
+/** The program finds more than logs in files, and in logs. */
+test.each(readdirSync(folder).filter((name) => !ill[name]))("%s: the program raises no alarm", async (name) => {
+  const { out } = await runIn(join(folder, name), ["diagnose", ".", "--json"]);
+  const { findings } = JSON.parse(out) as Diagnosis;
+  expect(findings.filter(({ severity }) => severity !== "note")).toEqual([]);
+});
+
+test("of one of two servers that look in vain, the other is known to be there", async () => {
+  const file = join(folder, "no-quorum/zookeeper-1.log");
+  const { findings } = await diagnosed({ "zookeeper-1.log": readFileSync(file, "utf8") });
+  expect(findings).toMatchObject([{ kind: "no-quorum", looking: [1, 2], support: { have: 2, need: 3, of: 5 } }]);
+});
+
+test("a leader tells when it served, also where the log of a supporter is not there", async () => {
+  const files = [1, 3, 4, 5].map((sid) => `zookeeper-${sid}.log`);
+  const { out } = await runIn(join(folder, "partition"), ["diagnose", ...files, "--json"]);
+  const { changes } = JSON.parse(out) as Diagnosis;
+  expect(changes.map(({ recoveryMs }) => recoveryMs)).toEqual([389]);
+});
+
+test.each([
+  "rejoin-established",
+  "five-strimzi",
+  "3.5.9-restarts-and-pauses",
+])("%s: service is gone from the failure on, as in the list of elections, also where the leader is started again", async (name) => {
+  const told = async (...argv: string[]) => JSON.parse((await runIn(folder, [...argv, name, "--json"])).out);
+  const [{ changes }, list] = [(await told("diagnose")) as Diagnosis, await told("trace", "--list")];
+  expect(changes.length).toBeGreaterThan(0);
+  for (const { election, recoveryMs } of changes) expect(recoveryMs).toBe(list[election - 1].withoutServiceMs);
+});

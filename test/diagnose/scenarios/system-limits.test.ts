@@ -1,0 +1,78 @@
+/** What a machine, another version or another system keeps a server from. */
+import { expect, test } from "vitest";
+import { logOf, type Said } from "../support/log-builder.ts";
+import { diagnosed } from "../support/rule-tester.ts";
+
+const found = async (...said: readonly Said[]) => (await diagnosed({ "zk.log": logOf(1, ...said) })).findings;
+
+test("too many open files are the cause, and not an address", async () => {
+  const accept: Said = [0, "Error accepting new connection: Too many open files"];
+  const listen: Said = [
+    9,
+    "Exception while listening to address zk1/10.0.0.1:3888",
+    "java.net.SocketException: Too many open files (Accept failed)",
+  ];
+  expect((await found(accept, listen)).map(({ kind }) => kind)).toEqual(["open-files"]);
+  const end = "Severe unrecoverable error, from thread : LearnerCnxAcceptor-zk1/10.0.0.1:2888";
+  const ended: Said = [10, end, "java.net.SocketException: Too many open files (Accept failed)"];
+  expect((await found(accept, ended)).map(({ kind }) => kind)).toEqual(["open-files"]);
+});
+
+test("a leader that may open no more files is not followed, and that says why", async () => {
+  const leads = logOf(
+    3,
+    [0, "LEADING"],
+    [1, "Have quorum of supporters, sids: [[2, 3],[2, 3]]; starting up and setting last processed zxid: 0x900000000"],
+    [2, "Error accepting new connection: Too many open files"],
+  );
+  const tries: Said[] = [10, 40, 70].flatMap((at): Said[] => [
+    [at, "FOLLOWING"],
+    [at + 20, "Exception when following the leader", "java.net.SocketTimeoutException: Read timed out"],
+    [at + 20, "LOOKING"],
+  ]);
+  const { findings } = await diagnosed({ "zk3.log": leads, "zk1.log": logOf(1, ...tries) });
+  expect(findings.map(({ kind }) => kind)).toEqual(["open-files"]);
+});
+
+test("a server of 3.6 that has several addresses is not understood by older ones", async () => {
+  const said: Said = [
+    0,
+    "Initial message parsing error!",
+    "org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: Got unrecognized protocol version -65535",
+  ];
+  expect(await found(said)).toMatchObject([{ kind: "bad-greeting", speaks: "newer" }]);
+});
+
+test("the first line about a configuration has what is wrong with it", async () => {
+  const said: Said = [
+    0,
+    "Invalid config, exiting abnormally",
+    "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing /conf/zoo.cfg",
+    'Caused by: java.lang.NumberFormatException: For input string: "3888;2181"',
+    "Invalid config, exiting abnormally",
+  ];
+  const [finding] = await found(said);
+  expect(finding).toMatchObject({ kind: "invalid-config", reason: 'For input string: "3888;2181"' });
+  expect(finding?.evidence[0]?.line).toBe(1);
+});
+
+test.each([
+  ["C:\toolszk-data\\myid", true],
+  ["C: oolszk-data\\myid", true],
+  ["C:\\zk-data\\myid", false],
+  ["/var/lib/zookeeper/myid", false],
+])("the path %j has lost its backslashes: %s", async (path, cut) => {
+  const said: Said = [0, "x", `Caused by: java.lang.IllegalArgumentException: ${path} file is missing`];
+  expect(await found(said)).toMatchObject([{ kind: "myid-missing", cut }]);
+});
+
+test.each([
+  [
+    'Exception in thread "main" java.lang.NoClassDefFoundError: org/apache/zookeeper/metrics/MetricsProvider',
+    "aborted",
+  ],
+  ["#  SIGBUS (0x7) at pc=0x00007f2b1d0a1c3e, pid=1, tid=35", "ended"],
+])("a JVM that does not get as far as to log: %s", async (line, kind) => {
+  const { findings } = await diagnosed({ "zk.out": `${line}\n` });
+  expect(findings).toMatchObject([{ kind, reason: expect.stringMatching(/NoClassDefFoundError|SIGBUS/) }]);
+});

@@ -1,0 +1,42 @@
+/** Servers that are no part of the ensemble beside them, or have no name there. */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { heard, logOf, type Said } from "../support/log-builder.ts";
+import { diagnosed } from "../support/rule-tester.ts";
+
+const alone = logOf(1, [0, "Either no config or no quorum defined in config, running in standalone mode"]).replaceAll(
+  "[myid:1]",
+  "[myid:]",
+);
+const refused = (peer: number): Said => [
+  1,
+  `Cannot open channel to ${peer} at election address /10.0.0.${peer}:3888`,
+  "java.net.ConnectException: Connection refused",
+];
+
+test("who runs alone is the one that refuses the others, where there is but one", async () => {
+  const sidsBy = async (...peers: number[]) => {
+    const own = logOf(3, [0, "LOOKING"], heard(1, 2), ...peers.map(refused), [2, "LEADING"]);
+    const { findings } = await diagnosed({ "a.log": alone, "b.log": own });
+    return findings.find(({ kind }) => kind === "stand-alone")?.sids;
+  };
+  expect(await sidsBy(1)).toEqual([1]);
+  expect(await sidsBy(1, 4)).toEqual([]);
+});
+
+test("a pod whose name does not resolve may have been given another domain", async () => {
+  const address = "my-zk-0.my-zk-headless.mq.svc.cluster.local:3888";
+  const log = logOf(
+    1,
+    [0, "Exception while listening", "java.net.SocketException: Unresolved address"],
+    [3, `Leaving listener thread for address ${address} after 3 errors. Use zookeeper.electionPortBindRetry property`],
+  );
+  expect((await diagnosed({ "zk.log": log })).findings).toMatchObject([{ kind: "cannot-bind", address }]);
+});
+
+test("an answer to Java's client for four-letter words is of the host that it names", async () => {
+  const text =
+    "$ kafka-run-class org.apache.zookeeper.client.FourLetterWordMain zk3.lab 2181 srvr\nThis ZooKeeper instance is not currently serving requests\n";
+  const { out } = await run(["diagnose", "a.txt"], { files: { "a.txt": text } });
+  expect(out).toMatch(/^Server zk3\.lab/);
+});

@@ -1,0 +1,30 @@
+import { afterAll, expect, test } from "vitest";
+import { setWording } from "../../src/errors/default-messages.ts";
+import { InputError } from "../../src/errors/input-error.ts";
+import { TraceError } from "../../src/errors/trace-error.ts";
+import { worded } from "../../src/locales/format-error.ts";
+
+afterAll(() => setWording(worded));
+
+test("an error says where, and in the words that are handed in", () => {
+  setWording(([kind, ...data]) => `${kind}! ${data.join()}`);
+  const error = new InputError([
+    { file: "a.yaml", line: 2, column: 9, path: "leader", fault: ["leaderDown", 3] },
+    { fault: ["noServers"] },
+  ]);
+  expect(error.message).toBe("a.yaml:2:9: leader: leaderDown! 3\nnoServers! ");
+  expect(error.problems[1]).toEqual({ message: "noServers! " });
+  expect(error.faults[0]).toMatchObject({ line: 2, fault: ["leaderDown", 3] });
+  expect(new TraceError(4, "sid", ["missing"])).toMatchObject({
+    message: "missing! ",
+    line: 4,
+    path: "sid",
+    cut: false,
+  });
+});
+
+test("what the user wrote moves no cursor", () => {
+  expect(new InputError([{ file: "a\u001b[2J\n.yaml", fault: ["empty"] }]).message).toMatch(
+    /^a\\u001b\[2J\\u000a\.yaml: /,
+  );
+});

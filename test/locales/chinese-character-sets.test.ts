@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { chineseTexts } from "./chinese-messages.ts";
+
+// A character of the other script is easily overlooked: simplified Chinese is what GB 2312 has, traditional what
+// Big5 has.
+
+const scripts = [
+  ["zh-CN", "gbk", [0xb0, 0xf7]],
+  ["zh-TW", "big5", [0xa4, 0xf9]],
+] as const;
+
+test.each(scripts)("the texts in %s have its characters only", (language, encoding, [first, last]) => {
+  const known = charactersOf(encoding, first, last);
+  expect(chineseTexts.length).toBeGreaterThan(1);
+  for (const { file, [language]: text } of chineseTexts) {
+    const used = text.match(/\p{Script=Han}/gu) ?? [];
+    expect(used.length, file).toBeGreaterThan(0);
+    expect(
+      [...new Set(used)].filter((character) => !known.has(character)),
+      file,
+    ).toEqual([]);
+  }
+});
+
+/** What the pairs of bytes with these first bytes stand for; of GBK, the part that is GB 2312. */
+function charactersOf(encoding: string, first: number, last: number): Set<string> {
+  const decoder = new TextDecoder(encoding);
+  const characters = new Set<string>();
+  for (let lead = first; lead <= last; lead++) {
+    for (let trail = encoding === "big5" ? 0x40 : 0xa1; trail <= 0xfe; trail++) {
+      characters.add(decoder.decode(new Uint8Array([lead, trail])));
+    }
+  }
+  return characters;
+}

@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { traditional, traditionalModule } from "../../src/build/traditional.mjs";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { chineseTexts } from "./chinese-messages.ts";
+
+/** Words of the mainland, in traditional characters. Taiwan has others for them. */
+const mainland = [
+  ...["服務器", "集群", "節點數據", "數據", "事務", "會話", "進程", "線程", "程序", "內存", "緩存", "硬盤", "磁盤"],
+  ...["網絡", "協議", "端口", "地址", "客戶端", "帶寬", "鏈接", "防火墻", "丟包", "分割槽", "分區", "隊列", "軟件"],
+  ...["宕機", "超時", "響應", "應答", "丟失", "依次", "線上", "上線", "運行", "調用", "加載", "創建", "新建", "重啟"],
+  ...["文本", "字段", "字符", "列表", "命令", "引數", "默認", "配置", "設置", "信息", "當前", "許可權", "隻"],
+  ...["打印", "屏幕", "鼠標", "點擊", "搜索", "教程", "幻燈片", "動畫片", "視頻", "優化", "算法", "概率", "臺", "鍾"],
+];
+
+test("no word of the mainland is left in traditional Chinese", () => {
+  const texts = [
+    ...chineseTexts.map(({ file, "zh-TW": text }) => [file, text] as const),
+    ...builtinScenarios().map(
+      ({ name, title }) => [name, JSON.stringify(title).replace(/"zh-CN":"[^"]*"/, "")] as const,
+    ),
+  ];
+  const found = texts.flatMap(([where, text]) =>
+    text
+      // Has a word of the mainland in it, and is Taiwan's own.
+      .replaceAll("演算法", "")
+      .split("\n")
+      .flatMap((line) => mainland.filter((word) => line.includes(word)).map((word) => [where, word, line])),
+  );
+  expect(found).toEqual([]);
+});
+
+test.each([
+  ["words of Taiwan", "服务器 3 宕机，集群里还有 4 台在线", "伺服器 3 當機，叢集裡還有 4 台在線"],
+  ["a word that is part of a longer one", "网络分区后，这个分区没有 Leader", "網路分割後，這個分割區沒有 Leader"],
+  ["words that run into each other", "这不影响应答，现在线程都存在线索", "這不影響回應，現在執行緒都存在線索"],
+  ["a word after what OpenCC takes for one", "提交 2 个事务，最多只有 1 个", "提交 2 個交易，最多只有 1 個"],
+  ["words that stay English, set off by blanks", "它的会话过期；会话超时", "它的 session 過期；session 逾時"],
+  ["quotation marks", "“zxid 更大的‘总是’当选”", "「zxid 較大的『總是』當選」"],
+  ["what is not Chinese, as it is", '"(1, 8) “en”\\n"', '"(1, 8) 「en」\\n"'],
+])("has %s", (_, simplified, expected) => {
+  expect(traditional(simplified)).toBe(expected);
+});
+
+test("a module imports others in the same script", () => {
+  const source = [
+    'import type { Tables } from "../en/tables.ts";',
+    'import { joined } from "../lists.ts";',
+    'import { servers } from "./grammar.ts";',
+    'import { zhCN as board } from "../../../../locales/zh-CN/board.ts";',
+    'export const zhCN: Tables = { board, text: "服务器" };',
+  ];
+  expect(traditionalModule(source.join("\n")).split("\n")).toEqual([
+    ...source.slice(0, 2),
+    'import { servers } from "./grammar.ts" with { script: "traditional" };',
+    'import { zhCN as board } from "../../../../locales/zh-CN/board.ts" with { script: "traditional" };',
+    'export const zhCN: Tables = { board, text: "伺服器" };',
+  ]);
+});

@@ -1,0 +1,87 @@
+import { describe, expect, test } from "vitest";
+import { type Membership, memberHistory } from "../../../src/logs/membership/history.ts";
+import type { Entry, LogRecord } from "../../../src/logs/model/record.ts";
+import { inOrder } from "../../../src/logs/timeline/in-order.ts";
+
+type Said = readonly [ms: number, sid: number, entry: Entry];
+
+const record = ([ms, sid, entry]: Said): LogRecord => ({
+  ...{ file: `${sid}.log`, line: ms, stream: sid, sid, at: String(ms), ms, entry },
+});
+const historyOf = (said: readonly Said[], last?: Membership) =>
+  memberHistory(
+    said.map((one) => ({ record: record(one), ms: one[0] })),
+    last,
+  );
+
+const voter = (sid: number): Entry => ({ kind: "learner", sid, role: "participant" });
+const unlisted = (sid: number): Entry => ({ kind: "learner", sid, role: null, unlisted: 1n });
+const reconfigured: Entry = { kind: "reconfigured" };
+
+/** S1 leads S2 and S3 from the start; its log is whole. */
+const led: readonly Said[] = [
+  [0, 1, { kind: "start" }],
+  [10, 1, { kind: "state", state: "LEADING" }],
+  [20, 1, voter(2)],
+  [30, 1, voter(3)],
+  [9_000, 1, { kind: "loaded", zxid: 0n }],
+];
+
+/** S4 has another list, and follows S1. */
+const joins = (ms: number): readonly Said[] => [
+  [ms, 4, { kind: "state", state: "FOLLOWING" }],
+  [ms, 1, unlisted(4)],
+];
+
+describe("members of an ensemble that is reconfigured", () => {
+  test("a server that followed without a vote has one since the next change", () => {
+    const history = historyOf([...led, ...joins(10_000), [20_000, 1, reconfigured]]);
+    expect(history?.first.voters).toEqual([1, 2, 3]);
+    expect(history?.changes).toMatchObject([{ voters: [1, 2, 3, 4], record: { line: 20_000 } }]);
+  });
+
+  test("one that was removed stays so when others come", () => {
+    const removed: readonly Said[] = [...led, [20_000, 1, reconfigured], [21_000, 1, unlisted(3)]];
+    const more: readonly Said[] = [...removed, ...joins(25_000), [30_000, 1, reconfigured]];
+    expect(historyOf(more)?.changes.map(({ voters }) => voters)).toEqual([
+      [1, 2],
+      [1, 2, 4],
+    ]);
+    const back: readonly Said[] = [...more, [31_000, 1, voter(3)]];
+    expect(historyOf(back)?.changes.at(-1)?.voters).toEqual([1, 2, 3, 4]);
+  });
+
+  test("a configuration has the last word on who is left", () => {
+    const history = historyOf([...led, [20_000, 1, reconfigured]], { voters: [1], observers: [2] });
+    expect(history?.changes).toMatchObject([{ voters: [1], observers: [2] }]);
+  });
+
+  test("lines about one change are one", () => {
+    const changes = [20_000, 20_100, 21_500].map((ms): Said => [ms, 1, reconfigured]);
+    const history = historyOf([...led, ...changes, [22_000, 1, unlisted(3)]]);
+    expect(history?.changes).toMatchObject([{ voters: [1, 2], record: { line: 20_000 } }]);
+  });
+
+  test("without a change that is seen there is no history", () => {
+    expect(historyOf([...led, [20_000, 1, reconfigured]])).toBeUndefined();
+    // A new ensemble numbers its first configuration before it serves.
+    const joining: Entry = { kind: "phase", state: "LEADING", phase: "synchronization", mode: null };
+    expect(historyOf([...led, [9_500, 1, joining], [20_000, 1, reconfigured]], { voters: [1], observers: [] })).toBe(
+      undefined,
+    );
+  });
+});
+
+test("a clock that is put back does not put later lines first", () => {
+  const said: readonly Said[] = [
+    [10_000, 1, reconfigured],
+    [2_000, 1, voter(2)],
+    [11_000, 2, reconfigured],
+  ];
+  const lines = inOrder(said.map(record), (sid) => (sid === 2 ? 3_000 : 0));
+  expect(lines.map(({ record: { line }, ms }) => [line, ms])).toEqual([
+    [11_000, 8_000],
+    [10_000, 10_000],
+    [2_000, 10_000],
+  ]);
+});

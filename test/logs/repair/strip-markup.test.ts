@@ -1,0 +1,81 @@
+/** A log with what came along when it was copied: the diagnosis is that of the log as it was. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+const folder = join(import.meta.dirname, "../../../fixtures/logs/3.4.14-pause3-restart");
+const recorded = Object.fromEntries(
+  readdirSync(folder)
+    .filter((file) => file.endsWith(".log"))
+    .map((file) => [file, readFileSync(join(folder, file), "utf8")]),
+);
+
+async function told(change: (text: string) => string) {
+  const files = Object.fromEntries(Object.entries(recorded).map(([file, text]) => [file, change(text)]));
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  const { findings, service } = JSON.parse(out) as {
+    findings: { kind: string; sids: number[]; explained?: true }[];
+    service: object;
+  };
+  const causes = findings.filter(({ explained }) => !explained);
+  return { code, service, findings: causes.map(({ kind, sids }) => `${kind} ${sids}`) };
+}
+
+const eachLine = (change: (line: string) => string) => (text: string) =>
+  text
+    .split("\n")
+    .map((line) => (line === "" ? line : change(line)))
+    .join("\n");
+const entries = (end: string, indent: string) => (text: string) =>
+  text.replace(/\n(?!\d{4}-|$)/g, end).replaceAll(`${end}\t`, `${end}${indent}`);
+const asPage = (line: string) => line.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;");
+
+/** As mail programs break lines: between words, a long one alone on its line. */
+const wrapped = (width: number, quote: string) =>
+  eachLine((line) => {
+    const lines = [""];
+    for (const word of line.split(" ")) {
+      const last = lines.at(-1) ?? "";
+      if (last === "") lines[lines.length - 1] = word;
+      else if (last.length + 1 + word.length > width) lines.push(word);
+      else lines[lines.length - 1] = `${last} ${word}`;
+    }
+    return lines.map((one) => `${quote}${one}`).join("\n");
+  });
+
+test.each<[string, (text: string) => string]>([
+  ["words that grep has coloured", (text) => text.replace(/leader|election/gi, "\x1b[01;31m\x1b[K$&\x1b[m\x1b[K")],
+  ["colours as cat -v shows them", eachLine((line) => `^[[32m${line}^[[0m`)],
+  ["colours as rsyslog writes them", eachLine((line) => `#033[1;33m${line}#033[0m`)],
+  ["colours as a page shows them", eachLine((line) => `[32m${line}[0;39m`)],
+  ["a page's line breaks", eachLine((line) => `${asPage(line)}<br>`)],
+  ["a page's rows", eachLine((line) => `<div class="line">${asPage(line)}</div>`)],
+  ["a page's source", asPage],
+  [
+    "the quotes and dashes of a blog",
+    (text) =>
+      text
+        .replace(/'/g, "’")
+        .replace(/"(.*?)"/g, "“$1”")
+        .replace(/ - /g, " – "),
+  ],
+  ["exceptions in the line, from rsyslog", entries("#012", "#011")],
+  ["exceptions in the line, with \\n", entries("\\n", "\\t")],
+  ["exceptions in the line, where line ends became blanks", entries(" ", "")],
+  ["the text form of aws logs get-log-events", eachLine((line) => `EVENTS\t1795341210900\t${line}\t1795341210612`)],
+  ["words that a mail program moved to the next line", wrapped(78, "")],
+  ["the same, quoted", wrapped(72, "> ")],
+  [
+    "blanks that were doubled where lines were broken",
+    eachLine((line) => line.replace(/(?<=.{60}\S) (?=[\w(])/, "  ")),
+  ],
+  ["a number above each line", (text) => text.replace(/^/gm, "17\n")],
+])("%s", async (_, change) => {
+  expect(await told(change)).toEqual(await told((text) => text));
+});
+
+test("fields before each entry, and none before its exception", async () => {
+  const fields = await told((text) => text.replace(/^(\d{4}\S+ \S+) .*?@\d+\] - /gm, "$1 tid=main level=INFO msg="));
+  expect(fields.findings).toEqual((await told((text) => text)).findings);
+});

@@ -1,0 +1,23 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { logsFolder } from "../support/recordings.ts";
+
+const textOf = (name: string) => readFileSync(join(logsFolder, "started-twice", `zookeeper-${name}.log`), "utf8");
+
+/** How the servers end where the second process of 2 writes to the log of the first. */
+async function statesWith(second: string): Promise<object> {
+  const files = { "1.log": textOf("1"), "2.log": textOf("2") + second, "3.log": textOf("3") };
+  const { out } = await run(["trace", ...Object.keys(files), "--json"], { files });
+  const result = JSON.parse(out.trimEnd().split("\n").at(-1) ?? "") as { servers: { sid: number; state: string }[] };
+  return Object.fromEntries(result.servers.map(({ sid, state }) => [sid, state]));
+}
+
+test("a server whose second process finds its port in use goes on", async () => {
+  const second = textOf("22");
+  expect(await statesWith(second)).toEqual({ 1: "FOLLOWING", 2: "FOLLOWING", 3: "LEADING" });
+  // For any other reason it is the server itself that does not come back.
+  const denied = second.replace("Address already in use", "Permission denied");
+  expect(await statesWith(denied)).toEqual({ 1: "FOLLOWING", 2: "DOWN", 3: "LEADING" });
+});

@@ -1,0 +1,47 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { problemsOf } from "../scenario/helpers.ts";
+
+/** What people get wrong, and the one line that answers it. */
+test.each([
+  ["servers: 5\nleader 3\n", '2:1: expected a field and its value, such as leader: 3, found "leader 3"'],
+  [
+    "servers: 5\n// who leads\nleader: 3\n",
+    '2:1: expected a field and its value, such as leader: 3, found "// who leads"',
+  ],
+  ["servers:\n- { sid: 1 zxid: 8 }\n", "2:12: a comma is missing before this"],
+  ["{\nservers: 5\nleader: 3\n}\n", "3:1: a comma is missing before this"],
+  ["servers:\n- { sid: 1, zxid: 8\n- { sid: 2 }\n", "3:1: a closing } is missing before this"],
+  ["servers:\n- sid: 1, zxid: 8\n", "2:8: several fields in a line; expected a line for each, or { sid: 1, zxid: 8 }"],
+  ["servers: 5\ntitle: Why: the votes\n", "2:8: a second colon in the line; a text with a colon needs quotation marks"],
+  ["servers:\n- sid: 1\n zxid: 8\n", "3:1: not indented like the lines around it"],
+  ["servers:\n-{ sid: 1 }\n-{ sid: 2 }\n", '2:1: no space after the dash; expected "- "'],
+  ["servers: 5\nleader: {{ leader }}\n", '2:10: not valid YAML: "{" is not expected here'],
+  ["servers: 5\nsteps: [{ fail: [3] }]]\n", '2:23: not valid YAML: "]" is not expected here'],
+  ["servers: 5\nleader: *3\n", "2:9: a text that begins with * needs quotation marks"],
+])("%j", async (text, problem) => {
+  expect(await problemsOf(text, "f")).toEqual([`f:${problem}`]);
+});
+
+const signs = `{}[],:- \n\t"'#*&!|>%@\`?=;`.split("");
+
+test("whatever is typed into a description or left out of it, nobody reads the words of the parser", async () => {
+  const edit = fc.record({
+    text: fc.constantFrom(...builtinScenarios().map(({ text }) => text)),
+    at: fc.nat(),
+    without: fc.nat(3),
+    sign: fc.constantFrom("", ...signs),
+  });
+  await fc.assert(
+    fc.asyncProperty(edit, async ({ text, at, without, sign }) => {
+      const begin = at % text.length;
+      const problems = await problemsOf(text.slice(0, begin) + sign + text.slice(begin + without), "f");
+      for (const problem of problems) {
+        expect(problem).toMatch(/^f:\d+:\d+: /);
+        expect(problem).not.toMatch(/\b(?:token|scalar|node|implicit|flow|block|collections?|anchor|alias)\b/i);
+      }
+    }),
+    { numRuns: 150 },
+  );
+});

@@ -1,0 +1,117 @@
+/** The fake protocol as a registry has it. A test of the whole program mocks the registry with `withFakeProtocol`. */
+import * as v from "valibot";
+import { InputError } from "../../../src/errors/input-error.ts";
+import type { Fact, Presenter } from "../../../src/protocols/api/presenter.ts";
+import { columnsOf } from "../../../src/render/protocol/csv.ts";
+import type { DescriptionPart, DescriptionParts } from "../../../src/scenario/model/protocol-extension.ts";
+import { either, fields, integer, ms, optional, required, sid } from "../../../src/scenario/schema/builders.ts";
+import { sid as sidField, time, zxid } from "../../../src/trace/format/schema-fields.ts";
+import { type FakeEvent, type FakeOptions, protocol } from "./protocol.ts";
+
+const text = v.string();
+const service = v.literal("zookeeper");
+const address = either(v.union([sid, service]), (input) => (input === "zookeeper" ? service : sid));
+const flag = v.literal(true);
+
+const part: DescriptionPart<FakeOptions> = {
+  schema: fields(["objectSuchAs", "{ quiet: 100 }"], { quiet: optional(integer(1, 10_000), "Ms without news") }),
+  options: (data, cluster) => {
+    const observer = cluster.servers.findIndex(({ role }) => role === "observer");
+    if (observer >= 0) {
+      const path = `servers[${observer}].role`;
+      throw new InputError([{ path, fault: ["leaderObserves", cluster.servers[observer]?.sid ?? 0] }]);
+    }
+    return { quiet: 100, ...(data as Partial<FakeOptions>) };
+  },
+  commands: {
+    say: {
+      argument: fields(["objectSuchAs", "{ from: 1, to: 2, text: hello }"], {
+        from: required(sid, "Who"),
+        to: required(address, "To whom"),
+        text: required(text, "What"),
+        heartbeat: optional(flag, "As a sign of life"),
+        redundant: optional(flag, "As one of which nothing comes"),
+      }),
+    },
+    wake: {
+      argument: fields(["objectSuchAs", "{ sid: 1, name: a, ms: 5 }"], {
+        sid: required(sid, "Whom"),
+        name: required(text, "Name of the timer"),
+        ms: required(v.union([ms, v.tuple([ms, ms])]), "When"),
+        awaited: optional(flag, "Something may come of it"),
+      }),
+    },
+    lead: { argument: sid },
+  },
+  ignores: ["epoch", "weight", "group", "partition", "observer", "initLimit"],
+};
+
+interface Spoken extends Fact {
+  readonly kind: "heard" | "silence" | "step" | "lead" | "past";
+  readonly count?: number;
+}
+
+const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
+  schemas: [
+    v.looseObject({
+      type: v.literal("heard"),
+      t: time,
+      sid: v.union([sidField, v.literal("zookeeper")]),
+      from: v.union([sidField, v.literal("zookeeper")]),
+      text,
+      zxid,
+    }),
+    v.looseObject({ type: v.literal("woke"), t: time, sid: sidField, name: text }),
+    v.looseObject({ type: v.literal("told"), t: time, sid: sidField, name: text }),
+    v.looseObject({ type: v.literal("alone"), t: time, sid: sidField, gone: sidField }),
+  ],
+  columns: columnsOf("sid from to reason kind text zxid name gone content.text content.zxid"),
+  section: ({ from, to, events }, _, language) => {
+    const heard = events.filter((event) => event.type === "heard");
+    if (heard.length === 0) return [{ kind: "line", text: `${language}: ${from}-${to}` }];
+    const rows = heard.map((event) => {
+      const { sid, from: sender, text: said, zxid: last } = event as Extract<FakeEvent, { type: "heard" }>;
+      return [String(sid), String(sender), said, String(last)].map((cell) => [{ text: cell }]);
+    });
+    return [{ kind: "table", table: { head: ["sid", "from", "text", "zxid"], rows, flexible: undefined } }];
+  },
+  explain: ({ events, result }) => {
+    const lines = events.flatMap((event, at) => (event.type === "heard" ? [at + 2] : []));
+    return {
+      answer: { fact: { kind: result?.leader == null ? "silence" : "lead", count: result?.leader ?? 0 }, lines },
+      parts: [
+        {
+          heading: { kind: "step" },
+          told: [{ fact: { kind: "heard", count: lines.length }, lines, label: "all" }],
+        },
+      ],
+      today: [{ kind: "past" }],
+    };
+  },
+  words: (language) => ({
+    heard: ({ count }) => `${language}: ${count} heard.`,
+    silence: () => "Nobody leads.",
+    step: () => "What was said",
+    lead: ({ count }) => `${count} leads.`,
+    past: () => "All is as it was.",
+  }),
+  summary: () => ({ watches: null, attempts: null, write: "none" }),
+  leaderTitle: () => "leader",
+  decides: () => "obedience",
+};
+
+/** What a description may say where the fakeProtocol is the only protocol beside ZooKeeper's own. */
+export const fakeAlone = { fakeProtocol: part } satisfies DescriptionParts;
+
+const fakeProtocol = { part, load: async () => ({ protocol, presenter }) };
+
+/** The module `src/app/protocols/registry.ts` with the fakeProtocol among the protocols. */
+export function withFakeProtocol<Registry extends { protocols: object; descriptionParts: object }>(
+  registry: Registry,
+): Registry {
+  return {
+    ...registry,
+    protocols: { ...registry.protocols, fakeProtocol },
+    descriptionParts: { ...registry.descriptionParts, ...fakeAlone },
+  };
+}

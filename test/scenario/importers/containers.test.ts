@@ -1,0 +1,239 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { problemsOf, read } from "../helpers.ts";
+
+const lines = "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888:observer;2181";
+const roles = async (text: string, file = "-") =>
+  (await read(text, file)).servers.map(({ sid, role }) => `${sid} ${role}`);
+const three = ["1 participant", "2 participant", "3 observer"];
+const equals = ["1 participant", "2 participant", "3 participant"];
+
+const set = (container: object, replicas = 3) => ({
+  apiVersion: "apps/v1",
+  kind: "StatefulSet",
+  metadata: { name: "zk" },
+  spec: { replicas, template: { spec: { containers: [container] } } },
+});
+/** As most manifests give a pod its id. */
+const command = ["sh", "-c", "ZOO_MY_ID=$(expr $(hostname -s | cut -d- -f2) + 1) /docker-entrypoint.sh zkServer.sh"];
+/** Objects as `kubectl get -o json` writes them. */
+const json = (...objects: object[]) => JSON.stringify({ apiVersion: "v1", kind: "List", items: objects }, null, 2);
+
+describe("the ensemble of", () => {
+  test("a docker-compose file", async () => {
+    const service = (id: number) =>
+      `  zoo${id}:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: ${lines}\n`;
+    expect(await roles(`version: "3"\nservices:\n${service(1)}${service(2)}`)).toEqual(three);
+  });
+
+  test("a Kubernetes set that names its servers", async () => {
+    const env = [{ name: "ZOO_SERVERS", value: "a:2888:3888::1 b:2888:3888::2 c:2888:3888::3" }];
+    expect(await roles(json({ kind: "Service" }, set({ image: "bitnami/zookeeper", command, env })))).toEqual(equals);
+  });
+
+  test("one that does not, and a file of several documents", async () => {
+    const text = `apiVersion: v1\nkind: Service\n---\n${JSON.stringify(set({ image: "zookeeper:3.9" }))}\n`;
+    expect(await roles(text)).toEqual(equals);
+  });
+
+  test("settings for containers, as variables or as a zoo.cfg", async () => {
+    expect(await roles(json({ kind: "ConfigMap", data: { ZOO_SERVERS: lines } }))).toEqual(three);
+    const config = lines
+      .split(" ")
+      .map((line) => `    ${line}\n`)
+      .join("");
+    expect(await roles(`apiVersion: v1\nkind: ConfigMap\ndata:\n  zoo.cfg: |\n    tickTime=2000\n${config}`)).toEqual(
+      three,
+    );
+  });
+});
+
+const hosts = "server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;2181 server.3=zk-2.zk:2888:3888;2181";
+/** A docker-compose file of containers with these variables each. */
+const compose = (...containers: Readonly<Record<string, string | number>>[]) =>
+  `services:\n${containers
+    .map(({ image = "zookeeper", ...environment }, at) => {
+      const service = { image, environment: { ZOO_SERVERS: hosts, ...environment } };
+      return `  zoo${at + 1}: ${JSON.stringify(service)}\n`;
+    })
+    .join("")}`;
+const deployment = (name: string, id: string, replicas = 1) => {
+  const env = [
+    { name: "ZOO_MY_ID", value: id },
+    { name: "ZOO_SERVERS", value: hosts },
+  ];
+  return { ...set({ image: "zookeeper:3.8", env }, replicas), kind: "Deployment", metadata: { name } };
+};
+const env = [{ name: "ZOO_SERVERS", value: hosts }];
+
+test.each([
+  [
+    "an id that two have",
+    compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }, { ZOO_MY_ID: 2 }),
+    "f:4: zoo2 and zoo3 have the same id, 2: give each its own ZOO_MY_ID",
+  ],
+  [
+    "none, or one for another image, which is 1 for all",
+    compose({ image: "bitnami/zookeeper", ZOO_MY_ID: 1 }, { image: "bitnami/zookeeper", ZOO_MY_ID: 2 }),
+    "f:3: zoo1 and zoo2 have the same id, 1, as without ZOO_SERVER_ID: give each its own ZOO_SERVER_ID",
+  ],
+  [
+    "an id that is not in the list",
+    compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 4 }),
+    "f:3: zoo2 has the id 4, and its list of servers has only 1, 2 and 3: correct one of them",
+  ],
+  [
+    "lists that differ",
+    compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2, ZOO_SERVERS: hosts.replace(/ server.3.*/, "") }),
+    "f:3: zoo1 and zoo2 have different lists of servers, which differ in S3: make them equal",
+  ],
+  [
+    "a set whose pods all have one id",
+    json(set({ image: "zookeeper", env })),
+    "f:16: zk (×3) have the same id, 1, as without ZOO_MY_ID: give each its own ZOO_MY_ID",
+  ],
+  [
+    "Deployments with one id",
+    json(deployment("a", "1"), deployment("b", "1")),
+    "f:49: a and b have the same id, 1: give each its own ZOO_MY_ID",
+  ],
+  [
+    "more pods than are listed",
+    json(set({ image: "zookeeper", command, env }, 5)),
+    "f:12: replicas is 5, and the list of servers has 3 of these pods: make them equal",
+  ],
+])("containers are no ensemble with %s", async (_, text, problem) => {
+  expect(await problemsOf(text, "f")).toEqual([problem]);
+});
+
+test.each([
+  [
+    "may be elsewhere",
+    compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
+    "S1, S2 and S3 start: S3 becomes the leader.",
+    "note: no container of the file is S3, taken to run elsewhere; if not: --start 1+2",
+  ],
+  [
+    "is a pod that its set does not have",
+    json(set({ image: "zookeeper", command, env }, 2)),
+    "S2 becomes the leader.",
+    "note: S3 is in the list of servers, but the file starts no container for it",
+  ],
+  [
+    "has no replicas",
+    json(deployment("a", "1"), deployment("b", "2"), deployment("c", "3", 0)),
+    "S1 and S2 start: S2 becomes the leader.",
+    "note: S3 is in the list",
+  ],
+])("a server without a container %s", async (_, text, first, note) => {
+  const { out, err } = await run(["simulate", "z.yml"], { files: { "z.yml": text } });
+  expect(out.split("\n")[0]).toBe(first);
+  expect(err).toContain(note);
+});
+
+test("ids that a file beside it gives, and a second ensemble, are nothing to complain of", async () => {
+  const one = compose({}, {}, {}).replaceAll('"image"', '"env_file":"zoo.env","image"');
+  expect(await read(one)).toEqual(await read("servers: 3\ntiming: { tickTime: 2000, initLimit: 5, syncLimit: 2 }"));
+  const ids = [{ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }, { ZOO_MY_ID: 3 }];
+  const others = ids.map((id) => ({ ...id, ZOO_SERVERS: hosts.replaceAll("zk", "other") }));
+  expect(await problemsOf(compose(...ids, ...others), "f")).toEqual([]);
+});
+
+/** The same set under a policy, with what its readiness probe runs. */
+const ready = (podManagementPolicy: string | undefined, ...command: string[]) => {
+  const { spec, ...others } = set({ image: "zookeeper", readinessProbe: { exec: { command } } });
+  return json({ ...others, spec: { ...spec, podManagementPolicy } });
+};
+
+test.each([
+  [
+    "in order, where a port or ruok is asked",
+    ready("OrderedReady", "sh", "-c", "zookeeper-ready 2181"),
+    "2",
+    "one after",
+  ],
+  ["in order, where nothing is said", ready(undefined, "sh", "-c", "echo ruok | nc localhost 2181"), "2", "one after"],
+  ["together", ready("Parallel", "zkServer.sh", "status"), "3", ""],
+  [
+    "alone, where only a leader makes it ready",
+    ready("OrderedReady", "zkServer.sh", "status"),
+    "null",
+    "only S1 starts",
+  ],
+  [
+    "alone, by the answer to srvr",
+    ready(undefined, "sh", "-c", "echo srvr | nc localhost 2181 | grep Mode"),
+    "null",
+    "only S1",
+  ],
+])("pods start %s", async (_, text, leader, note) => {
+  const { out, err } = await run(["simulate", "z.json", "--json"], { files: { "z.json": text } });
+  expect(/"type":"result","leader":(\w+)/.exec(out)?.[1]).toBe(leader);
+  expect(note === "" ? err === "" : err.includes(note)).toBe(true);
+});
+
+test("flags say otherwise how pods start, and of how many", async () => {
+  const files = { "z.json": ready("OrderedReady", "true") };
+  const first = async (...flags: string[]) =>
+    (await run(["simulate", "z.json", ...flags], { files })).out.split("\n")[0];
+  expect(await first("--servers", "5")).toContain("S3 becomes the leader");
+  expect(await first("--start", "1+2+3")).toContain("S3 becomes the leader");
+  expect(await first("--leader", "3", "--fail", "3")).toBe("Leader S3 fails: S2 becomes the leader.");
+});
+
+test("what an operator makes of its own kinds of objects", async () => {
+  const kafka = {
+    apiVersion: "kafka.strimzi.io/v1beta2",
+    kind: "Kafka",
+    spec: { kafka: {}, zookeeper: { replicas: 3 } },
+  };
+  expect(await read(json(kafka))).toEqual(await read("servers: 3"));
+  const cluster = { apiVersion: "zookeeper.pravega.io/v1beta1", kind: "ZookeeperCluster", spec: { replicas: 5 } };
+  expect(await read(json(cluster))).toEqual(await read("servers: 5\nleader: 1"));
+});
+
+test("what has no ensemble in it says so in one line", async () => {
+  expect(await problemsOf("services:\n  a:\n    image: zookeeper\n", "f")).toEqual([
+    "f: no server.N line; a server that stands alone holds no election",
+  ]);
+  expect(await problemsOf("apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n", "f")).toEqual([
+    'f:1:1: expected a cluster description, an object with the field servers, found an object with "apiVersion", "kind", "metadata"',
+  ]);
+  expect(await problemsOf(json(set({ image: "zookeeper" }, 0)), "f")).toEqual([
+    "f:12:1: servers: expected a number of servers from 1 to 2000, found 0",
+  ]);
+});
+
+test("whatever the servers, those of containers are those of a zoo.cfg", async () => {
+  const server = fc.record({ sid: fc.integer({ min: 1, max: 255 }), role: fc.constantFrom("", ":observer") });
+  const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 6, selector: ({ sid }) => sid });
+  const layouts = fc.constantFrom(
+    (value: string) => `services:\n  zk:\n    image: zookeeper\n    environment:\n      ZOO_SERVERS: ${value}\n`,
+    (value: string) => `services:\n  zk:\n    image: zookeeper\n    environment:\n      - ZOO_SERVERS=${value}\n`,
+    (value: string) => json(set({ image: "zookeeper", command, env: [{ name: "ZOO_SERVERS", value }] }, 1)),
+    (value: string) => json({ kind: "ConfigMap", data: { ZOO_SERVERS: value } }),
+  );
+  await fc.assert(
+    fc.asyncProperty(servers, layouts, async (list, layout) => {
+      const written = list.map(({ sid, role }, at) => `server.${sid}=zk${sid}:2888:3888${at === 0 ? "" : role};2181`);
+      expect(await roles(layout(written.join(" ")))).toEqual(await roles(written.join("\n")));
+    }),
+    { numRuns: 60 },
+  );
+});
+
+test("a StatefulSet of Kafka, which names ZooKeeper, is none of it", async () => {
+  const set = (name: string, replicas: number) =>
+    `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: ${name} }\nspec:\n  replicas: ${replicas}\n  podManagementPolicy: Parallel\n  template: { spec: { containers: [{ image: my/${name}, env: [{ name: CONNECT, value: "zookeeper:2181" }] }] } }\n`;
+  const { servers } = await read(`${set("kafka", 2)}---\n${set("zookeeper", 5)}`, "k.yaml");
+  expect(servers).toHaveLength(5);
+});
+
+test("a description that speaks of KRaft is one", async () => {
+  const { servers } = await read(
+    "# no controller.quorum.voters: here\ntitle: KAFKA_PROCESS_ROLES\nservers: 3\n",
+    "k.yaml",
+  );
+  expect(servers).toHaveLength(3);
+});

@@ -1,0 +1,70 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { describeCluster } from "../../../src/scenario/normalize/serialize.ts";
+import { cluster } from "../arbitrary.ts";
+import { problemsOf, read } from "../helpers.ts";
+
+const plain = "servers: 5\nleader: 3\nsteps: [{ fail: [3, 5] }]\ntitle: a // b\n";
+
+/** One description, as people have it in editors and programs. */
+test.each([
+  [
+    "JSON5",
+    "// ours\n{\n  servers: 5, /* all */\n  leader: 3,\n  steps: [{ fail: [3, 5] },], // two\n  title: 'a // b',\n}\n",
+  ],
+  [
+    "JavaScript",
+    'const cluster = {\n  servers: 5,\n  leader: 3,\n  steps: [{ fail: [3, 5] }],\n  title: "a // b",\n};\n',
+  ],
+  ["a module", 'export default { servers: 5, leader: 3, steps: [{ fail: [3, 5] }], title: "a // b" }'],
+  ["Python", "cluster = {'servers': 5, 'leader': 3, 'steps': [{'fail': [3, 5]}], 'title': 'a // b'}"],
+  ["a word processor", "title: a // b\nservers: 5\nleader: 3\nsteps:\n• fail: [3, 5]\n"],
+])("from %s", async (_, text) => {
+  expect(await read(text, "-")).toEqual(await read(plain));
+});
+
+test("None of Python is null", async () => {
+  expect((await read("{'servers': 3, 'leader': None}", "-")).leader).toBeNull();
+});
+
+describe("one line says what is wrong with", () => {
+  test("TOML and properties", async () => {
+    const problem = 'f.properties:1:9: "=" behind servers; expected YAML, "servers: "';
+    expect(await problemsOf("servers = 3\nleader = 2\n", "f.properties")).toEqual([problem]);
+    expect(await problemsOf("leader = 3\n[[servers]]\nsid = 1\n", "f")).toEqual([
+      'f:1:8: "=" behind leader; expected YAML, "leader: "',
+    ]);
+  });
+
+  test("a zoo.cfg with what a server would pass over, or take for a value", async () => {
+    const config = "tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2 # the second\nleader=2\n#server.3=c:1:2\n";
+    expect(await problemsOf(config, "zoo.cfg")).toEqual([
+      "zoo.cfg:3:1: server.2: a comment behind a value is part of the value; put it on a line of its own",
+      "zoo.cfg:4:1: leader: is no setting of a zoo.cfg; a flag can say it, or a cluster description",
+    ]);
+  });
+});
+
+/** An object as somebody writes it in a program: names without quotes, commas behind the last, and comments. */
+function inSource(value: unknown, note: string): string {
+  if (Array.isArray(value)) return `[${value.map((item) => `${inSource(item, note)},`).join(" ")}]`;
+  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([name, item]) => {
+    return `${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${inSource(item, note)}, ${note}\n`;
+  });
+  return `{ ${fields.join("")} }`;
+}
+
+test("whatever the cluster, a program's object says what JSON does", async () => {
+  const begin = fc.constantFrom("", "const cluster = ", "export default ", "module.exports = ", "// ours\n");
+  const note = fc.constantFrom("", "// as before", "/* { */");
+  await fc.assert(
+    fc.asyncProperty(cluster, begin, note, async (any, before, comment) => {
+      const description = JSON.parse(JSON.stringify(describeCluster(any)));
+      expect(await read(`${before}${inSource(description, comment)};\n`, "-")).toEqual(
+        await read(JSON.stringify(description)),
+      );
+    }),
+    { numRuns: 60 },
+  );
+});

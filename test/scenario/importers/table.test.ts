@@ -1,0 +1,267 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { readDescription } from "../../../src/scenario/importers/read-description.ts";
+import { run } from "../../cli/fake-io.ts";
+import { problemsOf, read } from "../helpers.ts";
+
+const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7, role: observer }]\n";
+const rows = [
+  ["sid", "zxid", "role"],
+  ["1", "8", ""],
+  ["2", "8", ""],
+  ["3", "7", "observer"],
+];
+const withCells = (join: (cells: readonly string[]) => string, end = "\n") =>
+  rows.map((row) => join(row) + end).join("");
+
+/** One table, as programs save it and people copy it. */
+test.each([
+  ["CSV", withCells((cells) => cells.join(","))],
+  [
+    "CSV with semicolons, quotes and a byte order mark",
+    `\ufeff${withCells((cells) => cells.map((cell) => `"${cell}"`).join(";"), "\r\n")}`,
+  ],
+  [
+    "below a title, with empty columns and rows",
+    `My cluster,,,\n,,,\n${withCells((cells) => `${cells.join(",")},,`)},,,\n`,
+  ],
+  ["copied from a spreadsheet", withCells((cells) => cells.join("\t"))],
+  [
+    "Markdown",
+    "## Servers\n\n| sid | **zxid** | role |\n|:---|---:|---|\n| 1 | `8` | |\n| 2 | 8 | |\n| 3 | 7 | observer |\n\nWho leads?\n",
+  ],
+  ["drawn", "┌───┬──┐\n│sid│zxid│role│\n├───┼──┤\n│ 1 │ 8 │\n│ 2 │ 8 │\n│ 3 │ 7 │observer│\n└───┴──┘\n"],
+  ["with blanks", "sid  zxid  role\n1    8\n2    8\n3    7     observer\n"],
+  ["with Chinese names", "服务器 ID(myid),事务 ID(zxid),角色\nS1,8,跟随者\nS2,8,跟随者\nS3,7,观察者\n"],
+  [
+    "with names of hosts beside the ids",
+    "server,myid,state,zxid\nzk9,1,LOOKING,8\nzk8,2,LOOKING,8\nzk7,3,OBSERVING,7\n",
+  ],
+  ["with the signs of a Chinese keyboard", "sid，zxid，role\n１，８，\n２，８，\n３，７，observer\n"],
+  ["of a wiki", "||sid||zxid||role||\n|1|8| |\n|2|8| |\n|3|7|observer|\n"],
+  [
+    "of a web page",
+    "<html><h1>My cluster</h1>\n<table><tr><th>sid\n</th><th><b>zxid</b></th><th>role</th></tr>\n<tr><td>1<td>8</td><td>&nbsp;</td></tr><tr><td>2</td><td>8</td></tr>\n<tr><td>3</td><td>7</td><td>observer</td></tr></table></html>\n",
+  ],
+  [
+    "with a column for each server",
+    "| | S1 | S2 | S3 |\n|---|---|---|---|\n| zxid | 8 | 8 | 7 |\n| role | | | observer |\n",
+  ],
+  ["with a sum below it", "server\tsid\tzxid\trole\na\t1\t8\nb\t2\t8\nc\t3\t7\tobserver\nTotal\t6\t23\n"],
+  ["with a row for several", "| sid | zxid | role |\n|---|---|---|\n| S1、S2 | 8 |\n| S3 | 7 | observer |\n"],
+  ["of observers", "sid,zxid,Observer\n1,8,no\n2,8,no\n3,7,yes\n"],
+  ["of voters", "| 服务器 | zxid | 是否有投票权 |\n|--|--|--|\n| 1号 | 8 | 是 |\n| 2号 | 8 | 是 |\n| 3号 | 7 | 否 |\n"],
+  ["with comments", "# sid zxid role\n1 8\n#1 9\n2 8\n3 7 observer\n"],
+  ["with ideographic spaces", "服务器ID　事务ID　角色\n1　8\n2　8\n3　7　观察者\n"],
+  ["with addresses", "server,zxid,role\nzk1.example.com,8,\nzk2:2181,8,\nzk-3.zk.default.svc:2181,7,observer\n"],
+])("a table %s", async (_, text) => {
+  expect(await read(text, "-")).toEqual(await read(plain));
+});
+
+test("numbers as spreadsheets show them", async () => {
+  const text = 'sid;zxid\n1.0;"4,294,967,304"\n2.0;4.294967304E+09\n３;4 294 967 304\nzk-4;4.294.967.304\n';
+  expect((await read(text)).servers.map(({ sid, zxid }) => [sid, zxid])).toEqual(
+    [1, 2, 3, 4].map((sid) => [sid, 4294967304n]),
+  );
+  expect(await problemsOf("sid;zxid\n1;4.29E+09\nn/a;8\n;7\n", "f")).toEqual([
+    'f:2:3: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "4.29E+09"',
+    'f:3:1: expected a server id, an integer from 0 to 9007199254740991, found "n/a"',
+    "f:4:1: missing; expected a server id",
+  ]);
+  expect(await problemsOf("sid;zxid\n", "f")).toEqual([
+    "f:1:1: servers: expected a list of servers, found an empty list",
+  ]);
+});
+
+test("the logical clock is a column, whatever it is called", async () => {
+  const meant = await read("servers: [{ sid: 1, zxid: 8, electionEpoch: 5 }, { sid: 2, zxid: 7, electionEpoch: 6 }]");
+  for (const name of ["Logical clock", "选举轮次", "n.round", "electionEpoch"]) {
+    expect(await read(`sid,zxid,${name}\n1,8,5\n2,7,6\n`)).toEqual(meant);
+  }
+});
+
+test("columns of something else are named, and do no harm", async () => {
+  const files = { "a.csv": "sid,host,zxid,Remarks\n1,a,8,old\n2,b,7,\n3,c,7,\n", "b.csv": "sid,zxid\n1,8\n2,7\n3,7\n" };
+  const { out, err } = await run(["simulate", "a.csv"], { files });
+  expect(out).toBe((await run(["simulate", "b.csv"], { files })).out);
+  expect(err).toBe('zk-elect: note: "host" and "Remarks" are not read\n');
+});
+
+test("who leads in the table is the leader", async () => {
+  const text = "server;zxid;state\nzk1;8;follower\nzk2;8;leader\n";
+  expect(await read(text)).toEqual(await read("servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }]\nleader: 2"));
+});
+
+test("zxids of which a table has the halves, or says only above that they are hexadecimal", async () => {
+  const plain = await read("servers: [{ sid: 1, zxid: 1:8 }, { sid: 2, zxid: 1:16 }]");
+  expect(await read("sid,counter,epoch\n1,8,1\n2,16,1\n")).toEqual({
+    ...plain,
+    servers: plain.servers.map((server) => ({ ...server, epoch: 1 })),
+  });
+  expect(await read("sid,zxid (hex)\n1,100000008\n2,100000010\n")).toEqual(plain);
+  expect(await read("sid;十六进制 zxid;zxid（十六进制）\n1;1;1.00000008E+08\n2;2;0x100000010\n")).toEqual(plain);
+});
+
+test("cells of which the value is not known, or that are empty where others have one, are no zeros", async () => {
+  const open = 'servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]';
+  expect(await read("sid,zxid\n1,8\n2,\n3,未知\n")).toEqual(await read(open));
+  expect(await read("sid,epoch,counter\n1,1,8\n2,1,\n3,1,\n")).toEqual(
+    await read('epoch: 1\nservers: [{ sid: 1, zxid: 1:8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]'),
+  );
+  expect(await problemsOf("sid,zxid,epoch\n1,8,1\n2,8,\n", "f")).toEqual([
+    "f:3:1: epoch: expected an integer from 0 to 4294967295, found nothing",
+  ]);
+  // Cells that came one below another.
+  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" stands for/);
+});
+
+test("who is down in the table has failed under a leader, and has not started without one", async () => {
+  const servers = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 8 }]";
+  const failed = await read(`${servers}\nleader: 3\nsteps: [{ fail: [1, 3] }]`);
+  expect(await read("myid,zxid,状态\n1,8,宕机\n2,8,FOLLOWING\n3,8,LEADING（宕机）\n")).toEqual(failed);
+  expect(await read("sid,zxid,leader,alive\n1,8,no,no\n2,8,no,yes\n3,8,yes,no\n")).toEqual(failed);
+  const absent = await read(`${servers}\nsteps: [{ start: [1, 2] }]`);
+  expect(await read("sid,zxid,state\n1,8,up\n2,8,up\n3,8,crashed\n")).toEqual(absent);
+  expect(await read("sid,zxid,online\n1,8,✓\n2,8,✓\n3,8,\n")).toEqual(absent);
+  // Columns that may mean something else.
+  const plain = await read(servers);
+  expect(await read("sid,zxid,online\n1,8,yes\n2,8,no\n3,8,\n")).toEqual(plain);
+  expect(await read("sid,zxid,online\n1,8,x\n2,8,x\n3,8,\n")).toEqual(plain);
+  expect(await read("sid,zxid,leader\n1,8,1\n2,8,1\n3,8,1\n")).toEqual(plain);
+});
+
+test("a name without a number is one problem, whatever else follows from the table", async () => {
+  expect(await problemsOf("node,zxid,alive\nalpha,8,yes\n2,8,yes\n3,8,no\n", "f")).toEqual([
+    'f:2:1: expected a server id, an integer from 0 to 9007199254740991, found "alpha"',
+  ]);
+});
+
+test("problems stand in their cells", async () => {
+  expect(await problemsOf("sid,rolle,zxid\n1,,8\n1,,x\n2,,8,9\n", "f")).toEqual([
+    'f:1:5: unknown field "rolle"; did you mean role?',
+    'f:3:4: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
+    'f:4:6: expected a row with a cell for each column, found "9"',
+  ]);
+  expect(await problemsOf("sid,zxid\n1-3,8\n3,7\n", "f")).toEqual(["f:3:1: sid 3 is taken by line 2"]);
+  expect(await problemsOf("sid\tzxid\nzk-1\t8\nzk-1\t8\n", "f")).toEqual(["f:3:1: sid 1 is taken by line 2"]);
+  expect(await problemsOf("sid,zxid,role\n1,8,leader\n2,8,leader\n", "f")).toEqual([
+    'f:3:5: role: expected participant or observer, found "leader"',
+  ]);
+  expect(await problemsOf("| sid | zxid |\n| 1 | 8 |\n\nquorum: 1\n", "f")).toEqual([
+    'f:4:1: expected a row with a cell for each column, found "quorum: 1"',
+  ]);
+  expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
+    "f:5:2: a second table; expected one in a file",
+  ]);
+  expect(await problemsOf(",S1,S2\nzxid,8,x\n", "f")).toEqual([
+    'f:2:8: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
+  ]);
+  expect(await problemsOf("sid,zxid,,epoch\n1,8,1\n", "f")).toEqual([
+    'f:2:5: expected a row with a cell for each column, found "1"',
+  ]);
+  expect(await problemsOf(",sid,zxid\n0,1,8\n1,2,8\n", "f")).toEqual([]);
+  expect(await problemsOf("sid,zxid,zxid\n1,8,9\n", "f")).toEqual(['f:1:10: field "zxid" is given twice']);
+  expect(await problemsOf("1,8\n2,8\n", "f")).toEqual([
+    'f:1:1: expected the names of the columns first, such as sid,zxid, found "1,8"',
+  ]);
+});
+
+const server = fc.record({
+  sid: fc.oneof(fc.nat(9), fc.constant(Number.MAX_SAFE_INTEGER)),
+  zxid: fc.oneof(
+    fc.bigInt(0n, 2n ** 64n - 1n).map(String),
+    fc.bigInt(0n, 2n ** 64n - 1n).map((zxid) => `0x${zxid.toString(16)}`),
+    fc.tuple(fc.nat(9), fc.nat(9)).map((pair) => pair.join(":")),
+  ),
+  epoch: fc.nat(5),
+  role: fc.constantFrom("participant", "observer"),
+});
+
+type Rows = readonly (readonly unknown[])[];
+const joined = (separator: string) => (rows: Rows) => rows.map((row) => row.join(separator)).join("\n");
+const turned = (rows: Rows) => (rows[0] ?? []).map((_, at) => rows.map((row) => row[at]));
+const tagged = (rows: Rows) =>
+  `<table>${rows.map((row) => `<tr>${row.map((cell) => `<td>${cell}</td>`).join("\n")}</tr>`).join("")}</table>`;
+const layouts = [
+  ...[",", ";", "，", "\t", " | ", "  ", " "].map(joined),
+  tagged,
+  // A row of sids comes first.
+  (rows: Rows) => joined("\t")(turned(rows).sort((a, b) => Number(b[0] === "sid") - Number(a[0] === "sid"))),
+];
+
+test("whatever the servers, in whatever order of columns and layout, a table says what YAML does", async () => {
+  // A single server beside a name is no table where a column is a server.
+  const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 5, selector: ({ sid }) => sid });
+  const columns = fc.shuffledSubarray(["sid", "zxid", "epoch", "role"] as const, { minLength: 4 });
+  await fc.assert(
+    fc.asyncProperty(servers, columns, fc.constantFrom(...layouts), async (list, names, layout) => {
+      const all = list.map((one, at) => ({ ...one, role: at === 0 ? "participant" : one.role }));
+      const text = layout([names, ...all.map((one) => names.map((name) => one[name]))]);
+      const lines = all.map(({ sid, zxid, epoch, role }) => {
+        return `- { sid: ${sid}, zxid: ${/^\d+$/.test(zxid) ? zxid : `"${zxid}"`}, epoch: ${epoch}, role: ${role} }`;
+      });
+      expect(await read(text)).toEqual(await read(`servers:\n${lines.join("\n")}`));
+    }),
+    { numRuns: 100 },
+  );
+});
+
+test("who looks for a leader beside one that leads comes to it", async () => {
+  const table = "sid,zxid,state\n1,8,LOOKING\n2,8,LEADING\n3,8,FOLLOWING\n";
+  const shown = async (...more: string[]) => (await run(["simulate", "-", ...more], { stdin: table })).out;
+  expect(await shown()).toMatch(/S1 starts, joins +follows +LEADS/);
+  expect(await shown("--fail", "2")).toMatch(/S1 starts, joins.*S2 fails/s);
+  expect(await shown("--leader", "1")).toMatch(/at first +LEADS +follows +follows/);
+  // A leader that nobody follows yet is taken to have its followers.
+  expect(await read(table.replace("FOLLOWING", "LOOKING"), "-")).toMatchObject({ leader: 2, steps: [] });
+});
+
+test("only followers have all from their leader", async () => {
+  const noted = async (...more: string[]) =>
+    (await run(["simulate", "--servers", "5", "--zxid", "8,8,8,8,9", "--leader", "4", ...more])).err;
+  expect(await noted()).toContain("S5 has newer writes than leader S4");
+  expect(await noted("--observers", "5")).toBe("");
+});
+
+describe("a column for each server, between blanks", () => {
+  test.each([
+    ["a name before the sids", "SID   1 2 3\nZXID  9 9 8\nEPOCH 1 1 1\n"],
+    ["nothing before them", "      S1 S2 S3\nzxid  9  9  8\n"],
+    ["Chinese names", "服务器  S1  S2  S3\n最新事务ID  9  9  8\n"],
+  ])("%s", async (_, text) => {
+    const { data } = await readDescription(text, "a.txt");
+    expect(data).toMatchObject({
+      servers: [
+        { sid: 1, zxid: 9 },
+        { sid: 2, zxid: 9 },
+        { sid: 3, zxid: 8 },
+      ],
+    });
+  });
+
+  test("a sentence is none", async () => {
+    await expect(readDescription("server 1 2 3 are down\nthe leader is 5\n", "a.txt")).rejects.toThrow();
+  });
+});
+
+test("a state may have several words, and another one is told what there is", async () => {
+  const table = (state: string) =>
+    `| Server | zxid | Status |\n|---|---|---|\n| 1 | 8 | up |\n| 2 | 8 | ${state} |\n| 3 | 7 | up |\n`;
+  for (const state of ["was leader, crashed", "leader down", "crashed (was the leader)", "原Leader（已宕机）"]) {
+    expect(await read(table(state), "-")).toMatchObject({
+      leader: 2,
+      steps: [{ action: { kind: "fail", sids: [2] } }],
+    });
+  }
+  for (const state of ["maintenance", "was leader", "following leader"]) {
+    expect(await problemsOf(table(state), "f")).toEqual([
+      `f:4:11: Status: expected participant, observer, leader, follower, up or down, found "${state}"`,
+    ]);
+  }
+});
+
+test("names that say another number than the column of ids are told", async () => {
+  const files = { "a.md": "| 服务器 | myid | zxid |\n|--|--|--|\n| A | 3 | 5 |\n| B | 1 | 5 |\n| zk2 | 2 | 7 |\n" };
+  const { err } = await run(["simulate", "a.md"], { files });
+  expect(err).toBe("zk-elect: note: A and B are S3 and S1 here; of equal votes the larger number wins\n");
+});

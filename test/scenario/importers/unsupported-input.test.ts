@@ -1,0 +1,86 @@
+import { describe, expect, test } from "vitest";
+import { problemsOf } from "../helpers.ts";
+
+const expected = "1:1: expected a cluster description, an object with the field servers, found";
+const inWords = (line: string) =>
+  `1:1: expected a cluster description (YAML, JSON, a table or zoo.cfg), found "${line}"; a question in words is asked with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
+
+const kraft = (servers: string) =>
+  `is of a Kafka without ZooKeeper (KRaft), whose controllers elect by Raft; to see how: zk-elect simulate --servers ${servers} --protocol raft`;
+
+/** Texts that are no cluster description, and the one line that is said of each. */
+const others: { [what: string]: readonly [text: string, problem: string] } = {
+  "a sentence with signs of a Chinese keyboard": [
+    "天气很好，大家都在：谁当选？",
+    inWords("天气很好，大家都在：谁当选？"),
+  ],
+  "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", inWords("Dear all:")],
+  "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with "a", "b"`],
+  "many settings": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
+  "a web page": [
+    "<!DOCTYPE html>\n<html><pre>servers: 5</pre></html>\n",
+    "is a web page or XML, not a cluster description; save its text alone",
+  ],
+  XML: ["<cluster><server/></cluster>", "is a web page or XML, not a cluster description; save its text alone"],
+  "an answer to srvr": [
+    "Zookeeper version: 3.8.4, built on 2024-02-12 22:16 UTC\nLatency min/avg/max: 0/0.0/0\nZxid: 0x1\nMode: follower\n",
+    "is what a server says of itself, not a cluster description; zk-elect diagnose tells what is wrong with it",
+  ],
+  "Kafka without ZooKeeper, by its server.properties": [
+    "process.roles=broker,controller\ncontroller.quorum.voters=4@a:9093,5@b:9093,6@c:9093\n",
+    kraft("4,5,6"),
+  ],
+  "the same in docker-compose.yml": [
+    "services:\n  kafka:\n    image: apache/kafka:3.8.0\n    environment:\n      KAFKA_PROCESS_ROLES: broker,controller\n",
+    kraft("3"),
+  ],
+  "the same for Strimzi": [
+    "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata:\n  annotations:\n    strimzi.io/kraft: enabled\n",
+    kraft("3"),
+  ],
+  "the same for a chart": ["kraft:\n  enabled: true\n", kraft("3")],
+  "an answer to mntr": [
+    "zk_version\t3.8.4\nzk_server_state\tleader\n",
+    "is what a server says of itself, not a cluster description; zk-elect diagnose tells what is wrong with it",
+  ],
+};
+
+test.each(Object.entries(others))("%s is told in one line", async (_, [text, problem]) => {
+  expect(await problemsOf(text, "f")).toEqual([problem.startsWith("1:") ? `f:${problem}` : `f: ${problem}`]);
+});
+
+test("a program is no text", async () => {
+  expect(await problemsOf("\x7fELF\x02\0\0\0\ufffd", "f")).toEqual(["f: is no text"]);
+});
+
+describe("one line for one mistake", () => {
+  test("a misspelt field is not missing as well", async () => {
+    expect(await problemsOf("Servers: 3\nleader: 1\n", "f")).toEqual([
+      'f:1:1: unknown field "Servers"; did you mean servers?',
+    ]);
+    expect(await problemsOf("servers:\n- { sidd: 1 }\n- { zxid: 3 }\n", "f")).toEqual([
+      'f:2:5: servers[0]: unknown field "sidd"; did you mean sid?',
+      "f:3:3: servers[1].sid: missing; expected a server id",
+    ]);
+  });
+
+  test("lines that go deeper and deeper are too deep, not an error of the parser", async () => {
+    const text = Array.from({ length: 2000 }, (_, depth) => `${" ".repeat(depth)}a:`).join("\n");
+    expect(await problemsOf(text, "f")).toEqual(["f:65:65: more than 64 levels deep"]);
+  });
+});
+
+test.each([
+  ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "Server 1 does not crash."],
+  ["5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?", "If 2 fail, who is next?"],
+  [
+    "Six servers in two data centers. Server 6 is the leader. The link between them fails.",
+    "Six servers in two data centers.",
+  ],
+  ["三台服务器的权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3"],
+  ["Some servers elect somebody, and then what?", "Some servers elect somebody"],
+])("a question that is not fully understood is quoted, with a fixed example of flags: %s", async (text, part) => {
+  const [problem] = await problemsOf(text, "f");
+  expect(problem).toContain(part);
+  expect(problem).toMatch(/: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5$/);
+});

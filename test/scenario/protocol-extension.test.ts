@@ -1,0 +1,105 @@
+/** What descriptions may say to protocols is what the reader is told of them: here to one that the program lacks. */
+import { describe, expect, test } from "vitest";
+import * as program from "../../src/app/protocols/scenarios.ts";
+import { protocolSettings, withSettings } from "../../src/scenario/flags/set-option.ts";
+import { readDescription } from "../../src/scenario/importers/read-description.ts";
+import type { DescriptionParts } from "../../src/scenario/model/protocol-extension.ts";
+import { normalize } from "../../src/scenario/normalize/normalize.ts";
+import { optionsOf } from "../../src/scenario/normalize/protocol-options.ts";
+import { describeCluster } from "../../src/scenario/normalize/serialize.ts";
+import { list, sid } from "../../src/scenario/schema/builders.ts";
+import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
+import { ignoredIn } from "../../src/scenario/warnings/ignored-fields.ts";
+import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
+import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
+import { runProtocol } from "../../src/simulation/actors/run-protocol.ts";
+import { protocol } from "../protocols/fake-protocol/protocol.ts";
+import { fakeAlone } from "../protocols/fake-protocol/register.ts";
+import { failure } from "./helpers.ts";
+import { accepts } from "./json-schema-check.ts";
+
+const description = {
+  protocol: "fakeProtocol",
+  servers: 3,
+  epoch: 1,
+  leader: 1,
+  steps: [{ command: { lead: 2 } }, { fail: [3] }],
+  fakeProtocol: { quiet: 5 },
+};
+const text = JSON.stringify(description);
+const read = async (data: object, parts: DescriptionParts) =>
+  normalize(await readDescription(JSON.stringify(data), "c.json"), parts);
+const problems = (data: object, parts: DescriptionParts) => failure(() => read(data, parts));
+
+describe("a protocol that the program lacks", () => {
+  test("is described, and simulated so, by handing in its part", async () => {
+    const cluster = await read(description, fakeAlone);
+    expect(cluster).toMatchObject({ protocol: "fakeProtocol", parts: { fakeProtocol: { quiet: 5 } } });
+    expect(cluster.steps[0]).toEqual({ action: { kind: "command", name: "lead", argument: 2 } });
+    expect(await read(describeCluster(cluster), fakeAlone)).toEqual(cluster);
+    const options = optionsOf(cluster, fakeAlone);
+    expect(options).toEqual({ quiet: 5 });
+    expect(runProtocol(protocol, cluster, options as { quiet: number }).leader).toBe(2);
+  });
+
+  test("is unknown without it", async () => {
+    const [unknown, ...others] = await failure(() => program.readScenario(text, "c.json"));
+    expect(unknown).toMatch(/^c\.json:1:13: protocol: unknown protocol "fakeProtocol"; known: zookeeper, raft, /);
+    expect(others.join("\n")).toContain('unknown command "lead"');
+    expect(others.join("\n")).toContain('unknown field "fakeProtocol"');
+  });
+
+  test("has its options checked, and its say on the cluster", async () => {
+    expect(await problems({ ...description, fakeProtocol: { quiet: 0 } }, fakeAlone)).toEqual([
+      expect.stringContaining("fakeProtocol.quiet: expected an integer from 1 to 10000, found 0"),
+    ]);
+    const servers = [{ sid: 1 }, { sid: 2 }, { sid: 3, role: "observer" }];
+    expect(await problems({ ...description, servers }, fakeAlone)).toEqual([
+      expect.stringContaining("servers[2].role: "),
+    ]);
+  });
+
+  test("can be set, changed, and told what it ignores", async () => {
+    const base = await readDescription(text, "c.json");
+    expect(withSettings(base, ["fakeProtocol.quiet=7"], fakeAlone).data).toMatchObject({ fakeProtocol: { quiet: 7 } });
+    expect(protocolSettings(["fakeProtocol.quiet=7", "timing.tickTime=1"], fakeAlone)).toEqual([
+      { protocol: "fakeProtocol", name: "fakeProtocol.quiet" },
+    ]);
+    expect(await failure(() => withSettings(base, ["raft.preVote=true"], fakeAlone))).toEqual([
+      '--set raft.preVote: unknown field "raft"; known: fakeProtocol, timing, release',
+    ]);
+    expect(ignoredIn(description, "fakeProtocol", fakeAlone)).toEqual(["epoch"]);
+    expect(ignoredIn(description, "zookeeper", fakeAlone)).toEqual(["lead"]);
+    const cluster = applyChanges(await read(description, fakeAlone), parseChanges("3.zxid=9"), fakeAlone);
+    expect(cluster).toMatchObject({ parts: { fakeProtocol: { quiet: 5 } }, servers: [{}, {}, { sid: 3, zxid: 9n }] });
+  });
+
+  test("is in the JSON Schema", async () => {
+    const schema = (await clusterJsonSchema(fakeAlone)) as Record<string, unknown>;
+    expect(accepts(schema, description)).toBe(true);
+    expect(accepts(schema, { ...description, fakeProtocol: { quiet: 0 } })).toBe(false);
+    expect(accepts(schema, { ...description, raft: {} })).toBe(false);
+  });
+});
+
+test("servers that a command stops are down for the steps that follow", async () => {
+  const sids = list(sid, ["sidList", "[3]"], 10);
+  const commands = { hush: { argument: sids, stopsServers: true }, greet: { argument: sids } } as const;
+  const parts = { fakeProtocol: { ...fakeAlone.fakeProtocol, commands } };
+  const after = (command: object, next: object) =>
+    problems({ protocol: "fakeProtocol", servers: 3, leader: 1, steps: [{ command }, next] }, parts);
+  expect(await after({ hush: [2] }, { restart: [2] })).toEqual([]);
+  expect(await after({ hush: [2] }, { fail: [2] })).toEqual([expect.stringContaining("steps[1].fail[0]: ")]);
+  expect(await after({ greet: [2] }, { fail: [2] })).toEqual([]);
+  expect(await after({ greet: [2] }, { restart: [2] })).toEqual([expect.stringContaining("steps[1].restart[0]: ")]);
+});
+
+test("without any part there is ZooKeeper's own protocol alone, and no step has commands", async () => {
+  expect(await problems({ servers: 3, protocol: "zookeeper" }, {})).toEqual([]);
+  const [raft, command] = await problems({ protocol: "raft", servers: 3, steps: [{ command: { close: [1] } }] }, {});
+  expect(raft).toContain('protocol: unknown protocol "raft"; known: zookeeper');
+  expect(command).toContain('steps[0]: unknown step "command"; known: start, fail, ');
+  const schema = (await clusterJsonSchema({})) as Record<string, unknown>;
+  expect(accepts(schema, { servers: 3, steps: [{ heal: true }] })).toBe(true);
+  expect(accepts(schema, { servers: 3, steps: [{ command: { close: [1] } }] })).toBe(false);
+});

@@ -1,0 +1,183 @@
+/** What a quick check takes, valibot takes too, and makes the same of it. */
+import fc from "fast-check";
+import * as v from "valibot";
+import { expect, test } from "vitest";
+import { eventSchemas } from "../../src/app/protocols/event-schemas.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { encodeLine } from "../../src/trace/format/encode.ts";
+import { type LineSchema, lineSchemas } from "../../src/trace/format/schema.ts";
+import { zookeeperSchemas } from "../../src/trace/format/zookeeper-schemas.ts";
+import { quickCheck } from "../../src/trace/read/fast-validator.ts";
+import { run } from "../cli/fake-io.ts";
+import { property, runs } from "../property-runs.ts";
+import { complaint, linesOf, read, restart } from "./helpers.ts";
+
+const vote = '{"leader":2,"zxid":"0x8","peerEpoch":1}';
+/** Every type of line, and every field that may be missing. */
+const samples = [
+  ...new Map((await linesOf(restart)).map((line) => [line.type, encodeLine(line).trimEnd()])).values(),
+  `{"type":"send","t":3,"sid":1,"to":2,"electionEpoch":1,"round":1,"vote":${vote},"state":"LOOKING","lost":true}`,
+  `{"type":"receive","t":3,"sid":1,"from":2,"electionEpoch":2,"round":1,"vote":${vote},"state":"LOOKING","outcome":"adopted","by":"electionEpoch","rule":"zxid"}`,
+  `{"type":"vote","t":0,"sid":1,"electionEpoch":1,"round":1,"vote":{"leader":null,"zxid":"0xffffffffffffffff","peerEpoch":0},"was":${vote},"by":"sid"}`,
+  `{"type":"tally","t":0,"sid":1,"electionEpoch":1,"vote":${vote},"supporters":[],"quorum":false}`,
+  '{"type":"settled","t":9,"leader":null}',
+  '{"type":"epoch","t":204,"sid":2,"leader":2,"file":"acceptedEpoch","epoch":3,"was":1,"heard":[{"sid":2,"epoch":1},{"sid":3,"epoch":2}]}',
+  '{"type":"refuse","t":205,"sid":2,"from":3,"currentEpoch":2,"zxid":"0x200000001"}',
+  '{"type":"phase","t":206,"sid":3,"phase":"synchronization","detail":{"leader":2,"epoch":3,"zxid":"0x200000002","mode":"TRUNC","why":"diverged","from":"0x100000009","discarded":[["0x100000008","0x100000009"]],"received":[["0x200000001","0x200000002"]]}}',
+  '{"type":"propose","t":208,"sid":2,"count":2,"zxid":"0x300000002","reach":[]}',
+  '{"type":"members","t":210,"voters":[1,2],"observers":[4],"at":"2026-12-24 04:30:52,861","log":"zookeeper-2.log:168"}',
+  '{"type":"result","leader":null,"electionEpoch":0,"rounds":0,"notifications":0,"t":0,"expect":"met","servers":[]}',
+  '{"type":"message","t":1,"from":"zookeeper","to":1,"kind":"say","content":{"zxid":"0x8"}}',
+  '{"type":"trace","version":1,"source":"log","protocol":"zookeeper","cluster":{"servers":[{"sid":0,"zxid":"0x0","epoch":0,"electionEpoch":0,"role":"observer","weight":1,"group":2,"member":false}],"leader":null}}',
+];
+
+type Json = Record<string, unknown>;
+
+/** Every object and array in a value, itself first. */
+function containers(value: unknown): Json[] {
+  if (typeof value !== "object" || value === null) return [];
+  return [value as Json, ...Object.values(value).flatMap(containers)];
+}
+
+/** Values as JSON writes them, among them what JSON.stringify never would. */
+const odd = fc.oneof(
+  fc.constantFrom(
+    ..."null true false 0 -0 -1 1.5 1e3 1e400 9007199254740991 9007199254740992 123456789012345678".split(" "),
+  ),
+  fc.constantFrom(
+    "[]",
+    "{}",
+    "[1,2]",
+    "[null]",
+    vote,
+    '"0x8"',
+    '"0x"',
+    '"0xA"',
+    '"0x10000000000000000"',
+    '"LOOKING"',
+    '""',
+  ),
+  fc.constantFrom('"a \\"quote"', '"\\u0030x8"', '"\\u001b[31m"', '"\u2028"', '"\\ud800"', '{"__proto__":{"sid":1}}'),
+  fc.jsonValue().map((value) => JSON.stringify(value)),
+);
+const names = ["__proto__", "constructor", "prototype", "toString", "length", "0", "comment", "zxid", "sid", "type"];
+
+/** A change at one place of a line: a field taken away, replaced, added, or moved to the end. */
+const change = fc.record({
+  container: fc.nat(),
+  field: fc.nat(),
+  how: fc.constantFrom("remove", "replace", "replace", "add", "last"),
+  name: fc.constantFrom(...names),
+  value: odd,
+});
+
+type Change = typeof change extends fc.Arbitrary<infer T> ? T : never;
+
+function changed(line: string, changes: readonly Change[]): string {
+  const value = JSON.parse(line);
+  const written: string[] = [];
+  for (const { container, field, how, name, value: text } of changes) {
+    const all = containers(value);
+    const at = all[container % all.length] as Json;
+    const keys = Object.keys(at);
+    const key = Array.isArray(at) || how !== "add" ? (keys[field % keys.length] ?? "0") : name;
+    const before = at[key];
+    if (how !== "replace" && !Array.isArray(at)) delete at[key];
+    if (how === "remove") continue;
+    // Stands for the text, which may be none that JSON.stringify writes.
+    const stand = how === "last" ? before : `<${written.push(text) - 1}>`;
+    Object.defineProperty(at, key, { value: stand, enumerable: true, configurable: true, writable: true });
+  }
+  return JSON.stringify(value).replace(/"<(\d+)>"/g, (_, at) => written[at] ?? "");
+}
+
+/** A value with everything that can be told apart in it, whatever its fields are called. */
+function plain(value: unknown): unknown {
+  if (typeof value === "bigint") return `bigint ${value}`;
+  if (Object.is(value, -0)) return "minus zero";
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(plain);
+  const fields = Object.keys(value).map((key) => [key, plain((value as Json)[key])] as const);
+  return { fields: fields.sort(([a], [b]) => (a < b ? -1 : 1)) };
+}
+
+const schemas = lineSchemas(zookeeperSchemas);
+const checks = new Map([...schemas].map(([type, schema]) => [type, quickCheck(schema)]));
+let accepted = 0;
+let refused = 0;
+
+/** Reads a line in both ways, as one of this type, and compares. */
+function compare(type: string, line: string): void {
+  const byValibot = v.safeParse(schemas.get(type) as LineSchema, JSON.parse(line));
+  const checked = checks.get(type)?.(JSON.parse(line));
+  if (checked !== undefined) {
+    expect(byValibot.success, line).toBe(true);
+    expect(plain(checked), line).toStrictEqual(plain(byValibot.output));
+    accepted++;
+  } else if (!byValibot.success) refused++;
+}
+
+const typeOf = (line: string): string => JSON.parse(line).type;
+
+test("every line is taken, but for the header", () => {
+  for (const line of samples) {
+    const type = typeOf(line);
+    expect(checks.get(type)?.(JSON.parse(line)) !== undefined, line).toBe(type !== "trace");
+    compare(type, line);
+  }
+  expect(new Set(samples.map(typeOf))).toEqual(new Set(schemas.keys()));
+});
+
+test("lines with anything changed", property, () => {
+  accepted = 0;
+  refused = 0;
+  const changes = fc.array(change, { minLength: 1, maxLength: 3 });
+  fc.assert(
+    fc.property(fc.constantFrom(...samples), changes, (line, made) => compare(typeOf(line), changed(line, made))),
+    runs(6000),
+  );
+  expect(Math.min(accepted, refused)).toBeGreaterThan(runs(600).numRuns);
+});
+
+test("each field alone, with each odd value, and without it", () => {
+  const values = fc.sample(odd, { numRuns: 60, seed: 1 });
+  for (const line of samples) {
+    const count = containers(JSON.parse(line)).length;
+    for (let container = 0; container < count; container++) {
+      const fields = Object.keys(containers(JSON.parse(line))[container] ?? {}).length;
+      for (let field = 0; field < fields; field++) {
+        const at = { container, field, name: "" };
+        compare(typeOf(line), changed(line, [{ ...at, how: "remove", value: "" }]));
+        for (const value of values) compare(typeOf(line), changed(line, [{ ...at, how: "replace", value }]));
+      }
+    }
+  }
+});
+
+test("values that are no objects", () => {
+  for (const type of schemas.keys()) for (const line of ["null", "1", "[]", "{}", '"trace"']) compare(type, line);
+});
+
+test("a long trace is read like a short one, and what is wrong in it is named", async () => {
+  const [header = "", ...others] = (await linesOf(restart)).map(encodeLine);
+  const result = others.pop();
+  const odd = others[0]?.replace("}\n", ',"comment":"a field of a later version"}\n');
+  const events = Array.from({ length: Math.ceil(12_000 / others.length) }, () => [...others, odd]).flat();
+  const lines = [header, ...events, result];
+  expect((await read(...lines.map((line) => `${line}`))).map(encodeLine)).toEqual(lines);
+  const wrong = lines.with(-2, '{"type":"settled","t":-1,"leader":null}\n').join("");
+  expect(await complaint(wrong)).toBe(`${lines.length - 1}:t: expected a number from 0 up, found -1`);
+});
+
+const scenarios = builtinScenarios().filter(({ protocol }) => protocol !== undefined && protocol !== "zookeeper");
+const byProtocol = new Map(scenarios.map(({ name, protocol = "" }) => [protocol, name]));
+
+test.each([...byProtocol])("every event in a trace of %s is taken", async (protocol, scenario) => {
+  const known = await eventSchemas(protocol);
+  if (!("own" in known)) throw new Error(`no ${protocol}`);
+  const own = new Map([...lineSchemas(known.own)].map(([type, schema]) => [type, quickCheck(schema)]));
+  const { out } = await run(["simulate", scenario, "--json"]);
+  const events = out.trimEnd().split("\n").slice(1, -1);
+  expect(events.length).toBeGreaterThan(10);
+  expect(events.filter((line) => own.get(typeOf(line))?.(JSON.parse(line)) === undefined)).toEqual([]);
+});

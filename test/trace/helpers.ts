@@ -1,0 +1,45 @@
+/** Traces to read, and what reading them gives. */
+import { readScenario } from "../../src/app/protocols/scenarios.ts";
+import { TraceError } from "../../src/errors/trace-error.ts";
+import { readTrace } from "../../src/library/trace.ts";
+import { traceHeader } from "../../src/simulation/header.ts";
+import { encodeLine } from "../../src/trace/format/encode.ts";
+import type { TraceLine } from "../../src/trace/format/events.ts";
+import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
+
+/** The lines of a description's trace, as objects. */
+export async function linesOf(description: object): Promise<TraceLine[]> {
+  const cluster = await readScenario(JSON.stringify(description), "cluster.json");
+  const lines: TraceLine[] = [traceHeader(cluster)];
+  const result = simulate(cluster, (event) => lines.push(event));
+  return [...lines, result];
+}
+
+export function ndjson(lines: readonly TraceLine[]): string {
+  return lines.map(encodeLine).join("");
+}
+
+export async function read(...chunks: string[]): Promise<TraceLine[]> {
+  const lines: TraceLine[] = [];
+  for await (const line of readTrace(chunks)) lines.push(line);
+  return lines;
+}
+
+/** What is wrong with a trace, as `3:vote.zxid: message`; empty when nothing is. */
+export async function complaint(text: string): Promise<string> {
+  try {
+    await read(text);
+  } catch (error) {
+    if (error instanceof TraceError) return `${error.line}:${error.path}: ${error.message}`;
+    throw error;
+  }
+  return "";
+}
+
+/** A small trace with a line of nearly every type. */
+export const restart = {
+  title: "Leader 3 and server 5 fail",
+  servers: [8, 8, 8, 7, 7].map((zxid, index) => ({ sid: index + 1, zxid })),
+  leader: 3,
+  steps: [{ fail: [3, 5] }, { write: 2 }, { fail: [1], for: 2900 }],
+};

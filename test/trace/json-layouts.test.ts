@@ -1,0 +1,47 @@
+/** A trace says the same, however programs and terminals have laid out its lines. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { property, runs } from "../property-runs.ts";
+import { complaint, linesOf, ndjson, read, restart } from "./helpers.ts";
+
+const lines = await linesOf(restart);
+const text = ndjson(lines);
+const each = (change: (line: string) => string) => text.trimEnd().split("\n").map(change);
+
+describe("the same trace", () => {
+  test.each([
+    ["in one line", each((line) => line).join("")],
+    ["with a comma behind each line", each((line) => `${line},`).join("\n")],
+    ["with the name of its file, as grep -H has it", each((line) => `trace.ndjson:${line}`).join("\n")],
+    [
+      "with the name of its pod, as kubectl logs --prefix has it",
+      each((line) => `[pod/zk-0/zookeeper] ${line}`).join("\n"),
+    ],
+    ["with times, as kubectl logs has them", each((line) => `2026-12-21T04:00:00.000000000Z ${line}`).join("\n")],
+    ["in a page that a browser saved", `<html><body><pre style="word-wrap: break-word">${text}</pre></body></html>\n`],
+    ["below the command that wrote it", `$ zk-elect simulate --json\n${text}`],
+  ])("%s", async (_, laidOut) => {
+    expect(await read(laidOut)).toEqual(lines);
+  });
+
+  test("broken at any width, in chunks of any size", property, async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.integer({ min: 2, max: 300 }), fc.integer({ min: 1, max: 9000 }), async (width, size) => {
+        const broken = each((line) => line.replace(new RegExp(`.{${width}}(?=.)`, "gu"), "$&\n")).join("\n");
+        const chunks = Array.from({ length: Math.ceil(broken.length / size) }, (_, at) =>
+          broken.slice(at * size, (at + 1) * size),
+        );
+        expect(await read(...chunks)).toEqual(lines);
+      }),
+      runs(30),
+    );
+  });
+});
+
+test("what has lost its first line, and what is another document, is called so", async () => {
+  const votes = each((line) => line).filter((line) => line.includes('"type":"vote"'));
+  expect(await complaint(votes.join("\n"))).toMatch(/^1:: not a trace without its first line/);
+  expect(await complaint('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(
+    '1:: is JSON of type "explanation", not a trace; zk-elect simulate --json writes one',
+  );
+});

@@ -1,0 +1,94 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { protocols } from "../../src/app/protocols/registry.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import type { TraceLine } from "../../src/trace/format/events.ts";
+import { GapFinder } from "../../src/trace/read/missing-lines.ts";
+import { run } from "../cli/fake-io.ts";
+import { linesOf, ndjson, restart } from "./helpers.ts";
+
+const lines = await linesOf(restart);
+
+function gapIn(some: readonly TraceLine[]) {
+  const gaps = new GapFinder();
+  for (const [at, line] of some.entries()) gaps.add(line, at + 1);
+  return gaps.first;
+}
+
+test("a whole trace has none, nor one without its notifications", () => {
+  expect(gapIn(lines)).toBeUndefined();
+  expect(gapIn(lines.filter(({ type }) => type !== "send" && type !== "receive"))).toBeUndefined();
+});
+
+test("no example has any, under whichever protocol", async () => {
+  for (const { name } of builtinScenarios().filter((one) => !one.name.endsWith("-herd"))) {
+    const { out } = await run(["simulate", name, "--json"]);
+    expect(
+      gapIn(
+        out
+          .trimEnd()
+          .split("\n")
+          .map((line) => JSON.parse(line)),
+      ),
+      name,
+    ).toBeUndefined();
+  }
+});
+
+test("nor has one with an observer, whatever that is to the protocol", async () => {
+  const observer = { "four.yaml": "servers: [{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: observer }]" };
+  for (const protocol of Object.keys(protocols)) {
+    const args = [
+      "simulate",
+      "four.yaml",
+      "--leader",
+      "1",
+      "--fail",
+      "4",
+      "--restart",
+      "4",
+      "--protocol",
+      protocol,
+      "--json",
+      "-q",
+    ];
+    const { out } = await run(args, { files: observer });
+    const lines = out.trimEnd().split("\n");
+    expect(gapIn(lines.map((line) => JSON.parse(line))), protocol).toBeUndefined();
+  }
+});
+
+test("whichever state or first vote is missing, it shows, but for a state to which a server comes back at once", () => {
+  const told = lines.flatMap((line, at) =>
+    line.type === "state" || (line.type === "vote" && line.by === "initial") ? [at] : [],
+  );
+  fc.assert(
+    fc.property(fc.constantFrom(...told), (at) => {
+      const gap = gapIn(lines.toSpliced(at, 1));
+      const { sid } = lines[at] as { sid: number };
+      // Whoever never decides is not waited for.
+      const decides = lines.slice(at).some((line) => line.type === "decide" && line.sid === sid);
+      if (lines[at]?.type === "state" || decides) expect(gap).toMatchObject({ sid });
+    }),
+  );
+});
+
+test("whichever vote is missing that was received, it shows", () => {
+  const received = lines.flatMap(({ type }, at) => (type === "receive" ? [at] : []));
+  const count = received.length;
+  fc.assert(
+    fc.property(fc.subarray(received, { minLength: 1, maxLength: count - 1 }), (left) => {
+      const gap = gapIn(lines.filter((_, at) => !left.includes(at)));
+      expect(gap).toEqual({ votes: count - left.length, of: count });
+    }),
+  );
+});
+
+test("table and explain say so on standard error", async () => {
+  const votes = lines.filter(({ type }) => ["trace", "vote", "result"].includes(type));
+  for (const command of ["table", "explain"]) {
+    const { code, err } = await run([command, "votes"], { files: { votes: ndjson(votes) } });
+    expect(code).toBe(0);
+    expect(err).toMatch(/^zk-elect: note: lines are missing from the trace before line \d+, where S1 changed;/);
+  }
+});

@@ -1,0 +1,147 @@
+/**
+ * One server that hears notifications does what ZooKeeper 3.8.0's own FastLeaderElection did with them, as recorded:
+ * what it sends, and what it comes to. So does the twin that `step` is held against with random lives.
+ */
+import { readFile } from "node:fs/promises";
+import { expect, test } from "vitest";
+import { step } from "../../../src/zookeeper/election/fast-leader-election.ts";
+import type { Input } from "../../../src/zookeeper/election/inputs-and-effects.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
+import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
+import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
+import { hexZxid } from "../../../src/zxid.ts";
+import { selfOf } from "./arbitrary.ts";
+import { type Done, JavaServer } from "./java-reference.ts";
+import { doneBy } from "./step-results.ts";
+
+interface RecordedVote {
+  readonly state: PeerState;
+  readonly leader: number | null;
+  readonly zxid: string;
+  readonly peerEpoch: number;
+  readonly electionEpoch: number;
+}
+
+interface Case {
+  readonly name: string;
+  readonly servers: readonly { sid: number; role?: "observer"; weight?: number; group?: number }[];
+  /** The one that hears; its logical clock is that of before the election. */
+  readonly server: { sid: number; zxid: string; epoch: number; electionEpoch: number };
+  readonly hears: readonly (RecordedVote & { from: number })[];
+  readonly outcome: RecordedVote;
+  readonly sent: readonly (RecordedVote & { to: number[] })[];
+}
+
+const file = new URL("../../../fixtures/oracle/one-server.ndjson", import.meta.url);
+const cases: Case[] = (await readFile(file, "utf8"))
+  .trimEnd()
+  .split("\n")
+  .map((line) => JSON.parse(line));
+
+/** A server that can be given inputs, whoever wrote it. */
+interface Server {
+  readonly finalizing: boolean;
+  readonly outcome: RecordedVote;
+  take(input: Input): Done;
+}
+
+function recorded({ vote, electionEpoch, state }: Omit<Notification, "from" | "round">): RecordedVote {
+  const { leader, zxid, peerEpoch } = vote;
+  return { state, leader, zxid: hexZxid(zxid), peerEpoch, electionEpoch };
+}
+
+class Stepping implements Server {
+  #state: ServerState;
+
+  constructor(sid: number, voters: readonly Voter[], clock: number) {
+    this.#state = newServer(selfOf(sid, voters), clock);
+  }
+
+  get finalizing(): boolean {
+    return this.#state.finalizing;
+  }
+
+  get outcome(): RecordedVote {
+    const { peerState: state, proposal, current, logicalClock: electionEpoch } = this.#state;
+    return recorded({ vote: state === "LOOKING" ? proposal : current.vote, electionEpoch, state });
+  }
+
+  take(input: Input): Done {
+    const { state, effects } = step(this.#state, input);
+    this.#state = state;
+    return doneBy(effects, state);
+  }
+}
+
+class Twin implements Server {
+  readonly #java: JavaServer;
+
+  constructor(sid: number, voters: readonly Voter[], clock: number) {
+    this.#java = new JavaServer(sid, voters, clock);
+  }
+
+  get finalizing(): boolean {
+    return this.#java.finalizing;
+  }
+
+  get outcome(): RecordedVote {
+    const { peerState: state, proposal, current, clock: electionEpoch } = this.#java;
+    return recorded({ vote: state === "LOOKING" ? proposal : current, electionEpoch, state });
+  }
+
+  take(input: Input): Done {
+    if (input.kind === "look") return this.#java.look(input.zxid, input.currentEpoch);
+    if (input.kind === "receive") return this.#java.receive(input.notification);
+    return this.#java.timeout(true);
+  }
+}
+
+/** What the server sends, and what it comes to; what it sends to itself comes back before anything else. */
+function replayed(server: Server, { servers, server: self, hears }: Case): Pick<Case, "outcome" | "sent"> {
+  const voters = servers.filter(({ role }) => role === undefined).map(({ sid }) => sid);
+  const sent: Case["sent"][number][] = [];
+  const take = (input: Input): void => {
+    const { sent: proposals, answers } = server.take(input);
+    for (const { to, notification } of answers) sent.push({ to: [to], ...recorded(notification) });
+    for (const notification of proposals) sent.push({ to: voters, ...recorded(notification) });
+    if (!voters.includes(self.sid)) return;
+    for (const notification of proposals) take({ kind: "receive", notification });
+  };
+  take({ kind: "look", zxid: BigInt(self.zxid), currentEpoch: self.epoch });
+  for (const { from, state, leader, zxid, peerEpoch, electionEpoch } of hears) {
+    const vote = { leader, zxid: BigInt(zxid), peerEpoch };
+    take({ kind: "receive", notification: { from, vote, electionEpoch, state, round: 1 } });
+  }
+  if (server.finalizing) take({ kind: "timeout", delivered: true });
+  return { outcome: server.outcome, sent };
+}
+
+/** An outcome, and then a line for each notification to each server. */
+function text({ outcome, sent }: Pick<Case, "outcome" | "sent">): string[] {
+  const line = ({ state, leader, zxid, peerEpoch, electionEpoch }: RecordedVote): string =>
+    `${state} ${leader} ${zxid} e${peerEpoch} in ${electionEpoch}`;
+  return [line(outcome), ...sent.flatMap(({ to, ...vote }) => to.map((sid) => `to ${sid}: ${line(vote)}`))];
+}
+
+test.each([
+  ["step", Stepping],
+  ["the twin", Twin],
+] as const)("%s does what the real class did", (_, Subject) => {
+  const differences = cases.flatMap((each) => {
+    const { servers, server } = each;
+    const voters = servers.filter(({ role }) => role === undefined);
+    const weighted = voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
+    const found = text(replayed(new Subject(server.sid, weighted, server.electionEpoch), each));
+    const expected = text(each);
+    // A real observer also answers voters, which `receive` in step.ts leaves out: its outcome is compared.
+    if (!voters.some(({ sid }) => sid === server.sid)) found.length = expected.length = 1;
+    return found.join() === expected.join() ? [] : [{ name: each.name, found, expected }];
+  });
+  expect(differences).toEqual([]);
+});
+
+test("the recorded cases are of servers that join, decide and go on looking, and of observers", () => {
+  expect(new Set(cases.map(({ outcome }) => outcome.state))).toEqual(
+    new Set(["FOLLOWING", "LEADING", "LOOKING", "OBSERVING"]),
+  );
+});

@@ -1,0 +1,72 @@
+/** What each kind of fact claims, held against the trace and against a naive reading of it. */
+import type { Fact } from "../../../../src/zookeeper/facts/explanation.ts";
+import { checkLines } from "./assertions.ts";
+import type { Place } from "./common-checks.ts";
+import { checkDecided, checkJoined, checkQuorumReached, checkWaitBroken } from "./decision-facts.ts";
+import { checkCommitted, checkEstablished, checkShort, checkTooFew, checkWaited } from "./end-facts.ts";
+import {
+  checkAgreed,
+  checkElectionJoined,
+  checkNotCounted,
+  checkOlderElection,
+  checkReported,
+  checkVoteChanged,
+  checkVoteLost,
+} from "./received-vote-facts.ts";
+import { checkCrashed, checkInitialVote, checkLooking, checkStillLooking } from "./start-facts.ts";
+import {
+  checkAcknowledged,
+  checkCommittedLost,
+  checkDiscovered,
+  checkKept,
+  checkLogged,
+  checkLost,
+  checkRefused,
+  checkSnapshotVote,
+  checkSurvived,
+  checkSynchronized,
+  checkUndone,
+} from "./zab-facts.ts";
+
+type Check<F extends Fact> = (fact: F, place: Place) => void;
+
+/** One for every kind: a new one does not compile without. */
+const checks: { readonly [K in Fact["kind"]]: Check<Extract<Fact, { kind: K }>> } = {
+  looking: checkLooking,
+  "still-looking": checkStillLooking,
+  crashed: checkCrashed,
+  "initial-vote": checkInitialVote,
+  "vote-changed": checkVoteChanged,
+  "election-joined": checkElectionJoined,
+  "vote-lost": checkVoteLost,
+  agreed: checkAgreed,
+  "older-election": checkOlderElection,
+  "not-counted": checkNotCounted,
+  reported: checkReported,
+  "quorum-reached": checkQuorumReached,
+  "wait-broken": checkWaitBroken,
+  decided: checkDecided,
+  joined: checkJoined,
+  waited: checkWaited,
+  established: checkEstablished,
+  committed: checkCommitted,
+  short: checkShort,
+  "too-few": checkTooFew,
+  discovered: checkDiscovered,
+  refused: checkRefused,
+  synchronized: checkSynchronized,
+  acknowledged: checkAcknowledged,
+  logged: checkLogged,
+  survived: checkSurvived,
+  lost: checkLost,
+  undone: checkUndone,
+  kept: checkKept,
+  "committed-lost": checkCommittedLost,
+  "snapshot-vote": checkSnapshotVote,
+};
+
+/** @throws Error naming the claim that does not hold */
+export function checkFact(fact: Fact, place: Place): void {
+  checkLines(fact.events, place.reading);
+  (checks[fact.kind] as Check<Fact>)(fact, place);
+}

@@ -1,0 +1,184 @@
+/** What is said of traces from logs: fixtures whose course `observed.txt` tells. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { cfg, heard, logOf, type Said } from "../../diagnose/support/log-builder.ts";
+
+const logs = join(import.meta.dirname, "../../../fixtures/logs");
+
+/** The trace of some of a folder's logs; those of all its servers where none is named. */
+async function traceOf(folder: string, sids: readonly number[], ...options: string[]): Promise<string> {
+  const names = readdirSync(join(logs, folder)).filter((name) => name.endsWith(".log"));
+  const wanted = names.filter((name) => sids.length === 0 || sids.some((sid) => name === `zookeeper-${sid}.log`));
+  const files = Object.fromEntries(wanted.map((name) => [name, readFileSync(join(logs, folder, name), "utf8")]));
+  const { out } = await run(["trace", ...wanted, ...options], { files });
+  return out;
+}
+
+async function told(trace: string, language = "en", command = "explain"): Promise<string> {
+  const whole = command === "explain" ? "--full" : "--messages";
+  const { out } = await run([command, "-", whole, "--lang", language], { stdin: trace });
+  return language === "en" ? out.replace(/\s+/g, " ") : out.replace(/\s+/g, "");
+}
+
+describe("without the log of the new leader", async () => {
+  const trace = await traceOf("leader-crash", [1, 2, 3, 4]);
+
+  test("it is elected with the same votes and reasons", async () => {
+    const whole = await told(await traceOf("leader-crash", []));
+    const part = await told(trace);
+    const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "none";
+    expect(part).toContain(answer);
+    const reasons = "S1 lower zxid (0:0 < 1:0) S2 lower zxid (0:0 < 1:0) S3 down";
+    expect(whole).toContain(reasons);
+    expect(part).toContain(reasons);
+  });
+});
+
+test("who is elected in the trace was not in office from its start", async () => {
+  expect(await told(await traceOf("id-not-in-list", []))).toContain("S3 leads: S2 and S3 vote for it.");
+  const trace = await traceOf("leader-port-blocked", [], "--election", "2");
+  expect(await told(trace)).not.toContain("nobody was elected since");
+});
+
+test("overlapping elections are told in the order of time, and an epoch only after its decision", async () => {
+  const text = await told(await traceOf("one-way", []));
+  expect(text.match(/Epoch 1 begins/g)).toHaveLength(1);
+  expect(text).not.toContain("then to (3, 0)");
+  expect(text).not.toContain("then again");
+  const gaveUp = text.indexOf("S1 cannot connect to leader S3");
+  expect(gaveUp).toBeGreaterThan(text.indexOf("S1 decides on S3, which is LOOKING"));
+  expect(text.indexOf("did not get a quorum of followers")).toBeGreaterThan(gaveUp);
+});
+
+test.each([
+  ["en", "The same 5 times more, until 2026-11-22 17:14:59,932."],
+  ["zh-CN", "同样的经过又重复了5次，直到2026-11-2217:14:59,932。"],
+  ["zh-TW", "同樣的經過又重複了5次，直到2026-11-2217:14:59,932。"],
+])("parts that say the same are summed up: %s", async (language, words) => {
+  expect(await told(await traceOf("wiped-majority", []), language)).toContain(words);
+});
+
+test.each([
+  ["en", "by the members known here it is none"],
+  ["zh-CN", "按这里已知的成员，尚未过半"],
+  ["zh-TW", "按這裡已知的成員，尚未過半"],
+])("a quorum that the members do not explain is called that: %s", async (language, words) => {
+  expect(await told(await traceOf("members-disagree", []), language)).toContain(words);
+});
+
+test("a message before the trace is one error", async () => {
+  const { code, err } = await run(["explain", "-"], { stdin: "zk-elect: note: 1 of 2\n{}\n" });
+  expect({ code, lines: err.trim().split("\n").length }).toEqual({ code: 2, lines: 1 });
+  expect(err).toContain("2>&1");
+});
+
+test("the election epoch of a log is named as logs print it", async () => {
+  const text = await told(await traceOf("one-way", []), "en", "table");
+  expect(text).toContain("Election epoch 1 (n.round in logs; 选举轮次) · LOOKING: S1 and S3");
+});
+
+describe("a server that comes when another leads already", () => {
+  const begins = (
+    zxid: string,
+    epoch: string,
+  ) => `2024-05-06 10:00:00,101 [myid:3] - INFO  [QuorumPeer:FastLeaderElection@944] - New election. My id = 3, proposed zxid=${zxid}
+2024-05-06 10:00:00,105 [myid:3] - INFO  [WorkerReceiver:FastLeaderElection@391] - Notification: my state:LOOKING; n.sid:3, n.state:LOOKING, n.leader:3, n.round:0x1, n.peerEpoch:${epoch}, n.zxid:${zxid}, message format version:0x2, n.config version:0x0
+2024-05-06 10:00:00,110 [myid:3] - INFO  [WorkerReceiver:FastLeaderElection@391] - Notification: my state:LOOKING; n.sid:1, n.state:FOLLOWING, n.leader:2, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x100000003, message format version:0x2, n.config version:0x0
+2024-05-06 10:00:00,111 [myid:3] - INFO  [WorkerReceiver:FastLeaderElection@391] - Notification: my state:LOOKING; n.sid:2, n.state:LEADING, n.leader:2, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x100000003, message format version:0x2, n.config version:0x0
+`;
+  const joins = "2024-05-06 10:00:00,112 [myid:3] - INFO  [QuorumPeer:QuorumPeer@1482] - FOLLOWING\n";
+  const explained = async (log: string, ...options: string[]) =>
+    (await run(["explain", "join.log", ...options], { files: { "join.log": log } })).out.replace(/\s+/g, " ");
+
+  test.each([
+    ["a newer write", "0x100000005", "0x1", "S3 newer last write (5 > 3), but came when the leader was decided"],
+    ["a newer epoch", "0x200000001", "0x2", "S3 higher epoch (2 > 1), but came when the leader was decided"],
+    ["an older write", "0x100000001", "0x1", "S3 came when the leader was decided"],
+  ])("is told by its own vote: %s", async (_, zxid, epoch, expected) => {
+    const text = await explained(begins(zxid, epoch) + joins);
+    expect(text).toContain(expected);
+    expect(text).toContain("S1 follows the leader; how it voted before is not in the trace");
+  });
+
+  test("loses to the vote that is reported to it", async () => {
+    const log = begins("0x100000005", "0x1") + joins;
+    expect(await explained(log, "--why-not", "3")).toContain("its vote beats the one that won (zxid 1:5 > 1:3)");
+    // What it had is not known.
+    expect(await explained(log, "--why-not", "1")).not.toContain("S1 began with");
+  });
+
+  test("looks still where the log ends before it has found that one", async () => {
+    expect(await explained(begins("0x100000005", "0x1"))).toContain("S3 still looking when the trace ends");
+  });
+});
+
+describe("a log without votes shows what its server does, and calls nobody down", () => {
+  const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
+  const cause = "java.net.ConnectException: Connection refused\n";
+  const unreachable = `${line("Exception when following the leader")}${cause}`;
+
+  const nothing = "Nobody votes in these logs, and they do not show who leads.";
+  test.each([
+    ["gives up its leader", unreachable, nothing],
+    ["gives up its followers", line("Shutdown called. For the reason Not sufficient followers synced"), nothing],
+    ["looks", line("LOOKING"), nothing],
+    ["follows", line("FOLLOWING"), "S2 follows a leader; which one is not said."],
+    ["exits", `${line("FOLLOWING")}${line("Exiting JVM with code 1")}`, "S2 stops."],
+    [
+      "hears an observer look",
+      `${line("FOLLOWING")}${line("Notification: my state:FOLLOWING; n.sid:4, n.state:LOOKING, n.leader:-9223372036854775808, n.round:0x1, n.peerEpoch:0x8000000000000000, n.zxid:0x8000000000000000, message format version:0x2, n.config version:0x0")}`,
+      "S4 looks for a leader. ",
+    ],
+    ["reaches nobody", `${line("Cannot open channel to 3 at election address zk3/10.0.0.3:3888")}${cause}`, nothing],
+  ])("%s", async (_, log, expected) => {
+    const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
+    expect(out.replace(/\s+/g, " ")).toContain(expected);
+    expect(out).not.toMatch(/down|Nobody leads/);
+    const full = await run(["explain", "a.log", "--full"], { files: { "a.log": log } });
+    expect(full.out).not.toContain("no server that may vote is up");
+  });
+});
+
+test("of a leader whose election is not in its log nothing is made up", async () => {
+  const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
+  const log = `${line("LEADING")}${line("Shutdown called. For the reason Not sufficient followers synced")}`;
+  const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
+  expect(out).toBe("S2 leads when this part of the logs begins, and nobody is elected in it.\n");
+});
+
+test("pasted notifications are read as a log, of the server whose vote comes first", async () => {
+  const heard = (sid: number, state: string, leader: number, zxid: number) =>
+    `Notification: my state:LOOKING; n.sid:${sid}, n.state:${state}, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x10000000${zxid}, message format version:0x2, n.config version:0x0\n`;
+  const log = heard(3, "LOOKING", 3, 5) + heard(1, "FOLLOWING", 2, 3) + heard(2, "LEADING", 2, 3);
+  const { code, out, err } = await run(["explain", "pasted.txt"], { files: { "pasted.txt": log } });
+  expect(code).toBe(0);
+  expect(err).toContain("taken for the log of S3");
+  expect(out).toContain("S2 leads");
+  expect(out).toContain("S3  still looking when the trace ends");
+});
+
+describe("a majority that has agreed and does not decide", () => {
+  const log = (...later: Said[]) =>
+    logOf(3, [0, "New election. My id = 3, proposed zxid=0x0"], heard(0.1, 3), heard(0.2, 1, "LOOKING", 3), ...later);
+
+  test.each([
+    [
+      "waits for a better vote",
+      log([0.3, "Notification time out: 400"]),
+      "Nobody leads yet: 2 of 3 vote for S3, and wait",
+    ],
+    [
+      "may count votes otherwise",
+      log([9, "Notification time out: 6400"]),
+      "2 of 3 vote for S3, and none of them decides",
+    ],
+  ])("%s", async (_, text, expected) => {
+    const files = { "a.log": text, "zoo.cfg": cfg([1, 2, 3]) };
+    const trace = await run(["trace", "a.log", "--config", "zoo.cfg"], { files });
+    const { out } = await run(["explain", "-"], { stdin: trace.out });
+    expect(out.replace(/\s+/g, " ")).toContain(expected);
+    expect(out).not.toContain("not enough votes");
+  });
+});

@@ -1,0 +1,110 @@
+/** Whatever is done to logs, what comes of them is a trace. */
+import { describe, expect, test } from "vitest";
+import { ndjson, read } from "../../trace/helpers.ts";
+import { configOf, type Logs, logsOf, traced } from "./support/trace-logs.ts";
+
+const names = ["leader-crash", "article-8-8-8-7-7", "hierarchical", "duplicate-myid", "follower-restarts"];
+
+/** Numbers that look like chance and are always the same. */
+function* numbers(seed: number): Generator<number> {
+  for (let state = seed; ; state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) yield state / 2_147_483_648;
+}
+
+function each(logs: Logs, change: (text: string, file: string) => string): Logs {
+  return Object.fromEntries(Object.entries(logs).map(([file, text]) => [file, change(text, file)]));
+}
+
+/** What the lines have in them that an election is read from. */
+const kinds = [
+  ...[/New election\. My id/g, /Notification: my state:LOOKING/g, /Notification time out/g, / - LOOKING$/gm],
+  ...[/ - (?:LEADING|FOLLOWING)$/gm, /LEADER ELECTION TOOK/g, /Peer state changed/g, /Cannot open channel/g],
+];
+
+/** A place within the line in the middle of those of a kind; of a log that has none, the middle. */
+function within(text: string, kind: RegExp): number {
+  const places = [...text.matchAll(kind)].map(({ index }) => index + 8);
+  return places[places.length >> 1] ?? text.length >> 1;
+}
+
+async function valid(logs: Logs, config?: string) {
+  const trace = await traced(logs, config === undefined ? {} : { config });
+  // Logs without a record are refused before there is a trace; every other has the server that wrote it.
+  if (trace.header.cluster.servers.length === 0) expect(trace.events).toEqual([]);
+  else expect(await read(ndjson(trace.lines))).toEqual(trace.lines);
+  return trace;
+}
+
+describe.each(names)("%s", (name) => {
+  const [logs, config] = [logsOf(name), configOf(name)];
+
+  test("junk between all lines changes nothing", async () => {
+    const junk = [
+      "\u0000\u0001\u001b[31m\u0007",
+      "Notification: nonsense",
+      '{"type":"trace"}',
+      "\ufffd".repeat(90),
+      "",
+    ];
+    const original = await traced(logs, { config });
+    const changed = await valid(
+      each(logs, (text) => text.replace(/\n(?=20\d\d-)/g, (_, at: number) => `\n${junk[at % junk.length]}\n`)),
+      config,
+    );
+    expect(changed.elections.map(({ outcome }) => outcome)).toEqual(original.elections.map(({ outcome }) => outcome));
+    expect(changed.result).toEqual(original.result);
+  });
+
+  test("one log is cut in any kind of line", async () => {
+    const [[file, text] = ["", ""]] = Object.entries(logs);
+    for (const kind of kinds) {
+      const at = within(text, kind);
+      await valid({ ...logs, [file]: text.slice(0, at) }, config);
+      await valid({ ...logs, [file]: text.slice(at) }, config);
+    }
+  });
+
+  test("all logs are cut in any kind of line", async () => {
+    for (const kind of kinds) {
+      await valid(each(logs, (text) => text.slice(0, within(text, kind))));
+      await valid(each(logs, (text) => text.slice(within(text, kind))));
+    }
+  });
+
+  test("lines are shuffled", async () => {
+    for (let seed = 1; seed <= 3; seed++) {
+      const chance = numbers(seed);
+      const shuffled = each(logs, (text) => {
+        const lines = text.split("\n").map((line) => ({ line, key: chance.next().value as number }));
+        return lines
+          .sort((a, b) => a.key - b.key)
+          .map(({ line }) => line)
+          .join("\n");
+      });
+      await valid(shuffled, config);
+      await valid(shuffled);
+    }
+  });
+
+  test("numbers are anything", async () => {
+    const odd = [
+      "0xffffffffffffffff",
+      "0x0",
+      "0x8000000000000000",
+      "0x7fffffffffffffff",
+      "0xfffffffffffffffe",
+      "0xffffffff",
+    ];
+    for (const field of ["n.round", "n.peerEpoch", "n.zxid", "proposed zxid"]) {
+      const pattern = new RegExp(`${field.replace(".", "\\.")}[:=]0x\\w+`, "g");
+      for (const third of [0, 1, 2]) {
+        const text = (log: string) => {
+          let count = 0;
+          return log.replace(pattern, (found) =>
+            count++ % 3 === third ? found.replace(/0x\w+/, odd[((count / 3) % odd.length) | 0] ?? "") : found,
+          );
+        };
+        await valid(each(logs, text), config);
+      }
+    }
+  });
+});

@@ -1,0 +1,43 @@
+/** A log is read in pieces. Where these end changes nothing: the same day again and again is told alike each time. */
+import { expect, test } from "vitest";
+import { tallyElections } from "../../../src/app/logs/elections.ts";
+import { openLogs } from "../../../src/app/logs/open-logs.ts";
+import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
+import { interleaved, layouts, logged } from "../../logs/support/layouts.ts";
+import { logsOf, traced } from "./support/trace-logs.ts";
+
+const servers = Object.entries(logsOf("rejoin-established")).map(([file, text]) => ({
+  sid: file.replace(/\D/g, ""),
+  lines: logged(text),
+}));
+const day = interleaved(servers, layouts["Apache's"] ?? String, (_, sid) => `zoo${sid}-1  | `);
+
+function yearly(log: string, times: number): string {
+  return Array.from({ length: times }, (_, year) => log.replaceAll("2026-", `${2026 + year}-`)).join("");
+}
+
+function told({ looking, outcome, electionEpoch, withoutServiceMs }: ElectionSummary): string {
+  return JSON.stringify([looking, outcome, electionEpoch, withoutServiceMs]);
+}
+
+test.each([
+  ["the whole log", day, 140],
+  ["what grep kept of it", day.replace(/^(?!.*(?:Notification: |New election)).*\n/gm, ""), 300],
+])("%s", async (_, log, times) => {
+  const ways = async (count: number) => {
+    const { elections, divergences } = await traced({ "all.log": yearly(log, count) });
+    return { ways: new Set(elections.map(told)), divergences };
+  };
+  expect(await ways(times)).toEqual(await ways(3));
+});
+
+test("a server that writes its first line after a pause has one election, not one more as it is heard", async () => {
+  const at = day.indexOf("zoo5-1");
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    yield* [day.slice(0, at), "", day.slice(at)].map((text) => Buffer.from(text));
+  }
+  const logs = await openLogs([{ file: "-", chunks: chunks() }], { members: [], timing: {}, zone: 0 }, { warn() {} });
+  const looking = (all: readonly ElectionSummary[]) => all.map((one) => one.looking.map(({ sid }) => sid));
+  const { elections } = await tallyElections(logs, null);
+  expect(looking(elections)).toEqual(looking((await traced({ "all.log": day })).elections));
+});

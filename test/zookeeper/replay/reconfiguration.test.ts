@@ -1,0 +1,110 @@
+/** Logs of ensembles whose members changed while they ran: each election has its own, and the end those of the end. */
+import { describe, expect, test } from "vitest";
+import type { MembersEvent, TraceServer } from "../../../src/trace/format/events.ts";
+import { run, runIn } from "../../cli/fake-io.ts";
+import { logsFolder } from "../../logs/support/recordings.ts";
+import { logsOf, traced } from "./support/trace-logs.ts";
+
+const votersIn = (servers: readonly TraceServer[]) => servers.filter(({ role }) => role === "participant");
+const sidsOf = (servers: readonly { readonly sid: number }[]) => servers.map(({ sid }) => sid);
+
+describe("a removed server", () => {
+  const logs = logsOf("removed-member");
+
+  test("votes until the line that removes it, and does not count after that", async () => {
+    const { header, events, result } = await traced(logs);
+    expect(sidsOf(votersIn(header.cluster.servers))).toEqual([1, 2, 3]);
+    const changes = events.filter((event): event is MembersEvent => event.type === "members");
+    expect(changes).toMatchObject([{ voters: [1, 2], log: "zookeeper-2.log:168" }]);
+    expect(changes[0]).not.toHaveProperty("observers");
+    expect(result.servers.filter(({ member }) => member === false)).toMatchObject([{ sid: 3 }]);
+  });
+
+  test("is gone when its leader loses it: nobody else calls it", async () => {
+    const { events, result } = await traced(logs);
+    expect(result.servers.map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
+    const end = events.find((event) => event.type === "state" && event.sid === 3 && event.to === "DOWN");
+    expect(end).toMatchObject({ reason: "crash", log: "zookeeper-2.log:201" });
+    // As long as its own log goes on, it is only elsewhere.
+    const later = "2026-12-24 04:31:00,000 [myid:3] - INFO  [QuorumPeer[myid=3]:QuorumPeer@1537] - FOLLOWING\n";
+    const going = await traced({ ...logs, "zookeeper-3.log": logs["zookeeper-3.log"] + later });
+    expect(going.result.servers.at(-1)).toMatchObject({ sid: 3, state: "FOLLOWING", member: false });
+  });
+
+  test("has no part in what comes after it", async () => {
+    const { out } = await run(["trace", ...Object.keys(logs), "--election", "3"], { files: logs });
+    const [header, ...rest] = out
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    expect(sidsOf(header.cluster.servers)).toEqual([1, 2]);
+    expect(sidsOf(rest.at(-1).servers)).toEqual([1, 2]);
+  });
+
+  test("did not lead because it is no member", async () => {
+    const { out } = await run(["explain", ...Object.keys(logs), "--why-not", "3"], { files: logs });
+    expect(out).toContain("No member: it has no vote and cannot lead.");
+  });
+
+  test.each([
+    ["en", ["Since the members changed, S1 and S2 vote, so 2 votes are needed.", "04:30:52: members now S1", "1 of 2"]],
+    ["zh-CN", ["成员变更后，由 S1、S2 投票，需要 2 票。", "04:30:52 成员变为 S1、S2", "1/2"]],
+  ])("is told in %s", async (language, texts) => {
+    const { out } = await run(["trace", ...Object.keys(logs), "--format", "table", "--lang", language], {
+      files: logs,
+    });
+    const words = out.replace(/\s+/g, " ");
+    for (const text of texts) expect(words).toContain(text);
+  });
+});
+
+describe("servers that join, and take over", () => {
+  const logs = logsOf("left-behind");
+
+  test("vote from when they are added", async () => {
+    const { header, events, divergences } = await traced(logs);
+    expect(header.cluster.servers.map(({ role, member = true }) => [role, member])).toEqual([
+      ...[1, 2, 3].map(() => ["participant", true]),
+      ...[4, 5].map(() => ["observer", false]),
+    ]);
+    const changes = events.flatMap((event) => (event.type === "members" ? [event.voters] : []));
+    expect(changes).toEqual([
+      [1, 2, 3, 4, 5],
+      [3, 4, 5],
+    ]);
+    // S2 was elected by two of three, which would not do among five.
+    expect(divergences).toEqual([]);
+  });
+
+  test("are a quorum without those who left", async () => {
+    const { result } = await traced(logs);
+    expect(result.leader).toBe(4);
+    expect(result.servers.map(({ state }) => state)).toEqual(["DOWN", "DOWN", "LOOKING", "LEADING", "FOLLOWING"]);
+  });
+
+  test.each([
+    [
+      "en",
+      "S4 leads: it took over when the members changed, without an election.",
+      "change to S3, S4 and S5, and S4 takes over",
+    ],
+    ["zh-CN", "S4 是 Leader：成员变更时由它接任，没有经过选举。", "成员变为 S3、S4、S5，由 S4 接任 Leader"],
+  ])("are explained in %s", async (language, answer, story) => {
+    // Lines are broken at any word.
+    const words = (text: string) => text.replace(/\s+/g, "");
+    const { out } = await run(["explain", ...Object.keys(logs), "--lang", language], { files: logs });
+    expect(words(out)).toContain(words(answer));
+    expect(words(out)).toContain(words(story));
+    const full = await run(["explain", ...Object.keys(logs), "--lang", language, "--full"], { files: logs });
+    expect(words(full.out)).toContain(words(answer));
+  });
+});
+
+test("the latest of several configurations says who is left, where no log does", async () => {
+  const { out } = await runIn(logsFolder, ["trace", "3.8.0-reconfig-add-server", "--all"]);
+  const changes = out.split("\n").filter((line) => line.includes('"type":"members"'));
+  expect(changes.map((line) => JSON.parse(line).voters)).toEqual([
+    [1, 2, 3, 4],
+    [1, 2, 4],
+  ]);
+});

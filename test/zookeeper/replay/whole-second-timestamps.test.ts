@@ -1,0 +1,28 @@
+/** Logs whose times show whole seconds have the same elections as with ms: what causes what tells the order within one. */
+import { describe, expect, test } from "vitest";
+import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
+import { configOf, type Logs, logsOf, recorded, traced } from "./support/trace-logs.ts";
+
+const inSeconds = (logs: Logs): Logs =>
+  Object.fromEntries(
+    Object.entries(logs).map(([file, text]) => [file, text.replace(/(\d\d:\d\d:\d\d)[.,]\d{3}/g, "$1")]),
+  );
+
+/** Here servers join or leave within the second in which others elect, and only ms would tell who came first. */
+const close: ReadonlySet<string> = new Set(["five-strimzi", "hierarchical", "restored-copy"]);
+
+function told({ outcome, looking }: ElectionSummary): string {
+  const { kind } = outcome;
+  return `${kind} ${"leader" in outcome ? outcome.leader : ""}, LOOKING: ${looking.map(({ sid }) => sid).sort()}`;
+}
+
+describe.each(recorded)("%s", (name) => {
+  test("has the same elections", async () => {
+    const elections = async (logs: Logs) => (await traced(logs, { config: configOf(name) })).elections;
+    const [exact, coarse] = [await elections(logsOf(name)), await elections(inSeconds(logsOf(name)))];
+    const leaders = (all: readonly ElectionSummary[]) =>
+      all.flatMap(({ outcome }) => (outcome.kind === "elected" ? [outcome.leader] : []));
+    expect(leaders(coarse)).toEqual(leaders(exact));
+    if (!close.has(name)) expect(coarse.map(told)).toEqual(exact.map(told));
+  });
+});

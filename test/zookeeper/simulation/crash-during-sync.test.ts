@@ -1,0 +1,71 @@
+/** A server that crashes on its way to serve: what it has then, by release, against Learner.syncWithLeader of each. */
+import { describe, expect, test } from "vitest";
+import { zxidText } from "../../trace/zab-events.ts";
+import { simulated } from "./run-scenario.ts";
+
+const servers = [1, 2, 3].map((sid) => ({ sid, zxid: "1:8" }));
+/** 1:9 is committed on 2 and 3; then 1 comes back to 3, which begins epoch 2. */
+const begin = [{ fail: [1] }, { write: 1 }, { fail: [2] }, { restart: [1] }];
+
+/** acceptedEpoch, currentEpoch and last zxid of 1 after a crash at that moment. */
+async function left(release: string, at: string) {
+  const told = await simulated({ servers, leader: 3, release, steps: [...begin, { fail: [1], at, for: 1 }] });
+  expect(told.of("step").at(-1)?.action).toEqual({ fail: [1], at, for: 1 });
+  const { acceptedEpoch, currentEpoch, lastZxid = -1n } = told.result.servers[0] ?? {};
+  return `${acceptedEpoch} ${currentEpoch} ${zxidText(lastZxid)}`;
+}
+
+describe("what is on its disk", () => {
+  test.each([
+    ["3.8.0", "epoch-accepted", "2 1 1:8"],
+    ["3.8.0", "epoch-written", "2 2 1:8"],
+    ["3.8.0", "acknowledged", "2 2 1:8"],
+    ["3.8.0", "transactions-written", "2 2 1:9"],
+    ["3.8.5", "epoch-accepted", "2 1 1:8"],
+    ["3.8.5", "transactions-written", "2 1 1:9"],
+    ["3.8.5", "epoch-written", "2 2 1:9"],
+    ["3.8.5", "acknowledged", "2 2 1:9"],
+    ["3.9.3", "transactions-written", "2 1 1:9"],
+    ["3.9.3", "epoch-written", "2 2 1:9"],
+  ])("%s, %s: %s", async (release, at, expected) => {
+    expect(await left(release, at)).toBe(expected);
+  });
+});
+
+test.each([
+  ["3.8.0", ["1:8", "1:9"]],
+  ["3.8.5", ["1:9", "1:9"]],
+  ["3.9.3", ["1:9", "1:9"]],
+])("the next election counts that: %s", async (release, expected) => {
+  const steps = [...begin, { fail: [1], at: "epoch-written", for: 1 }, { fail: [3] }, { restart: [1, 2] }];
+  const told = await simulated({ servers, leader: 3, release, steps });
+  expect(told.result.leader).toBe(1);
+  const begins = told.of("phase", ({ phase, t }) => phase === "discovery" && t > told.began(6));
+  const had = begins.sort((a, b) => a.sid - b.sid).map(({ detail }) => zxidText(detail.zxid ?? -1n));
+  expect(had).toEqual(expected);
+});
+
+test("a leader, too: with its currentEpoch written it has told nobody how to come up to date", async () => {
+  const steps = [{ start: [1, 2, 3] }, { fail: [3], at: "epoch-written", for: 1 }];
+  const told = await simulated({ servers, steps });
+  expect(told.of("epoch", ({ file }) => file === "currentEpoch").map(({ sid }) => sid)).toEqual([3]);
+  expect(told.of("phase", ({ phase }) => phase === "synchronization")).toEqual([]);
+});
+
+test("from 3.8.5 on it may not start again: its transactions are newer than its currentEpoch (loadDataBase)", async () => {
+  const before = [{ fail: [1] }, { fail: [2] }, { restart: [2] }, { write: 1 }, { restart: [1] }];
+  const steps = [...before, { fail: [1], at: "transactions-written" }, { restart: [1] }, { pause: [1] }, { fail: [1] }];
+  const told = await simulated({ servers, leader: 3, release: "3.9.3", steps });
+  const [ends, ...more] = told.of("state", ({ sid, t, from }) => sid === 1 && from === "DOWN" && t >= told.began(6));
+  expect(ends).toMatchObject({ from: "DOWN", to: "DOWN", reason: "epoch-behind", zxid: 0x2_0000_0001n });
+  expect(more).toEqual([]);
+  expect(told.result.leader).toBe(3);
+});
+
+test("who never comes so far fails when the step before is over, and the trace does not say otherwise", async () => {
+  const steps = [{ start: [1, 2, 3] }, { write: 1 }, { fail: [1], at: "epoch-written" }];
+  const told = await simulated({ servers, steps });
+  expect(told.of("step").at(-1)?.action).toEqual({ fail: [1] });
+  expect(told.of("state").at(-1)).toMatchObject({ sid: 1, to: "DOWN" });
+  expect(told.of("state").at(-1)).not.toHaveProperty("zxid");
+});

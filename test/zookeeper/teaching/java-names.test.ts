@@ -1,0 +1,52 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { walkedNames } from "../../../src/zookeeper/teaching/content/source-tour.ts";
+import { termOf, terms } from "../../../src/zookeeper/teaching/content/terms.ts";
+
+const root = join(import.meta.dirname, "../../..");
+
+/** The members of each class, by its name with the classes around it. */
+const members = new Map(
+  readFileSync(join(root, "fixtures/java/members.txt"), "utf8")
+    .split("\n")
+    .filter((line) => line !== "" && !line.startsWith("#"))
+    .map((line) => {
+      const [name = "", all = ""] = line.split(": ");
+      return [name, new Set(all.split(" "))];
+    }),
+);
+
+function exists(name: string): boolean {
+  const dot = name.lastIndexOf(".");
+  return members.has(name) || members.get(name.slice(0, dot))?.has(name.slice(dot + 1)) === true;
+}
+
+test("the list has the classes of the election", () => {
+  expect(members.size).toBeGreaterThan(60);
+  expect(exists("FastLeaderElection.lookForLeader")).toBe(true);
+  expect(exists("FastLeaderElection.lookForFollower")).toBe(false);
+});
+
+test("every name of the walk and of the glossary is one of the real classes", () => {
+  const named = (Object.keys(terms) as (keyof typeof terms)[]).flatMap((id) => termOf(id).java ?? []);
+  expect([...walkedNames, ...named].filter((name) => !exists(name))).toEqual([]);
+});
+
+/** `Class.member`, in texts and comments: of a class that the list has. */
+const qualified = /\b((?:[A-Z]\w*\.)*[A-Z]\w*)\.([a-z]\w*)\b/g;
+/** What every thread has, and the ends of file names. */
+const always = new Set(["start", "join", "java", "class", "ts"]);
+
+test("so is everything that is named as Class.member in what ZooKeeper's protocol says", () => {
+  const folder = join(root, "src/zookeeper");
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));
+  const unknown = files.flatMap((file) =>
+    [...readFileSync(join(folder, file), "utf8").matchAll(qualified)]
+      .filter(
+        ([, name = "", member = ""]) => members.has(name) && !members.get(name)?.has(member) && !always.has(member),
+      )
+      .map(([name]) => `${file}: ${name}`),
+  );
+  expect(unknown).toEqual([]);
+});

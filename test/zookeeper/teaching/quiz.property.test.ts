@@ -1,0 +1,145 @@
+import { readdirSync } from "node:fs";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { builtin, normalize } from "../../../src/app/protocols/scenarios.ts";
+import { randomElection } from "../../../src/app/teaching/random-election.ts";
+import { readTrace } from "../../../src/library/trace.ts";
+import { applyFlags } from "../../../src/scenario/flags/apply-flags.ts";
+import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
+import { traceHeader } from "../../../src/simulation/header.ts";
+import type { Header, ResultEvent, TraceEvent } from "../../../src/trace/format/events.ts";
+import { TraceView } from "../../../src/trace/view/trace-view.ts";
+import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
+import { questionsOf, selected } from "../../../src/zookeeper/teaching/questions/index.ts";
+import {
+  type LeaderQuestion,
+  type Mistake,
+  type Question,
+  refutedBy,
+} from "../../../src/zookeeper/teaching/questions/question.ts";
+import { runIn } from "../../cli/fake-io.ts";
+import { property, runs } from "../../property-runs.ts";
+import { held, participants } from "../explain/checker/quorums.ts";
+import { Reading } from "../explain/checker/reference-model.ts";
+import { runOf } from "../simulation/arbitrary.ts";
+import { derived } from "./derive-answers.ts";
+
+function run(cluster: Cluster): { questions: Question[]; reading: Reading } {
+  const events: TraceEvent[] = [];
+  const result = simulate(cluster, (event) => events.push(event));
+  const header = traceHeader(cluster);
+  const view = new TraceView({ header, events, result });
+  return { questions: questionsOf(view), reading: new Reading([header, ...events, result]) };
+}
+
+/** What is wrong with the questions of an election, a line each. */
+function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
+  return questions.flatMap((question) => {
+    const { kind, choices, before, lines } = question;
+    const right = choices.filter(({ mistake }) => mistake === undefined);
+    const expected = derived(question, reading);
+    const texts = choices.map(({ value }) => text(value));
+    const answers = right.map(({ value }) => text(value));
+    const wrong = [
+      ...(answers.join() === text(expected) ? [] : [`the answer is ${answers}, derived is ${text(expected)}`]),
+      ...(new Set(texts).size === texts.length && choices.length >= 2 ? [] : [`choices: ${texts}`]),
+      // Line n + 2 has event n: of what proves the answer, the last is still to come. No board shows the other two.
+      ...(kind === "needed" || kind === "clock" || before <= (lines.at(-1) ?? 0) - 1
+        ? []
+        : ["the board shows the answer"]),
+    ];
+    if (question.kind === "leader") wrong.push(...wrongAbout(question, reading));
+    if (question.kind === "needed") {
+      const up = participants(reading.cluster).filter(({ sid }) => {
+        return reading.server(sid, before + 1).state !== "DOWN" && !reading.world(before + 1).paused.has(sid);
+      });
+      if (up.length !== question.up) wrong.push(`${up.length} are up, not ${question.up}`);
+    }
+    return wrong.map((what) => `${kind} at line ${lines}: ${what}`);
+  });
+}
+
+/** Who could have won, had his vote been heard in time. */
+function wrongAbout({ choices, before, leads, unheard }: LeaderQuestion, reading: Reading): string[] {
+  const leader = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
+  if (leader === null || leader === leads) return [];
+  const own = (sid: number) => {
+    const { state, initial } = reading.server(sid, before + 1);
+    return state === "LOOKING" && !reading.world(before + 1).paused.has(sid) ? initial : null;
+  };
+  const elected = own(leader);
+  if ((elected === null) !== (unheard === undefined)) return [`whether ${leader} looks for a leader`];
+  const better = participants(reading.cluster).filter(({ sid }) => {
+    const vote = own(sid);
+    return vote && elected && held(reading.cluster, vote, elected).wins;
+  });
+  const sids = better.map(({ sid }) => sid).join();
+  return sids === (unheard ?? []).join() ? [] : [`${sids} had a better vote, not ${unheard}`];
+}
+
+const text = (value: unknown) => JSON.stringify(value, (_, part) => (typeof part === "bigint" ? String(part) : part));
+
+test("every answer of a thousand random elections is what a naive reader derives", () => {
+  const kinds = new Set<string>();
+  fc.assert(
+    fc.property(fc.nat(2 ** 32 - 1), (seed) => {
+      const ran = run(normalize(applyFlags(undefined, randomElection(seed))));
+      for (const { kind } of ran.questions) kinds.add(kind);
+      expect(wrongIn(ran)).toEqual([]);
+      expect(ran.questions.length).toBeGreaterThan(0);
+    }),
+    { numRuns: 1000 },
+  );
+  expect([...kinds].sort()).toEqual(["clock", "data", "decision", "epoch", "last-write", "leader", "needed", "vote"]);
+});
+
+test("so it is of any election, whatever happens to its servers and its network", property, () => {
+  fc.assert(
+    fc.property(runOf(), ({ cluster }) => {
+      expect(wrongIn(run(cluster))).toEqual([]);
+    }),
+    runs(400),
+  );
+});
+
+const scenarios = builtinScenarios().flatMap(({ name }) => {
+  const cluster = builtin(name);
+  return cluster && cluster.protocol === undefined ? [{ name, cluster }] : [];
+});
+
+describe.each(scenarios)("$name", ({ cluster }) => {
+  test("has questions, with the right answers", () => {
+    const ran = run(cluster);
+    expect(wrongIn(ran)).toEqual([]);
+    expect(selected(ran.questions, 6).length).toBeGreaterThanOrEqual(2);
+  });
+});
+
+const folder = "fixtures/logs";
+
+test("the last election of real logs has right answers", async () => {
+  const asked = await Promise.all(
+    readdirSync(folder).map(async (name) => {
+      const { out } = await runIn(".", ["trace", `${folder}/${name}`]);
+      const lines: (Header | TraceEvent | ResultEvent)[] = [];
+      if (out.startsWith("{")) for await (const line of readTrace([out])) lines.push(line);
+      const [header, ...rest] = lines as [Header, ...TraceEvent[]];
+      if (header === undefined) return 0;
+      const view = new TraceView({ header, events: rest.slice(0, -1), result: rest.at(-1) as unknown as ResultEvent });
+      const questions = questionsOf(view);
+      expect(wrongIn({ questions, reading: new Reading(lines) }), name).toEqual([]);
+      return questions.length;
+    }),
+  );
+  expect(asked.filter((questions) => questions > 0).length).toBeGreaterThan(30);
+});
+
+test("the run that is named against each mistake shows it to be one", () => {
+  const unshown = (Object.keys(refutedBy) as Mistake[]).filter((mistake) => {
+    const cluster = builtin(refutedBy[mistake]);
+    const questions = cluster ? run(cluster).questions : [];
+    return !questions.some(({ choices }) => choices.some((choice) => choice.mistake === mistake));
+  });
+  expect(unshown).toEqual([]);
+});

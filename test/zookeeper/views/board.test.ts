@@ -1,0 +1,258 @@
+/** The board shows what the trace says: each cell, each count, and how it ends. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { en } from "../../../src/locales/en/board.ts";
+import type { Board, BoardRow } from "../../../src/render/board/board.ts";
+import { signsOf } from "../../../src/render/style.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
+import type { Header, ResultEvent, TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
+import { TraceView } from "../../../src/trace/view/trace-view.ts";
+import { boardBlocks } from "../../../src/zookeeper/views/board/index.ts";
+import { run } from "../../cli/fake-io.ts";
+import { property, runs } from "../../property-runs.ts";
+import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { linesOf } from "../explain/build-trace.ts";
+import { runOf } from "../simulation/arbitrary.ts";
+
+interface Trace {
+  readonly header: Header;
+  readonly events: readonly TraceEvent[];
+  readonly result: ResultEvent;
+}
+
+function traceOf(lines: readonly TraceLine[]): Trace {
+  return {
+    header: lines[0] as Header,
+    events: lines.slice(1, -1) as TraceEvent[],
+    result: lines.at(-1) as ResultEvent,
+  };
+}
+
+/** The whole board, nothing folded. */
+function boardOf(trace: Trace): Board {
+  const told = { words: en, signs: signsOf(false), title: undefined, full: true };
+  const block = boardBlocks(new TraceView(trace), told).find(({ kind }) => kind === "board");
+  if (block?.kind !== "board") throw new Error("there is no board");
+  return block.board;
+}
+
+/** By the events alone: what each server votes or is at the end. */
+function lastOf({ header, events, result }: Trace): string[] {
+  const paused = new Set<number>();
+  const started = new Set<number>();
+  const votes = new Map<number, Vote>();
+  const observers = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : [])));
+  if (header.cluster.leader != null)
+    for (const { sid, state } of result.servers) if (state !== "DOWN") started.add(sid);
+  for (const event of events) {
+    if (event.type === "step") {
+      const { pause, resume } = event.action as { pause?: number[]; resume?: number[] };
+      for (const sid of pause ?? []) paused.add(sid);
+      for (const sid of resume ?? []) paused.delete(sid);
+    } else if (event.type === "vote") votes.set(event.sid, event.vote);
+    else if (event.type === "state") {
+      started.add(event.sid);
+      if (event.to === "DOWN") paused.delete(event.sid);
+    }
+  }
+  return result.servers.map(({ sid, state }) => {
+    if (paused.has(sid)) return "paused";
+    if (state === "DOWN") return started.has(sid) ? "down" : "off";
+    if (state === "LOOKING") return observers.has(sid) ? "no vote" : `(${votes.get(sid)?.leader},`;
+    return { LEADING: "leads", FOLLOWING: "follows", OBSERVING: "observes" }[state];
+  });
+}
+
+/** A cell as `lastOf` says it: whom a server follows is not told there, nor what the one it votes for has. */
+function plain(text: string): string {
+  if (text === "LEADS" || text === "elected") return "leads";
+  return /^(\(\d+,|follows)/.exec(text)?.[0] ?? text;
+}
+
+function lastCells({ rows }: Board): string[] {
+  const states = rows.filter(({ cells, label }) => cells.length > 0 && label !== en.lastWrite);
+  return (states.at(-1)?.cells ?? []).map(({ text }) => plain(text));
+}
+
+describe("the board of any simulation", () => {
+  test("ends as the trace does, marks what changed, and counts who votes alike", property, () => {
+    fc.assert(
+      fc.property(runOf(), ({ cluster }) => {
+        const trace = traceOf(linesOf(cluster));
+        const board = boardOf(trace);
+        const last = lastOf(trace);
+        const shown = lastCells(board);
+        // Where nothing but a split network is shown, nobody has started.
+        expect(shown.length > 0 ? shown : last.map(() => "off")).toEqual(last);
+        const rows = board.rows.filter(({ onlyShort }) => !onlyShort);
+        for (const [at, row] of rows.entries()) expect(wrongIn(row, rows[at - 1], trace)).toEqual([]);
+      }),
+      runs(150),
+    );
+  });
+});
+
+test("a step alone is told as if the story ended with it", property, () => {
+  const toldOf = (cluster: Cluster, step: number) => {
+    const told = { words: en, signs: signsOf(false), title: "The whole story", step };
+    return boardBlocks(new TraceView(traceOf(linesOf(cluster))), told).filter(({ kind }) => kind !== "board");
+  };
+  fc.assert(
+    fc.property(runOf(), ({ cluster }) => {
+      const { expect: _, ...others } = cluster;
+      // A step that is cut short after a while may leave open who leads.
+      const steps = cluster.steps.map(({ action }) => ({ action }));
+      for (let step = 2; step < steps.length; step++) {
+        expect(toldOf({ ...others, steps }, step)).toEqual(toldOf({ ...others, steps: steps.slice(0, step) }, step));
+      }
+    }),
+    runs(60),
+  );
+});
+
+test("a step alone has no title, no writes and no outage of others, in any format", async () => {
+  const first = await shown("simulate deposed-leader --step 1");
+  expect(first).toContain("2 writes, on S3 alone: S3 stays the leader.");
+  expect(first).not.toMatch(/deletes|could not write|S5 becomes/);
+  expect(await shown("simulate empty-disks --step 1")).toContain("Clients cannot write now.");
+  for (const format of ["svg", "mermaid", "markdown"]) {
+    expect(await shown(`simulate deposed-leader --step 1 -f ${format}`)).not.toMatch(/and returns|deletes/);
+  }
+  expect(await shown("simulate deposed-leader --step 1 -f svg")).toContain(
+    "zk-elect simulate deposed-leader --step 1<",
+  );
+  expect(await shown("simulate raft-stale-leader --step 2")).toMatch(/^1 write: (?!.*1,300 ms)/s);
+});
+
+/** What is wrong in a row of votes, for somebody who only reads the cells. */
+function wrongIn(row: BoardRow, above: BoardRow | undefined, { header }: Trace): string[] {
+  const isVote = (text: string | undefined) => text?.startsWith("(") === true;
+  const wrong = row.cells.flatMap(({ text, changed = false }, column) => {
+    const before = above?.cells[column]?.text;
+    const differs = isVote(before) && isVote(text) && before !== text;
+    return changed && !differs ? [`${row.label}: ${text} is marked below ${before}`] : [];
+  });
+  const voters = header.cluster.servers.filter(({ role }) => role === "participant");
+  const isPlain = voters.every(({ group }) => group === undefined) && !row.count?.includes("|");
+  if (row.count === undefined || !isPlain) return wrong;
+  const cells = row.cells.map(({ text }) => text).filter(isVote);
+  const most = Math.max(0, ...cells.map((text) => cells.filter((other) => other === text).length));
+  const needed = Math.floor(voters.length / 2) + 1;
+  const expected = `${most} of ${voters.length}${most >= needed ? " ✔" : ""}`;
+  return row.count === expected ? wrong : [...wrong, `${row.label}: ${row.count}, and not ${expected}`];
+}
+
+describe("a built-in scenario fits the screen", () => {
+  const cases = zookeeperScenarios.flatMap(({ name }) => ["en", "zh-CN", "zh-TW"].map((lang) => ({ name, lang })));
+
+  test.each(cases)("$name, $lang", async ({ name, lang }) => {
+    const { out } = await run(["simulate", name, "--lang", lang]);
+    const lines = out.trimEnd().split("\n");
+    expect(lines.length).toBeLessThanOrEqual(40);
+    expect(lines.filter((line) => columnsOf(line) > 80)).toEqual([]);
+  });
+});
+
+/** Chinese characters and their marks take two columns. */
+function columnsOf(line: string): number {
+  return [...line].reduce((sum, character) => sum + (/[\u2e80-\uffef]/.test(character) ? 2 : 1), 0);
+}
+
+test("who has been looking since before is named where others begin anew in its election", async () => {
+  const steps = "[{ fail: [3] }, { fail: [2] }, { restart: [2, 3] }]";
+  const { out } = await run(["simulate", "my.yaml"], {
+    files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
+  });
+  expect(out.replace(/\s+/g, " ")).toContain("S1 is in election 3 already, so S2 and S3 begin anew in it.");
+});
+
+async function shown(words: string, files: Record<string, string> = {}): Promise<string> {
+  const { out } = await run([...words.split(" ")], { files });
+  return out;
+}
+
+test("each side of a split network has its own count, in the order of the sides", async () => {
+  const split = "simulate --servers 5 --leader 5 --partition";
+  expect(await shown(`${split} 1,2,3/4,5`)).toContain("3 of 5 ✔ | 2 of 5");
+  expect(await shown(`${split} 4,5/1,2,3`)).toContain("2 of 5 | 3 of 5 ✔");
+  expect(await shown(`${split} 1,2,3/4,5 --lang zh`)).toContain("3/5 过半 | 2/5");
+  expect(await shown(`${split} 1,2/4,5/3`)).toContain("2 | 2 | 1 of 5");
+});
+
+test("the vote that is explained is the winner's, and why a better one lost is told", async () => {
+  const split = await shown("simulate partition");
+  expect(split).toContain("(5, 8): a vote for S5");
+  expect(split).toContain("Why not S2, which had the newest write? It was cut off");
+  const servers = [1, 2, 3].map((sid) => `{ sid: ${sid}, group: 1, weight: ${sid === 3 ? 0 : 1} }`);
+  const weights = (await shown("simulate my.yaml", { "my.yaml": `{ servers: [${servers}] }` })).replace(/\s+/g, " ");
+  expect(weights).toContain("(2, 0): a vote for S2");
+  expect(weights).toContain("1 group (S1 S2), and S3 with weight 0");
+  expect(weights).toContain("Why not S3, whose id is the largest? Its weight is 0");
+});
+
+test("where nobody wrote, no write is newer, and who wins after any write is told", async () => {
+  for (const command of ["simulate", "explain"]) {
+    const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
+    expect(text).not.toMatch(/newest last write|: newer last write/);
+    expect(text).toContain("all would have the same last write, and S4 would win by its larger id");
+  }
+});
+
+test("a leader to which nothing happens is shown, with what shows an election", async () => {
+  expect(await shown("simulate --servers 5 --leader 3")).toMatch(/at first +follows +follows +LEADS/);
+  expect(await shown("explain --servers 5 --leader 3")).toContain("--fail 3");
+  expect(await shown("quiz --servers 5 --leader 3")).toContain("no election here");
+});
+
+test("what decides is on the board, however little room there is", async () => {
+  expect(await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
+  const short = await shown("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
+  expect(short).toMatch(/epoch is +1 +1 +1 +2 +2 +2 +2\n/);
+  expect(short).toContain('"S7" means a vote for S7');
+});
+
+test.each([7, 8, 9])("%i servers that start one by one fit one board", async (count) => {
+  const sids = Array.from({ length: count }, (_, at) => at + 1);
+  const text = await shown(`simulate --servers ${count} --start ${sids}`);
+  expect(text.match(/most votes/g)).toHaveLength(1);
+  expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
+});
+
+test("no leader is said to have served in epoch 0, and no epoch is spoken of where nobody gave one", async () => {
+  const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
+  const text = await shown(`${led} --write 2`);
+  expect(text).toContain("0:8 is write 8; the number before the colon rises with each new leader.");
+  expect(text).not.toContain("epoch");
+  expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch");
+  expect(await shown(`${led} --phases`)).toContain("epoch 1: the first, since none is given");
+  // Servers that have never had a leader have accepted none.
+  expect(await shown("simulate --servers 3 --phases")).toContain("highest acceptedEpoch of a quorum (S1,S3) is 0");
+});
+
+test("in Chinese, several writes are several", async () => {
+  const text = (await shown("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
+  expect(text).toContain("删除写入6到9：其他服务器都没有，这些写入");
+});
+
+test("where columns are narrow, the words of a label stay whole", async () => {
+  const text = await shown(
+    "simulate --servers 9 --zxid 8,8,8,7,7,7,6,6,6 --start 1+2+3+4+5+6+7+8+9 --fail 9 --lang zh",
+  );
+  expect(text).toContain("第 2 轮交换");
+});
+
+test("why a server that comes back does not lead is told where it comes back", async () => {
+  const text = async (words: string) => (await shown(words)).replace(/\s+/g, " ");
+  const again = "simulate --servers 3 --leader 1 --fail 1 --restart 1";
+  expect(await text(again)).toContain("Why does S1 not lead again? S3 led already when it came back");
+  expect(await text(`${again} --step 1`)).not.toContain("Why does");
+  const other = await text("simulate --servers 5 --leader 3 --fail 5 --fail 3 --restart 5");
+  expect(other).toContain("Why not S5, whose id is the largest? S4 led already when it came back");
+  const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
+  expect(whyNot).toContain("S2 led already when it came back");
+  expect(whyNot).toContain("It wins if it stays up.");
+  // Who never came back was down, and no more.
+  expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(
+    "It was down. Smallest change It wins if it is up",
+  );
+});

@@ -1,0 +1,121 @@
+/** The short explanation: true of its trace, and short. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { readScenario } from "../../../src/app/protocols/scenarios.ts";
+import { encodeLine } from "../../../src/trace/format/encode.ts";
+import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/trace/format/events.ts";
+import { run } from "../../cli/fake-io.ts";
+import { property, runs } from "../../property-runs.ts";
+import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { linesOf } from "../explain/build-trace.ts";
+import { runOf } from "../simulation/arbitrary.ts";
+
+/** What `explain` prints of a trace, on one line. */
+async function explained(lines: readonly TraceLine[], ...options: string[]): Promise<string> {
+  const { out, err } = await run(["explain", "-", ...options], { stdin: lines.map(encodeLine).join("") });
+  return `${err}${out}`.replace(/\s+/g, " ");
+}
+
+const told = async (description: object, ...options: string[]) =>
+  explained(linesOf(await readScenario(JSON.stringify(description), "test")), ...options);
+
+describe("the story of any simulation", () => {
+  test("names the leader that the trace ends with, and who voted for it", property, async () => {
+    await fc.assert(
+      fc.asyncProperty(runOf(), async ({ cluster }) => {
+        const lines = linesOf(cluster);
+        const { leader } = lines.at(-1) as ResultEvent;
+        const text = await explained(lines);
+        expect(text).not.toMatch(/undefined|NaN|null|\[object/);
+        if (leader === null) expect(text).toMatch(/^Nobody leads/);
+        else expect(text).toMatch(new RegExp(`^S${leader}( |$)`));
+        const [, names] = /^S\d+ leads: (S[^:]*) vote for it/.exec(text) ?? [];
+        for (const [, sid] of names?.matchAll(/S(\d+)(?!-|\d)/g) ?? []) {
+          const votes = lines.filter((line): line is VoteEvent => line.type === "vote" && line.sid === Number(sid));
+          expect(votes.some(({ vote }) => vote.leader === leader)).toBe(true);
+        }
+      }),
+      runs(80),
+    );
+  });
+});
+
+test("a better vote that comes while a majority waits is what the wait is for", async () => {
+  const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
+  const text = await told({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
+  expect(text).toMatch(/A majority agreed already, but \d+ ms into the wait a better vote came/);
+});
+
+test("a server that has accepted a newer epoch than the leader's cannot follow it, which is told once", async () => {
+  const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
+  const text = await told({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
+  expect(text.match(/S3 has accepted a newer epoch than that of S1, and cannot follow/g)).toHaveLength(1);
+  expect(text).not.toContain("not enough");
+});
+
+test("of a leader that was paused for a moment it says why nobody replaced it", async () => {
+  const text = await told({ servers: 5, leader: 5, steps: [{ pause: [5], for: 5000 }, { resume: [5] }] });
+  expect(text).toContain("followers do after 10,000 ms of silence (syncLimit 5 × tickTime 2000)");
+});
+
+test("an ensemble of one elects itself, in the singular", async () => {
+  const text = await told({ servers: 1 });
+  expect(text).toContain(
+    "Only one server is configured: its own vote is enough. S1 votes for itself: (1, 0). It waits",
+  );
+});
+
+test("where half of the servers cannot reach the others, nobody leads, and nobody lost by its vote", async () => {
+  const text = await told({
+    servers: 4,
+    leader: 4,
+    steps: [
+      {
+        partition: [
+          [1, 2],
+          [3, 4],
+        ],
+      },
+    ],
+  });
+  expect(text).toContain("Nobody leads: the best vote has 2 of 4, and 3 are needed.");
+  for (const side of ["S1, S2", "S3, S4"])
+    expect(text).toContain(`${side} their side of the network has only 2 of 4 votes`);
+});
+
+test("a server that was down and is back is not called down", async () => {
+  const text = await told({ servers: 3, leader: 3, steps: [{ fail: [3] }, { restart: [3] }] });
+  expect(text).toContain("S3 down during the election; back since, and follows");
+});
+
+test("servers that came too late for different reasons are told apart", async () => {
+  const servers = [8, 8, 8, 9, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
+  const text = await told({ servers, steps: [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] })) });
+  expect(text).toContain("S4 newer last write (9 > 8), but came when the leader was decided");
+  expect(text).toContain("S5 same last write, larger id (5 > 3), but came when the leader was decided");
+});
+
+test("a trace that is cut short says so", async () => {
+  const lines = linesOf(await readScenario("servers: 5", "test"));
+  const text = await explained(lines.slice(0, 40));
+  expect(text).toMatch(/^Nobody leads where the trace breaks off\./);
+  expect(text).toContain("The trace is cut after line 40; this is the story up to there.");
+  expect(text).not.toContain("Why");
+});
+
+test("--step tells that step alone", async () => {
+  const { out } = await run(["explain", "repeated-failures", "--step", "3"]);
+  expect(out).toContain("Leader S5 fails.");
+  expect(out).not.toContain("S4 fails");
+});
+
+describe("the story of a built-in scenario fits the screen", () => {
+  const cases = zookeeperScenarios.flatMap(({ name }) => ["en", "zh-CN", "zh-TW"].map((lang) => ({ name, lang })));
+
+  test.each(cases)("$name, $lang", async ({ name, lang }) => {
+    const { out } = await run(["explain", name, "--lang", lang]);
+    const lines = out.trimEnd().split("\n");
+    expect(lines.length).toBeLessThanOrEqual(name === "five-server-restart" ? 24 : 40);
+    expect(lines.filter((line) => [...line].length + (line.match(/[\u2e80-\uffef]/g)?.length ?? 0) > 80)).toEqual([]);
+  });
+});

@@ -1,0 +1,30 @@
+import { applyChanges, builtin } from "../../../src/app/protocols/scenarios.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
+import { traceHeader } from "../../../src/simulation/header.ts";
+import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
+import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
+import type { Run } from "../../../src/zookeeper/what-if/facts.ts";
+import type { Again } from "../../../src/zookeeper/what-if/trials.ts";
+
+/** A scenario that comes with the program. */
+export function scenario(name: string): Cluster {
+  const found = builtin(name);
+  if (!found) throw new Error(`no scenario ${name}`);
+  return found;
+}
+
+/** Simulates a cluster and explains what happened. */
+export function run(cluster: Cluster): Run {
+  const explainer = new Explainer(traceHeader(cluster), { condenses: false });
+  let line = 1;
+  const result = simulate(cluster, (event) => {
+    line += 1;
+    explainer.add(event, line);
+  });
+  return { explanation: explainer.finish(result, line + 1), result };
+}
+
+/** A cluster that has been run, to be run again. */
+export function again(cluster: Cluster): Again {
+  return { cluster, before: run(cluster), change: applyChanges, run };
+}
