@@ -2,11 +2,11 @@
  * zk-elect as a library: what the commands do, for programs.
  */
 
-import { setWording } from "./errors/default-messages.ts";
-import { worded } from "./locales/format-error.ts";
+import { setErrorFormatter } from "./errors/default-messages.ts";
+import { formatErrorCode } from "./locales/format-error.ts";
 
 // What is wrong is found without words; the messages of this library's errors are English.
-setWording(worded);
+setErrorFormatter(formatErrorCode);
 
 export type { RunEvent } from "./app/protocols/run-event.ts";
 export { builtin, readScenario } from "./app/protocols/scenarios.ts";

@@ -46,7 +46,7 @@ export function pairZxid(zxid: bigint): string {
 }
 
 /** Whether it is where an epoch begins, as a snapshot of a new leader brings it, and the zxid of no write. */
-export function beginsEpoch(zxid: bigint): boolean {
+export function isEpochStart(zxid: bigint): boolean {
   return zxid !== 0n && counterOf(zxid) === 0;
 }
 
@@ -59,10 +59,10 @@ export function shortZxid(zxid: bigint): string {
  * Why a value is no zxid: it is written like none, it is larger than 64 bits, one of its halves is larger than 32, or it
  * is a number that may have been rounded.
  */
-export type ZxidFlaw = "notZxid" | "tooLarge" | "largeHalf" | "inexact";
+export type ZxidParseError = "notZxid" | "tooLarge" | "largeHalf" | "inexact";
 
 /** The zxid that somebody wrote: a number, `"0x100000008"`, or `"1:8"` (epoch:counter). */
-export function parseZxid(value: unknown): bigint | ZxidFlaw {
+export function parseZxid(value: unknown): bigint | ZxidParseError {
   if (typeof value === "number") {
     if (!Number.isInteger(value) || value < 0) return "notZxid";
     if (value > maxZxid) return "tooLarge";

@@ -4,12 +4,12 @@ import { build } from "esbuild";
 const source = `
   import { electionPatterns } from "./messages/election.ts";
   import { failurePatterns } from "./messages/index.ts";
-  import { headingWords, idWords } from "./identity/writers.ts";
-  import { abortedPattern, placePatterns } from "./messages/startup-errors.ts";
-  import { strangerPatterns } from "./messages/connection-errors.ts";
-  import { WordPatterns } from "./scan/keyword-index.ts";
-  const wordsOf = (...patterns) => new WordPatterns(patterns.flat(), [...idWords, ...headingWords]).words;
-  export const trace = wordsOf(electionPatterns, placePatterns, strangerPatterns, abortedPattern);
+  import { fileHeadingKeywords, idKeywords } from "./identity/writers.ts";
+  import { abortedPattern, ensembleIdentityPatterns } from "./messages/startup-errors.ts";
+  import { nonMemberVotePatterns } from "./messages/connection-errors.ts";
+  import { KeywordIndex } from "./scan/keyword-index.ts";
+  const wordsOf = (...patterns) => new KeywordIndex(patterns.flat(), [...idKeywords, ...fileHeadingKeywords]).words;
+  export const trace = wordsOf(electionPatterns, ensembleIdentityPatterns, nonMemberVotePatterns, abortedPattern);
   export const diagnose = wordsOf(electionPatterns, failurePatterns);
 `;
 

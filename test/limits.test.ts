@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { patience as maxBytesBeforeText } from "../src/app/files/binary-stream-guard.ts";
 import { maxRuns } from "../src/app/run/compare.ts";
 import { deepest as maxPathParts } from "../src/archives/archive.ts";
-import { mostMegabytes } from "../src/archives/memory-budget.ts";
+import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
 import { mostQuestions } from "../src/cli/commands/quiz-options.ts";
 import { maxTasks } from "../src/deployment/compose.ts";
@@ -13,7 +13,7 @@ import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.t
 import { maxWriters } from "../src/logs/identity/writers.ts";
 import { maxRun } from "../src/logs/model/long-runs.ts";
 import { maxReversed } from "../src/logs/repair/detect.ts";
-import { maxLine } from "../src/logs/scan/line-scanner.ts";
+import { maxLineBytes } from "../src/logs/scan/line-scanner.ts";
 import { windowOfAll, windowOfOne } from "../src/logs/timeline/timeline.ts";
 import { maxAliases } from "../src/parsers/yaml.ts";
 import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-extension.ts";
@@ -21,7 +21,7 @@ import { maxTimeout } from "../src/protocols/raft/formats/scenario-extension.ts"
 import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
 import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
 import { mostFacts } from "../src/scenario/importers/prose/facts-to-flags.ts";
-import { longestExercise } from "../src/scenario/importers/prose/split-sentences.ts";
+import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
 import { maxLength } from "../src/scenario/importers/read-description.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
 import { mostFaults } from "../src/scenario/normalize/normalize.ts";
@@ -53,7 +53,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of YAML": [maxDepth],
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
-  "length of a text in sentences": [longestExercise],
+  "length of a text in sentences": [maxProseLength],
   "facts stated in sentences": [mostFacts],
   "length of a list with one server per line": [maxServerList],
   "length of a list of votes": [maxVoteList],
@@ -65,7 +65,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "`--runs`": [maxRuns],
   "`--questions`": [mostQuestions],
   "simulations tried for one server": [maxTrials],
-  "length of a line": [maxLine],
+  "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
   "text searched for commands, answers and configurations beside a log": [maxHeadLines, maxConfig],
   "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
@@ -75,7 +75,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "size of a configuration file": [maxConfig],
   "bytes before the first text": [maxBytesBeforeText],
   "unpacked size": [harmless, mostTimes],
-  "packed data held in memory, of a `.tar.gz` or a pipe": [mostMegabytes * 1e6],
+  "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],
   // This limit has no constant: test/app/files/mount-archives.test.ts checks the behaviour.
   "archives inside each other": [2],

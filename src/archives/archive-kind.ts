@@ -1,17 +1,17 @@
 /** Detects the kind of an archive. Separate from packed.ts, which the library imports and which must not need node:zlib. */
 
-import { BrokenArchive } from "./byte-source.ts";
-import { unpacked } from "./decompress.ts";
-import { type ArchiveKind, documentOf, hex, isPacked, packingOf } from "./sniff.ts";
-import { beginsTar } from "./tar-headers.ts";
+import { BrokenArchiveError } from "./byte-source.ts";
+import { decompress } from "./decompress.ts";
+import { type ArchiveKind, detectCompression, documentOf, hex, isCompressed } from "./sniff.ts";
+import { looksLikeTar } from "./tar-headers.ts";
 
 /** Which kind of archive begins so, of those that are read; undefined for anything else. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
   // One that is empty has only its end.
-  if (hex(head).startsWith("504b0506") || packingOf(head)?.[0] === "zip")
+  if (hex(head).startsWith("504b0506") || detectCompression(head)?.[0] === "zip")
     return documentOf(head) === undefined ? "zip" : undefined;
-  if (beginsTar(head)) return "tar";
-  return isPacked(head) && beginsTar(await unpackedHead(head)) ? "tar.gz" : undefined;
+  if (looksLikeTar(head)) return "tar";
+  return isCompressed(head) && looksLikeTar(await unpackedHead(head)) ? "tar.gz" : undefined;
 }
 
 async function unpackedHead(head: Uint8Array): Promise<Uint8Array> {
@@ -20,10 +20,10 @@ async function unpackedHead(head: Uint8Array): Promise<Uint8Array> {
     yield head;
   };
   try {
-    for await (const part of unpacked(all())) parts.push(part);
+    for await (const part of decompress(all())) parts.push(part);
   } catch (error) {
     // Its end is not there.
-    if (!(error instanceof BrokenArchive)) throw error;
+    if (!(error instanceof BrokenArchiveError)) throw error;
   }
   return Buffer.concat(parts);
 }

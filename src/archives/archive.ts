@@ -1,15 +1,15 @@
 /** What an archive has in it, as a directory would show it. Nothing of it is ever written to disk. */
 
-import type { Fault } from "../errors/error-codes.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
-import { printable } from "../errors/quote.ts";
-import { decoded, narrowEncodingOf, withHead } from "../text/encoding.ts";
-import { BrokenArchive } from "./byte-source.ts";
-import { bounded } from "./size-limit.ts";
-import { packingOf } from "./sniff.ts";
+import { escapeControlCharacters } from "../errors/quote.ts";
+import { decodeBytes, detectChineseEncoding, withMinFirstChunk } from "../text/encoding.ts";
+import { BrokenArchiveError } from "./byte-source.ts";
+import { decompressWithLimit } from "./size-limit.ts";
+import { detectCompression } from "./sniff.ts";
 
 /** A file in an archive. */
-export interface Stored {
+export interface ArchiveEntry {
   /** As it was written. */
   readonly name: Uint8Array;
   /** In bytes. */
@@ -19,14 +19,14 @@ export interface Stored {
   /** Those behind these, of which there are so many. */
   rest(from: number): AsyncIterable<Uint8Array>;
   /** Why it cannot be read. */
-  readonly fault?: Fault;
+  readonly fault?: ErrorCode;
   /** Whether the archive ends before it does. */
   readonly isCut?: boolean;
 }
 
 /** The files of an archive as far as it can be read. */
-export interface Found {
-  readonly files: readonly Stored[];
+export interface ArchiveListing {
+  readonly files: readonly ArchiveEntry[];
   /** Whether it ends too early or is damaged. */
   readonly isBroken: boolean;
 }
@@ -42,13 +42,13 @@ export const deepest = 64;
 const ofNoUse = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;
 
 /** How many of the first bytes of a file are wanted. */
-export function wantedOf(name: Uint8Array): number {
+export function headLengthFor(name: Uint8Array): number {
   return ofNoUse.test(Buffer.from(name.subarray(-8)).toString("latin1")) ? 0 : headBytes;
 }
 
 /** The files of an archive by their paths in it. */
-export class Contents {
-  readonly #files = new Map<string, Stored>();
+export class Archive {
+  readonly #files = new Map<string, ArchiveEntry>();
   readonly #folders = new Map<string, Map<string, Kind>>([["", new Map()]]);
 
   /** What unpacks the archive. */
@@ -60,7 +60,7 @@ export class Contents {
    * @param command what unpacks the archive
    * @param isBroken whether it is damaged, which the user is told once
    */
-  constructor(stored: readonly Stored[], command: string, isBroken: boolean) {
+  constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;
     this.#isBroken = isBroken;
     const names = textsOf(stored.map(({ name }) => name));
@@ -115,7 +115,7 @@ export class Contents {
 
   /** How a file begins, as text. */
   beginning(path: string): string {
-    return decoded(this.head(path));
+    return decodeBytes(this.head(path));
   }
 
   /** The bytes of a file as they are, packed or not; none of what cannot be read. */
@@ -135,23 +135,24 @@ export class Contents {
     if (!file) return;
     if (file.fault) throw new InputError([{ file: shown, fault: file.fault }]);
     let isFirst = true;
-    const bytes = bounded(bytesOf(file), shown, ["unpacksToMore", this.command]);
+    const bytes = decompressWithLimit(bytesOf(file), shown, ["unpacksToMore", this.command]);
     try {
-      for await (const piece of withHead(bytes, 512)) {
+      for await (const piece of withMinFirstChunk(bytes, 512)) {
         // It would have to be unpacked out of this one first.
-        if (isFirst && packingOf(piece)) throw new InputError([{ file: shown, fault: ["innerArchive", this.command] }]);
+        if (isFirst && detectCompression(piece))
+          throw new InputError([{ file: shown, fault: ["innerArchive", this.command] }]);
         isFirst = false;
         yield piece;
       }
-      if (file.isCut) throw new BrokenArchive();
+      if (file.isCut) throw new BrokenArchiveError();
     } catch (error) {
-      throw error instanceof BrokenArchive ? new BrokenArchive(this.#isBroken) : error;
+      throw error instanceof BrokenArchiveError ? new BrokenArchiveError(this.#isBroken) : error;
     }
   }
 }
 
 /** The rest is not sought before it is asked for: many files may be looked at, and then read one after the other. */
-async function* bytesOf(file: Stored): AsyncGenerator<Uint8Array> {
+async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   const head = file.head();
   if (head.length > 0) yield head;
   yield* file.rest(head.length);
@@ -160,13 +161,13 @@ async function* bytesOf(file: Stored): AsyncGenerator<Uint8Array> {
 /** As tar and unzip have it: nothing lies above the archive, or at a place of its own. */
 function partsOf(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");
-  return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(printable);
+  return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(escapeControlCharacters);
 }
 
 /** Names as texts: all are in the encoding of the system that made the archive, which together they tell better. */
 function textsOf(names: readonly Uint8Array[]): string[] {
   const others = names.filter((name) => !isUtf8(name));
-  const encoding = others.length === 0 ? undefined : narrowEncodingOf(Buffer.concat(others));
+  const encoding = others.length === 0 ? undefined : detectChineseEncoding(Buffer.concat(others));
   return names.map((name) => new TextDecoder(isUtf8(name) ? "utf-8" : (encoding ?? "latin1")).decode(name));
 }
 

@@ -1,8 +1,8 @@
 /** Reads what is longer than a memory should hold, from any place on. */
-import { BrokenArchive, type Raw } from "./byte-source.ts";
+import { BrokenArchiveError, type ByteSource } from "./byte-source.ts";
 
 /** A copy of the bytes from one place to another. */
-export async function bytesAt(raw: Raw, from: number, to: number): Promise<Buffer> {
+export async function readByteRange(raw: ByteSource, from: number, to: number): Promise<Buffer> {
   const parts: Uint8Array[] = [];
   for await (const part of raw.part(from, to)) parts.push(new Uint8Array(part));
   return Buffer.concat(parts);
@@ -12,12 +12,12 @@ export async function bytesAt(raw: Raw, from: number, to: number): Promise<Buffe
 const fewBytes = 1 << 18;
 
 /** Reads small parts that lie near each other, many at once. */
-export class Near {
-  readonly #raw: Raw;
+export class BufferedReader {
+  readonly #raw: ByteSource;
   #from = 0;
   #bytes: Buffer = Buffer.alloc(0);
 
-  constructor(raw: Raw) {
+  constructor(raw: ByteSource) {
     this.#raw = raw;
   }
 
@@ -30,7 +30,7 @@ export class Near {
   async behind(from: number, least: number): Promise<Buffer> {
     const end = Math.min(from + least, this.#raw.length ?? Number.POSITIVE_INFINITY);
     if (from < this.#from || end > this.#from + this.#bytes.length) {
-      this.#bytes = await bytesAt(this.#raw, from, from + Math.max(least, fewBytes));
+      this.#bytes = await readByteRange(this.#raw, from, from + Math.max(least, fewBytes));
       this.#from = from;
     }
     return this.#bytes.subarray(from - this.#from);
@@ -38,15 +38,15 @@ export class Near {
 }
 
 /** Takes bytes out of pieces, in their order; where these break off, there are fewer. */
-export class Bytes {
+export class SequentialReader {
   at = 0;
   isBroken = false;
-  readonly #raw: Raw | undefined;
+  readonly #raw: ByteSource | undefined;
   #pieces: AsyncIterator<Uint8Array>;
   #piece: Uint8Array = new Uint8Array(0);
 
   /** @param from what can be read from any place on; pieces can only be read to where something lies */
-  constructor(from: Raw | AsyncIterable<Uint8Array>) {
+  constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#pieces = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
   }
@@ -93,7 +93,7 @@ export class Bytes {
       }
       return true;
     } catch (error) {
-      if (!(error instanceof BrokenArchive)) throw error;
+      if (!(error instanceof BrokenArchiveError)) throw error;
       this.isBroken = true;
       return false;
     }
@@ -101,29 +101,29 @@ export class Bytes {
 }
 
 /** All bytes. The file is not open while nobody asks for more, which may be for ever. */
-async function* inSteps(raw: Raw): AsyncGenerator<Uint8Array> {
+async function* inSteps(raw: ByteSource): AsyncGenerator<Uint8Array> {
   const { length = 0 } = raw;
-  for (let at = 0; at < length; at += fewBytes) yield await bytesAt(raw, at, Math.min(length, at + fewBytes));
+  for (let at = 0; at < length; at += fewBytes) yield await readByteRange(raw, at, Math.min(length, at + fewBytes));
 }
 
 /** So many places are remembered at which somebody stopped: each takes as much memory as it takes to unpack. */
 const mostStops = 8;
 
 /** Parts of what can only be unpacked from its beginning: who wants one goes on where another one ended. */
-export class Passes {
+export class RestartableReader {
   readonly #begin: () => AsyncIterable<Uint8Array>;
   /** In the order of their places. */
-  #stopped: Bytes[] = [];
+  #stopped: SequentialReader[] = [];
 
   /** @param unpack gives them, of packed bytes */
-  constructor(raw: Raw, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
+  constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
     this.#begin = () => unpack(inSteps(raw));
   }
 
   async *part(from: number, to: number): AsyncGenerator<Uint8Array> {
     const nearest = this.#stopped.findLast(({ at }) => at <= from);
     this.#stopped = this.#stopped.filter((bytes) => bytes !== nearest);
-    const bytes = nearest ?? new Bytes(this.#begin());
+    const bytes = nearest ?? new SequentialReader(this.#begin());
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#stopped, bytes].sort((a, b) => a.at - b.at);

@@ -1,15 +1,15 @@
 import type { createGunzip } from "node:zlib";
-import { withHead } from "../text/encoding.ts";
-import { BrokenArchive } from "./byte-source.ts";
-import { beginsGzip } from "./sniff.ts";
+import { withMinFirstChunk } from "../text/encoding.ts";
+import { BrokenArchiveError } from "./byte-source.ts";
+import { looksLikeGzip } from "./sniff.ts";
 
 /** The bytes, unpacked when they begin as gzip does. */
-export async function* unpacked(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let gunzip: Gunzip | undefined;
   let isFirst = true;
   try {
-    for await (const piece of withHead(pieces, 2)) {
-      if (isFirst && beginsGzip(piece)) gunzip = await startGunzip();
+    for await (const piece of withMinFirstChunk(pieces, 2)) {
+      if (isFirst && looksLikeGzip(piece)) gunzip = await startGunzip();
       isFirst = false;
       if (gunzip && piece.length > 0) yield* gunzip.unpack(piece);
       else yield piece;
@@ -21,7 +21,7 @@ export async function* unpacked(pieces: AsyncIterable<Uint8Array>): AsyncGenerat
 }
 
 /** Unpacks bytes that are deflated and have nothing around them, as in a zip archive. */
-export async function* inflated(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* inflateRawStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const { createInflateRaw } = await import("node:zlib");
   const inflate = unpacking(createInflateRaw({ chunkSize }));
   try {
@@ -62,7 +62,7 @@ function unpacking(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   function* take(): Generator<Uint8Array> {
     yield* out;
     out = [];
-    if (broken) throw new BrokenArchive();
+    if (broken) throw new BrokenArchiveError();
   }
   return {
     async *unpack(piece) {

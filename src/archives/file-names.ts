@@ -1,5 +1,5 @@
 /** Archives as they are called. */
-import { shellWord } from "../text/shell-quote.ts";
+import { shellQuote } from "../text/shell-quote.ts";
 
 /** Of those whose members are read where they lie. */
 const read = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
@@ -24,17 +24,17 @@ export function isArchiveName(path: string): boolean {
 }
 
 /** An archive that was split, by the name of one of its parts: what it is called once the command has put it together. */
-export function wholeOf(part: string): { readonly whole: string; readonly command: string } | undefined {
+export function parseSplitArchiveName(part: string): { readonly whole: string; readonly command: string } | undefined {
   // As split and 7-Zip call them, and zip.
   const [, whole] = /^(.*\.(?:tar(?:\.\w+)?|t[a-z]z2?|zip|7z|rar))\.(?:\d{3}|a[a-z])$/i.exec(part) ?? [];
-  if (whole !== undefined) return { whole, command: `cat ${shellWord(whole)}.* > ${shellWord(whole)}` };
+  if (whole !== undefined) return { whole, command: `cat ${shellQuote(whole)}.* > ${shellQuote(whole)}` };
   const [, zip] = /^(.*)\.z\d\d$/i.exec(part) ?? [];
   if (zip === undefined) return undefined;
   const joined = `${zip}-whole.zip`;
-  return { whole: joined, command: `zip -s 0 ${shellWord(`${zip}.zip`)} --out ${shellWord(joined)}` };
+  return { whole: joined, command: `zip -s 0 ${shellQuote(`${zip}.zip`)} --out ${shellQuote(joined)}` };
 }
 
 /** The command that unpacks an archive that is not read, without its name; undefined for any other file. */
-export function unpackingOf(name: string): string | undefined {
+export function unpackCommandForName(name: string): string | undefined {
   return others.find(([ending]) => ending.test(name))?.[1];
 }

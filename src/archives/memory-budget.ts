@@ -1,13 +1,13 @@
 /** What is held of archives in memory. */
 import { InputError } from "../errors/input-error.ts";
-import type { Raw } from "./byte-source.ts";
+import type { ByteSource } from "./byte-source.ts";
 
 /** So much at the most, packed: of logs that is some gigabytes. */
-export const mostMegabytes = 256;
-const mostBytes = mostMegabytes * 1e6;
+export const maxMegabytes = 256;
+const mostBytes = maxMegabytes * 1e6;
 
 /** Room for how each file begins, and for all of some. */
-export class Room {
+export class MemoryBudget {
   readonly #most: number;
   #bytes = 0;
 
@@ -29,13 +29,13 @@ export class Room {
 }
 
 /** All bytes of a pipe, which gives them only once, in memory. */
-export async function held(file: string, pieces: AsyncIterable<Uint8Array>): Promise<Raw> {
+export async function bufferInMemory(file: string, pieces: AsyncIterable<Uint8Array>): Promise<ByteSource> {
   const parts: Uint8Array[] = [];
   let length = 0;
   for await (const piece of pieces) {
     if (piece.length > 0) parts.push(new Uint8Array(piece));
     length += piece.length;
-    if (length > mostBytes) throw new InputError([{ file, fault: ["longPipe", mostMegabytes] }]);
+    if (length > mostBytes) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
   }
   return {
     length,

@@ -1,11 +1,11 @@
 /** Opens archives: finds what is in them, and how to read it. */
 import { InputError } from "../errors/input-error.ts";
-import { Contents } from "./archive.ts";
-import type { Raw } from "./byte-source.ts";
-import { held, type Room } from "./memory-budget.ts";
-import { type ArchiveKind, unpackingWith } from "./sniff.ts";
-import { filesInTar } from "./tar-entries.ts";
-import { filesInZip } from "./zip-entries.ts";
+import { Archive } from "./archive.ts";
+import type { ByteSource } from "./byte-source.ts";
+import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
+import { type ArchiveKind, formatUnpackCommand } from "./sniff.ts";
+import { readTarEntries } from "./tar-entries.ts";
+import { readZipEntries } from "./zip-entries.ts";
 
 const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 
@@ -16,17 +16,17 @@ const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
  */
 export async function openArchive(
   file: string,
-  source: Raw | AsyncIterable<Uint8Array>,
+  source: ByteSource | AsyncIterable<Uint8Array>,
   kind: ArchiveKind,
-  room: Room,
+  room: MemoryBudget,
   outerCommand?: string,
-): Promise<{ readonly contents: Contents; readonly isBroken: boolean }> {
-  const commandWith = (tool: string) => outerCommand ?? unpackingWith(tool, file);
+): Promise<{ readonly contents: Archive; readonly isBroken: boolean }> {
+  const commandWith = (tool: string) => outerCommand ?? formatUnpackCommand(tool, file);
   const command = commandWith(commands[kind]);
   const { files, isBroken } =
     kind === "zip"
-      ? await filesInZip(file, "part" in source ? source : await held(file, source), commandWith, room)
-      : await filesInTar(file, source, kind, command, room);
+      ? await readZipEntries(file, "part" in source ? source : await bufferInMemory(file, source), commandWith, room)
+      : await readTarEntries(file, source, kind, command, room);
   if (isBroken && files.length === 0) throw new InputError([{ file, fault: ["brokenArchive"] }]);
-  return { contents: new Contents(files, command, isBroken), isBroken };
+  return { contents: new Archive(files, command, isBroken), isBroken };
 }

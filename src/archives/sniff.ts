@@ -1,11 +1,11 @@
 /** Files that are no text, told by how they begin. */
 
-import type { Fault } from "../errors/error-codes.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
-import { withHead } from "../text/encoding.ts";
-import { shellWord } from "../text/shell-quote.ts";
-import { unpackingOf } from "./file-names.ts";
-import { beginsTar } from "./tar-headers.ts";
+import { withMinFirstChunk } from "../text/encoding.ts";
+import { shellQuote } from "../text/shell-quote.ts";
+import { unpackCommandForName } from "./file-names.ts";
+import { looksLikeTar } from "./tar-headers.ts";
 
 /** What files begin with that are packed in a way that is not read here, and the command that unpacks them. */
 const packed: readonly (readonly [magic: string, kind: string, command: string])[] = [
@@ -50,12 +50,12 @@ const headLength = 512;
 
 export type ArchiveKind = "tar" | "tar.gz" | "zip";
 
-export function beginsGzip(bytes: Uint8Array): boolean {
+export function looksLikeGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
 /** Whether it begins as gzip or zip. */
-export function isPacked(head: Uint8Array): boolean {
+export function isCompressed(head: Uint8Array): boolean {
   return /^(?:1f8b|504b)/.test(hex(head));
 }
 
@@ -77,9 +77,12 @@ export function documentOf(head: Uint8Array): string | undefined {
  * @param file its name for messages, `-` for standard input
  * @throws {InputError} before the first where they are packed, a document of another program, or ZooKeeper's data
  */
-export async function* readableBytes(file: string, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* rejectUnreadableFormats(
+  file: string,
+  bytes: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
   let isFirst = true;
-  for await (const piece of withHead(bytes, headLength)) {
+  for await (const piece of withMinFirstChunk(bytes, headLength)) {
     const fault = isFirst ? unreadable(file, piece) : undefined;
     if (fault) throw new InputError([{ file, fault }]);
     isFirst = false;
@@ -87,7 +90,7 @@ export async function* readableBytes(file: string, bytes: AsyncIterable<Uint8Arr
   }
 }
 
-function unreadable(file: string, bytes: Uint8Array): Fault | undefined {
+function unreadable(file: string, bytes: Uint8Array): ErrorCode | undefined {
   const head = latin(bytes);
   const program = documentOf(bytes);
   if (program !== undefined) return ["isDocument", program];
@@ -95,18 +98,18 @@ function unreadable(file: string, bytes: Uint8Array): Fault | undefined {
   if (image !== undefined) return ["isImage", image];
   const [, which] = data.find(([begin]) => begin.test(head)) ?? [];
   if (which !== undefined) return ["isData", which];
-  const [kind, command] = packingOf(bytes) ?? [];
-  return kind === undefined || command === undefined ? undefined : ["packed", kind, unpackingWith(command, file)];
+  const [kind, command] = detectCompression(bytes) ?? [];
+  return kind === undefined || command === undefined ? undefined : ["packed", kind, formatUnpackCommand(command, file)];
 }
 
 /** What a file is packed with that begins so, and what unpacks it; undefined for gzip, too. */
-export function packingOf(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
-  if (beginsTar(bytes)) return ["tar", "tar xf"];
+export function detectCompression(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
+  if (looksLikeTar(bytes)) return ["tar", "tar xf"];
   const [, kind, command] = packed.find(([magic]) => hex(bytes).startsWith(magic)) ?? [];
   return kind === undefined || command === undefined ? undefined : [kind, command];
 }
 
 /** The command that unpacks a file, which its name may tell better. */
-export function unpackingWith(command: string, file: string): string {
-  return `${unpackingOf(file) ?? command} ${file === "-" ? "" : shellWord(file)}`.trimEnd();
+export function formatUnpackCommand(command: string, file: string): string {
+  return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();
 }

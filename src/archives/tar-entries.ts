@@ -1,33 +1,33 @@
 /** The files of a tar archive, and how to read them. */
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { InputError } from "../errors/input-error.ts";
-import { hasText } from "../text/encoding.ts";
-import { type Found, type Stored, wantedOf } from "./archive.ts";
-import { Bytes, Passes } from "./byte-reader.ts";
-import type { Raw } from "./byte-source.ts";
-import { mostMegabytes, type Room } from "./memory-budget.ts";
-import { bounded } from "./size-limit.ts";
-import { beginsGzip } from "./sniff.ts";
-import { tarMembers } from "./tar-headers.ts";
-import { isTooMuch } from "./unpack-limit.ts";
+import { looksLikeText } from "../text/encoding.ts";
+import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive.ts";
+import { RestartableReader, SequentialReader } from "./byte-reader.ts";
+import type { ByteSource } from "./byte-source.ts";
+import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";
+import { decompressWithLimit } from "./size-limit.ts";
+import { looksLikeGzip } from "./sniff.ts";
+import { readTarMembers } from "./tar-headers.ts";
+import { exceedsSizeLimit } from "./unpack-limit.ts";
 
 /** @param room for what is packed, or comes through a pipe: logs are read side by side, and not in the order in which they lie there */
-export async function filesInTar(
+export async function readTarEntries(
   file: string,
-  source: Raw | AsyncIterable<Uint8Array>,
+  source: ByteSource | AsyncIterable<Uint8Array>,
   kind: "tar" | "tar.gz",
   command: string,
-  room: Room,
-): Promise<Found> {
+  room: MemoryBudget,
+): Promise<ArchiveListing> {
   const unpack = (packed: AsyncIterable<Uint8Array>) =>
-    kind === "tar" ? packed : bounded(packed, file, ["unpacksToMore", command]);
+    kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command]);
   const isPipe = !("part" in source);
-  const parts = isPipe ? undefined : kind === "tar" ? source : new Passes(source, unpack);
-  const bytes = new Bytes(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
-  const members = tarMembers(bytes, (name, length) => heldOf(name, length, bytes, room, parts !== source));
-  const files: Stored[] = [];
-  const byName = new Map<string, Stored>();
-  const add = (stored: Stored) => {
+  const parts = isPipe ? undefined : kind === "tar" ? source : new RestartableReader(source, unpack);
+  const bytes = new SequentialReader(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
+  const members = readTarMembers(bytes, (name, length) => heldOf(name, length, bytes, room, parts !== source));
+  const files: ArchiveEntry[] = [];
+  const byName = new Map<string, ArchiveEntry>();
+  const add = (stored: ArchiveEntry) => {
     files.push(stored);
     byName.set(keyOf(stored.name), stored);
   };
@@ -44,7 +44,7 @@ export async function filesInTar(
       if (!target) continue;
       // Each link is read like a copy, so many links to one file can multiply the work without limit.
       linkedBytes += target.length;
-      if (isTooMuch(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
+      if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
         await members.return(false);
         throw new InputError([{ file, fault: ["unpacksToMore", command] }]);
       }
@@ -60,7 +60,7 @@ export async function filesInTar(
       async *rest() {
         for (const part of taken.more) yield inflateRawSync(part);
         if (taken.length >= length) return;
-        if (!parts) throw new InputError([{ file, fault: ["longPipe", mostMegabytes] }]);
+        if (!parts) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
         yield* parts.part(from + taken.length, from + length);
       },
     });
@@ -83,15 +83,21 @@ const nothing = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
 
 /** @param isAll whether more than its beginning is held where it may be a log */
-async function heldOf(name: Uint8Array, all: number, bytes: Bytes, room: Room, isAll: boolean): Promise<Held> {
-  const begin = await bytes.take(Math.min(all, wantedOf(name)));
-  const isGzip = beginsGzip(begin);
+async function heldOf(
+  name: Uint8Array,
+  all: number,
+  bytes: SequentialReader,
+  room: MemoryBudget,
+  isAll: boolean,
+): Promise<Held> {
+  const begin = await bytes.take(Math.min(all, headLengthFor(name)));
+  const isGzip = looksLikeGzip(begin);
   const packed = (part: Uint8Array) => room.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
   const head = begin.length > 0 ? packed(begin) : nothing;
   if (head.length === 0) return { head: nothing, more: [], length: 0 };
   const more: Uint8Array[] = [];
   let { length } = begin;
-  const isLog = isAll && (isGzip || hasText(begin) || begin.every((byte) => byte === 0));
+  const isLog = isAll && (isGzip || looksLikeText(begin) || begin.every((byte) => byte === 0));
   while (isLog && length < all && room.isWide) {
     const part = await bytes.take(Math.min(all - length, partBytes));
     if (part.length === 0) break;

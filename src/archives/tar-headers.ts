@@ -1,5 +1,5 @@
 /** Finds the members of a tar archive. */
-import type { Bytes } from "./byte-reader.ts";
+import type { SequentialReader } from "./byte-reader.ts";
 
 /** A member as it lies in the archive. */
 export interface TarMember<Taken> {
@@ -25,7 +25,7 @@ const blockBytes = 512;
 const mostOfHeader = 1 << 20;
 
 /** Whether a text begins as a tar archive does: by the sum of its first block, which the oldest ones have, too. */
-export function beginsTar(bytes: Uint8Array): boolean {
+export function looksLikeTar(bytes: Uint8Array): boolean {
   return bytes.length >= blockBytes && bytes[0] !== 0 && isHeader(bytes.subarray(0, blockBytes));
 }
 
@@ -35,8 +35,8 @@ export function beginsTar(bytes: Uint8Array): boolean {
  * @param take may take as many of these bytes as a member has
  * @returns whether the archive is whole; what there is of its last member is told in any case
  */
-export async function* tarMembers<Taken>(
-  bytes: Bytes,
+export async function* readTarMembers<Taken>(
+  bytes: SequentialReader,
   take: (name: Uint8Array, length: number) => Promise<Taken>,
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
@@ -128,7 +128,7 @@ function saidIn(text: Uint8Array): Said {
 }
 
 /** The map of a sparse file: a number of parts, where each begins and how long it is, a line each, in whole blocks. */
-async function skipMap(bytes: Bytes): Promise<void> {
+async function skipMap(bytes: SequentialReader): Promise<void> {
   let text = "";
   for (let lines = 1; text.split("\n").length <= lines && text.length < mostOfHeader; ) {
     const block = latin.decode(await bytes.take(blockBytes));

@@ -2,8 +2,8 @@
  * Archives that came through a terminal, as `kubectl exec -it zk-0 -- tar cz /logs > logs.tgz` gives them: it puts a return before
  * each line feed, and what tar says stands before its bytes. Both can be taken back.
  */
-import { isPacked } from "./sniff.ts";
-import { beginsTar } from "./tar-headers.ts";
+import { isCompressed } from "./sniff.ts";
+import { looksLikeTar } from "./tar-headers.ts";
 
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
@@ -23,12 +23,12 @@ interface Changes {
  *
  * @param head its first bytes, of so many in all
  */
-export function changesIn(head: Uint8Array, length: number): Changes | undefined {
+export function detectTtyChanges(head: Uint8Array, length: number): Changes | undefined {
   const text = Buffer.from(head).toString("latin1");
   const said = messages.exec(text)?.[0].length ?? 0;
   const bytes = head.subarray(said);
-  const isTar = beginsTar(bytes);
-  if (!isTar && !isPacked(bytes)) return undefined;
+  const isTar = looksLikeTar(bytes);
+  if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(said).split("\n");
   // Texts in a tar archive may have such ends of their own.
   const isOdd = !isTar || (length - said) % blockBytes !== 0;
@@ -37,7 +37,7 @@ export function changesIn(head: Uint8Array, length: number): Changes | undefined
 }
 
 /** The bytes as they were before. */
-export async function* withoutChanges(
+export async function* undoTtyChanges(
   pieces: AsyncIterable<Uint8Array>,
   { said, hasReturns }: Changes,
 ): AsyncGenerator<Uint8Array> {

@@ -6,6 +6,6 @@ export const harmless = 256 << 20;
 export const mostTimes = 250;
 
 /** Whether something unpacks to more than logs do. */
-export function isTooMuch(made: number, packed: number): boolean {
+export function exceedsSizeLimit(made: number, packed: number): boolean {
   return made > harmless && made > packed * mostTimes;
 }

@@ -1,6 +1,6 @@
 /** Finds the members of a zip archive: by the list at its end or, where that was cut off, one after the other. */
-import { bytesAt, type Near } from "./byte-reader.ts";
-import type { Raw } from "./byte-source.ts";
+import { type BufferedReader, readByteRange } from "./byte-reader.ts";
+import type { ByteSource } from "./byte-source.ts";
 
 /** A member as it lies in the archive. */
 export interface ZipMember {
@@ -25,13 +25,13 @@ const longestComment = 0xffff;
 const unsaid = 0xffffffff;
 
 /** The ordinary files in an archive, and whether it is whole. */
-export async function zipMembers(
-  raw: Raw,
-  near: Near,
+export async function readZipDirectory(
+  raw: ByteSource,
+  near: BufferedReader,
 ): Promise<{ readonly members: readonly ZipMember[]; readonly isWhole: boolean }> {
   const { length = 0 } = raw;
   const from = Math.max(0, length - longestComment - endBytes - locatorBytes);
-  const tail = await bytesAt(raw, from, length);
+  const tail = await readByteRange(raw, from, length);
   for (let at = tail.length - endBytes; at >= 0; at--) {
     if (tail.readUInt32LE(at) !== signature.end) continue;
     const list = await listAt(raw, tail, from, at);
@@ -41,13 +41,13 @@ export async function zipMembers(
 }
 
 /** The list that an end belongs to; undefined where it is none. What stands before the archive moves all places in it. */
-async function listAt(raw: Raw, tail: Buffer, from: number, at: number) {
+async function listAt(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
     // Something may stand before the archive.
     for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
-      const longer = await bytesAt(raw, place, place + end64Bytes);
+      const longer = await readByteRange(raw, place, place + end64Bytes);
       if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
       [size, start, end] = [long(longer, 40), long(longer, 48), place];
       break;
@@ -55,7 +55,7 @@ async function listAt(raw: Raw, tail: Buffer, from: number, at: number) {
   }
   const shift = end - size - start;
   if (shift < 0) return undefined;
-  const bytes = await bytesAt(raw, end - size, end);
+  const bytes = await readByteRange(raw, end - size, end);
   return size === 0 || (bytes.length > 4 && bytes.readUInt32LE(0) === signature.listed) ? { bytes, shift } : undefined;
 }
 
@@ -100,7 +100,7 @@ function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
 }
 
 /** Members of an archive without its list, by their own headers. */
-async function oneByOne(near: Near, end: number): Promise<ZipMember[]> {
+async function oneByOne(near: BufferedReader, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
   // The first member follows a marker of 4 bytes if the archive was written by `zip -s`.
   const first = (await signatureAt(near, 0)) === signature.member ? 0 : 4;
@@ -126,13 +126,17 @@ async function oneByOne(near: Near, end: number): Promise<ZipMember[]> {
 const gaps = [16, 24, 12, 20];
 
 /** Where the next header begins behind the bytes of a member. */
-async function nextFrom(near: Near, end: number): Promise<number> {
+async function nextFrom(near: BufferedReader, end: number): Promise<number> {
   for (const gap of gaps) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
   return end;
 }
 
 /** How long a member is whose sizes stand behind it, before the next header: they say how far away its beginning is. */
-async function sizesBehind(near: Near, start: number, end: number): Promise<Pick<Sizes, "length" | "packed">> {
+async function sizesBehind(
+  near: BufferedReader,
+  start: number,
+  end: number,
+): Promise<Pick<Sizes, "length" | "packed">> {
   for (let from = start; from + 4 <= end; ) {
     const bytes = await near.behind(from, 4);
     for (let at = bytes.indexOf("PK"); at >= 0 && at + 4 <= bytes.length; at = bytes.indexOf("PK", at + 1)) {
@@ -144,7 +148,7 @@ async function sizesBehind(near: Near, start: number, end: number): Promise<Pick
   return (await sizesBefore(near, start, end)) ?? { packed: Number.POSITIVE_INFINITY, length: end - start };
 }
 
-async function sizesBefore(near: Near, start: number, next: number) {
+async function sizesBefore(near: BufferedReader, start: number, next: number) {
   for (const gap of gaps) {
     const isLong = gap >= 20;
     const sizes = await near.part(next - (isLong ? 16 : 8), next);
@@ -154,7 +158,7 @@ async function sizesBefore(near: Near, start: number, next: number) {
   return undefined;
 }
 
-async function signatureAt(near: Near, at: number): Promise<number> {
+async function signatureAt(near: BufferedReader, at: number): Promise<number> {
   const bytes = await near.part(at, at + 4);
   return bytes.length === 4 ? bytes.readUInt32LE(0) : 0;
 }
@@ -164,7 +168,7 @@ function isHeader(found: number): boolean {
 }
 
 /** Where the packed bytes of a member begin: how long its own header is only that says. Undefined where there is none. */
-export async function packedFrom(near: Near, { at }: ZipMember): Promise<number | undefined> {
+export async function findDataOffset(near: BufferedReader, { at }: ZipMember): Promise<number | undefined> {
   const header = await near.part(at, at + 30);
   if (header.length < 30 || header.readUInt32LE(0) !== signature.member) return undefined;
   return at + 30 + header.readUInt16LE(26) + header.readUInt16LE(28);

@@ -1,15 +1,15 @@
 /** The files of a zip archive, and how to read them. */
 import { constants, inflateRawSync } from "node:zlib";
-import type { Fault } from "../errors/error-codes.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
-import { type Found, headBytes, type Stored, wantedOf } from "./archive.ts";
-import { Near } from "./byte-reader.ts";
-import { BrokenArchive, type Raw } from "./byte-source.ts";
-import { inflated } from "./decompress.ts";
-import type { Room } from "./memory-budget.ts";
-import { bounded } from "./size-limit.ts";
-import { isTooMuch } from "./unpack-limit.ts";
-import { packedFrom, type ZipMember, zipMembers } from "./zip-directory.ts";
+import { type ArchiveEntry, type ArchiveListing, headBytes, headLengthFor } from "./archive.ts";
+import { BufferedReader } from "./byte-reader.ts";
+import { BrokenArchiveError, type ByteSource } from "./byte-source.ts";
+import { inflateRawStream } from "./decompress.ts";
+import type { MemoryBudget } from "./memory-budget.ts";
+import { decompressWithLimit } from "./size-limit.ts";
+import { exceedsSizeLimit } from "./unpack-limit.ts";
+import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-directory.ts";
 
 /** What else members can be packed with: Windows does so with those of more than 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
@@ -18,27 +18,27 @@ const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2",
 const unzipMethods = [0, 8, 9, 12];
 
 /** @param commandWith returns the command that unpacks the archive with the given tool */
-export async function filesInZip(
+export async function readZipEntries(
   file: string,
-  raw: Raw,
+  raw: ByteSource,
   commandWith: (tool: string) => string,
-  room: Room,
-): Promise<Found> {
-  const near = new Near(raw);
-  const { members, isWhole } = await zipMembers(raw, near);
+  room: MemoryBudget,
+): Promise<ArchiveListing> {
+  const near = new BufferedReader(raw);
+  const { members, isWhole } = await readZipDirectory(raw, near);
   const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
-  const tooMuch: Fault = ["unpacksToMore", command];
+  const tooMuch: ErrorCode = ["unpacksToMore", command];
   const all = members.reduce((sum, { length }) => sum + length, 0);
   // Members may share their bytes.
-  if (isTooMuch(all, raw.length ?? 0)) throw new InputError([{ file, fault: tooMuch }]);
+  if (exceedsSizeLimit(all, raw.length ?? 0)) throw new InputError([{ file, fault: tooMuch }]);
   if (members.length > 0 && members.every(({ isEncrypted }) => isEncrypted))
     throw new InputError([{ file, fault: ["encrypted", command] }]);
-  const files: Stored[] = [];
+  const files: ArchiveEntry[] = [];
   for (const member of members) {
     const { name, length, packed, method, isCut } = member;
-    const from = await packedFrom(near, member);
+    const from = await findDataOffset(near, member);
     const fault = faultOf(member, command);
-    const isWanted = !fault && from !== undefined && wantedOf(name) > 0;
+    const isWanted = !fault && from !== undefined && headLengthFor(name) > 0;
     const begin = room.keep(isWanted ? await near.part(from, from + Math.min(packed, headBytes)) : new Uint8Array(0));
     files.push({
       name,
@@ -48,16 +48,16 @@ export async function filesInZip(
       head: () => (method === 8 ? inflatedHead(begin) : begin),
       async *rest(skipped) {
         if (skipped > 0 && begin.length === packed) return;
-        if (from === undefined) throw new BrokenArchive();
+        if (from === undefined) throw new BrokenArchiveError();
         const bytes = raw.part(from, from + packed);
-        yield* without(skipped, method === 8 ? bounded(bytes, file, tooMuch, inflated) : bytes);
+        yield* without(skipped, method === 8 ? decompressWithLimit(bytes, file, tooMuch, inflateRawStream) : bytes);
       },
     });
   }
   return { files, isBroken: !isWhole };
 }
 
-function faultOf({ method, isEncrypted }: ZipMember, command: string): Fault | undefined {
+function faultOf({ method, isEncrypted }: ZipMember, command: string): ErrorCode | undefined {
   if (isEncrypted) return ["encrypted", command];
   return method === 0 || method === 8 ? undefined : ["packed", methods[method] ?? String(method), command];
 }

@@ -1,14 +1,14 @@
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
-import type { Io, Sink, World } from "../app/files/io.ts";
+import type { Io, Platform, Sink } from "../app/files/io.ts";
 import { completionCommand } from "./commands/completion.ts";
-import { helpCommand, helpIn } from "./commands/help.ts";
-import { formatByName } from "./options/format.ts";
-import { askedLanguage } from "./options/language.ts";
-import { sparingInputs } from "./terminal/protect-inputs.ts";
-import { commandFirst, understood } from "./usage/normalize-argv.ts";
-import { report } from "./usage/report-error.ts";
-import { explained } from "./usage/suggest-command.ts";
+import { createHelpConfiguration, helpCommand } from "./commands/help.ts";
+import { inferFormatFromFileName } from "./options/format.ts";
+import { languageFromArgv } from "./options/language.ts";
+import { protectInputs } from "./terminal/protect-inputs.ts";
+import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
+import { reportError } from "./usage/report-error.ts";
+import { addCommandSuggestion } from "./usage/suggest-command.ts";
 
 type MakeCommand = (io: Io, done: (code: number) => void) => Command;
 
@@ -41,9 +41,9 @@ const nowhere: Sink = { write: () => {}, isTTY: false, columns: undefined };
  *
  * @param words the arguments, without the interpreter and the script
  */
-export async function main(words: readonly string[], world: World): Promise<number> {
-  const { argv, isQuiet, env } = commandFirst(words);
-  const io = sparingInputs({ ...world, env: { ...world.env, ...env }, notes: isQuiet ? nowhere : world.stderr });
+export async function main(words: readonly string[], world: Platform): Promise<number> {
+  const { argv, isQuiet, env } = moveCommandFirst(words);
+  const io = protectInputs({ ...world, env: { ...world.env, ...env }, notes: isQuiet ? nowhere : world.stderr });
   let code = 0;
   const done = (result: number) => {
     code = result;
@@ -52,12 +52,12 @@ export async function main(words: readonly string[], world: World): Promise<numb
     .version(manifest.version, "-V, --version")
     .option("-q, --quiet")
     .helpCommand(false);
-  program.hook("preAction", (_, command) => formatByName(command));
+  program.hook("preAction", (_, command) => inferFormatFromFileName(command));
   for (const load of commandsOf(argv)) program.addCommand((await load())(io, done));
   program.addCommand(helpCommand(program, io));
   program.addCommand(completionCommand(program, io));
   for (const command of [program, ...program.commands]) {
-    command.configureHelp(helpIn(command, () => askedLanguage(argv, io.env)));
+    command.configureHelp(createHelpConfiguration(command, () => languageFromArgv(argv, io.env)));
     command.exitOverride().configureOutput({
       writeOut: (text) => io.stdout.write(text),
       writeErr: (text) => io.stderr.write(text),
@@ -68,9 +68,9 @@ export async function main(words: readonly string[], world: World): Promise<numb
   }
   try {
     if (argv.length === 0) program.outputHelp();
-    else await program.parseAsync(understood(argv, program), { from: "user" });
+    else await program.parseAsync(resolveOptionAliases(argv, program), { from: "user" });
     return code;
   } catch (error) {
-    return report(await explained(error, argv, io), io, askedLanguage(argv, io.env));
+    return reportError(await addCommandSuggestion(error, argv, io), io, languageFromArgv(argv, io.env));
   }
 }

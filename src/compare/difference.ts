@@ -1,5 +1,5 @@
 import type { Support } from "../trace/cluster/quorum.ts";
-import type { TwoUntil } from "./leadership-times.ts";
+import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Row, Runs } from "./row.ts";
 
 /** The least and the most. */
@@ -79,20 +79,20 @@ export type Difference =
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
 /** For how long, or what ended it: a later step, or nothing. */
-export type Two = { readonly ms: number } | { readonly until: Exclude<TwoUntil, null> };
+export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
 /** What the columns of the tables show. */
 const shown = ["same", "leaders", "times", "choice"] as const;
 
 /** A difference that takes a sentence. */
-export type ToldDifference = Exclude<Difference, { readonly kind: (typeof shown)[number] }>;
+export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof shown)[number] }>;
 
-export function isTold(difference: Difference): difference is ToldDifference {
+export function needsSentence(difference: Difference): difference is NarratedDifference {
   return !(shown as readonly string[]).includes(difference.kind);
 }
 
 /** Groups rows by what they have in common, in the order in which that comes first. */
-export function grouped<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
+export function groupRows<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
   const groups = new Map<string, { protocols: string[]; is: T }>();
   for (const row of rows) {
     const is = of(row);

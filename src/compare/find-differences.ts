@@ -1,12 +1,12 @@
 import { supportOf } from "../trace/cluster/quorum.ts";
 import type { StepAction, TraceCluster } from "../trace/format/events.ts";
-import { type Difference, grouped, type Span, type Two } from "./difference.ts";
+import { type Difference, groupRows, type Span, type Two } from "./difference.ts";
 import type { Row } from "./row.ts";
 
 const most = 6;
 
 /** The differences between protocols that their runs show, those that matter most first; none for one protocol alone. */
-export function differencesOf(rows: readonly Row[], cluster: TraceCluster): Difference[] {
+export function findDifferences(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   if (rows.length < 2) return [];
   const found = [
     ...leaders(rows),
@@ -24,7 +24,7 @@ export function differencesOf(rows: readonly Row[], cluster: TraceCluster): Diff
 function leaders(rows: readonly Row[]): Difference[] {
   const [first] = rows;
   if (first && rows.every(({ leader }) => leader === first.leader)) return [{ kind: "same", leader: first.leader }];
-  const groups = grouped(rows, ({ leader }) => leader).flatMap(({ protocols, is }) =>
+  const groups = groupRows(rows, ({ leader }) => leader).flatMap(({ protocols, is }) =>
     is === null ? [] : [{ protocols, is }],
   );
   return [{ kind: "leaders", groups }];
@@ -44,7 +44,7 @@ function nobody(rows: readonly Row[], cluster: TraceCluster): Difference[] {
       without: names(without),
       short,
       split: short === null && isSplit(cluster, first.up),
-      believing: grouped(believing, ({ leading }) => leading),
+      believing: groupRows(believing, ({ leading }) => leading),
       elsewhere: names(elsewhere),
     },
   ];
@@ -120,7 +120,7 @@ function spanned(timed: Timed): { protocols: string[]; is: Span } {
 function two(rows: readonly Row[]): Difference[] {
   const believing = rows.filter(hasTwo);
   if (believing.length === 0) return [];
-  const groups = grouped(believing, ({ twoLeadersMs, twoLeadersUntil: until }): Two => {
+  const groups = groupRows(believing, ({ twoLeadersMs, twoLeadersUntil: until }): Two => {
     return until === null ? { ms: twoLeadersMs ?? 0 } : { until };
   });
   const among = (protocols: readonly string[]) => believing.filter(({ protocol }) => protocols.includes(protocol));
@@ -150,7 +150,7 @@ function hasTwo({ twoLeadersMs }: Row): boolean {
 }
 
 function writes(rows: readonly Row[]): Difference[] {
-  const fates = grouped(rows, ({ write }) => write).flatMap(({ protocols, is }) =>
+  const fates = groupRows(rows, ({ write }) => write).flatMap(({ protocols, is }) =>
     is === "none" || is === "outside" ? [] : [{ protocols, is }],
   );
   if (fates.length === 0) return [];
@@ -167,7 +167,7 @@ function chance(rows: readonly Row[]): Difference[] {
 
 function choice(rows: readonly Row[]): Difference[] {
   const led = rows.flatMap((row) => (row.eligible === null || !isWholeChoice(row) ? [] : [row]));
-  const groups = grouped(led, ({ eligible }) => eligible ?? []);
+  const groups = groupRows(led, ({ eligible }) => eligible ?? []);
   const several = groups.filter(({ is }) => is.length > 1);
   const one = groups.flatMap(({ protocols, is: [first, ...others] }) =>
     first === undefined || others.length > 0 ? [] : [{ protocols, is: first }],
@@ -190,7 +190,7 @@ function watches(rows: readonly Row[]): Difference[] {
   const few = inLine?.watches ?? 0;
   const herds = rows.filter(({ protocol, watches }) => ofOneZnode.includes(protocol) && (watches ?? 0) > few);
   if (!inLine || few === 0 || herds.length === 0) return [];
-  const groups = grouped([inLine, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
+  const groups = groupRows([inLine, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
   return [{ kind: "watches", groups }];
 }
 

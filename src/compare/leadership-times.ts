@@ -1,6 +1,6 @@
 import type { StepEvent } from "../trace/format/events.ts";
 import type { AnyEvent } from "../trace/format/protocol-events.ts";
-import { StoryClock } from "../trace/trackers/active-time.ts";
+import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
 /** Virtual time, in ms, since a leader was expected; of the quiet time at a step's end nothing is counted. */
@@ -12,7 +12,7 @@ export interface MeasuredTimes {
   /** Two or more led. */
   readonly twoMs: number;
   /** What ended it, where that went on from one step into another. */
-  readonly twoUntil: TwoUntil;
+  readonly twoUntil: TwoLeadersUntil;
 }
 
 /**
@@ -20,7 +20,7 @@ export interface MeasuredTimes {
  * before which nothing had ended it; null, for as long as it took within a step, or never. The last time counts, but
  * `end` and a step go before null.
  */
-export type TwoUntil = "end" | number | null;
+export type TwoLeadersUntil = "end" | number | null;
 
 /**
  * For how long nobody leads, or more than one server. A leader is expected from the beginning where there is one then,
@@ -28,12 +28,12 @@ export type TwoUntil = "end" | number | null;
  */
 export class LeadershipTimes {
   readonly #tracker: LeadershipTracker;
-  readonly #clock = new StoryClock();
+  readonly #clock = new ActiveTimeClock();
   #withoutMs = 0;
   #lostMs = 0;
   #led: boolean;
   #twoMs = 0;
-  #twoUntil: TwoUntil = null;
+  #twoUntil: TwoLeadersUntil = null;
   /** Two led when this step began, and have done so since. */
   #twoBefore = false;
   /** Of this step; the first is 1. */

@@ -5,7 +5,7 @@ import type { Run } from "./row.ts";
 import type { Summary } from "./summary.ts";
 
 /** What every trace's last line says. */
-export interface Ended {
+export interface RunResult {
   readonly leader: number | null;
   readonly t: number;
   /** How many messages were sent, where the trace says so. */
@@ -14,13 +14,13 @@ export interface Ended {
 }
 
 /** What a protocol adds to what is measured in the same way for all. */
-export type Measured = Summary & {
+export type ProtocolMeasurements = Summary & {
   /** Who could be elected as things are at the end. */
   readonly eligible: readonly number[];
 };
 
 /** Measures a run while its events go by; nothing of them is kept. */
-export class Measuring {
+export class RunMeter {
   readonly #times: LeadershipTimes;
   /** Nobody leads before the first event. */
   readonly #beganVacant: boolean;
@@ -112,7 +112,7 @@ export class Measuring {
     else this.#expired = this.#gone.has(sid);
   }
 
-  finish({ leader, t, servers, messages = this.#messages }: Ended, account: Measured): Run {
+  finish({ leader, t, servers, messages = this.#messages }: RunResult, account: ProtocolMeasurements): Run {
     const { withoutMs, lostMs, twoMs, twoUntil } = this.#times.finish(t);
     const { leaders: leading, vacant } = this.#times;
     const { watches, attempts, write } = account;

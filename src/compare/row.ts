@@ -1,6 +1,6 @@
 /** What a comparison says of each protocol: data alone, which become tables, sentences, CSV or JSON. */
 
-import type { TwoUntil } from "./leadership-times.ts";
+import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Summary } from "./summary.ts";
 
 /** One run of one protocol. */
@@ -27,7 +27,7 @@ export interface Run extends Summary {
   /** Virtual time in which two or more believe to lead; null where a later step ended that, or nothing. */
   readonly twoLeadersMs: number | null;
   /** What ended it then. */
-  readonly twoLeadersUntil: TwoUntil;
+  readonly twoLeadersUntil: TwoLeadersUntil;
   /** Whether it asked a ZooKeeper that runs elsewhere. */
   readonly service: boolean;
   /** Whether nobody led until the session of a server that crashed or was paused expired there. */
@@ -50,7 +50,7 @@ export interface Numbers {
   readonly attempts: number | null;
   /** As of one run; what a later step ended is worse than any time, and what nothing ended worse than that. */
   readonly twoLeadersMs: number | null;
-  readonly twoLeadersUntil: TwoUntil;
+  readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
 /** Runs in which that much time, from `fromMs` to less than `toMs`, passed without a leader. */

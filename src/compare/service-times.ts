@@ -1,11 +1,11 @@
-import { statesBefore } from "../trace/cluster/initial-states.ts";
+import { initialServerStates } from "../trace/cluster/initial-states.ts";
 import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/protocol-events.ts";
-import { StoryClock } from "../trace/trackers/active-time.ts";
+import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";
 import type { Summary } from "./summary.ts";
 
 /** What the leader of a protocol needs to do its work. */
-export interface Needs {
+export interface ServiceRequirements {
   /** Whether it has that now. */
   isServed(leader: number, reachability: Reachability): boolean;
   /** The event with which a new leader begins. Absent: it does as soon as it leads. */
@@ -15,13 +15,16 @@ export interface Needs {
 type Times = Required<Pick<Summary, "withoutServiceMs" | "withoutServiceUntil">>;
 
 /** For how long, after a failure, no leader had what it needs; quiet time is left out. */
-export function withoutService({ header: { cluster }, events }: ProtocolTrace, needs: Needs): Times {
-  const states = statesBefore(cluster);
+export function measureTimeWithoutService(
+  { header: { cluster }, events }: ProtocolTrace,
+  needs: ServiceRequirements,
+): Times {
+  const states = initialServerStates(cluster);
   const reachability = new Reachability(cluster, states);
   const leading = new Set([...states].flatMap(([sid, state]) => (state === "LEADING" ? [sid] : [])));
   const serving = new Set(leading);
   const isServed = () => [...serving].some((sid) => needs.isServed(sid, reachability));
-  const clock = new StoryClock();
+  const clock = new ActiveTimeClock();
   let served = isServed();
   let wasServed = served;
   let total = 0;

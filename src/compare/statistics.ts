@@ -1,4 +1,4 @@
-import type { TwoUntil } from "./leadership-times.ts";
+import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Bucket, Numbers, Run, Runs } from "./row.ts";
 
 /** The middle one; of an even count halfway between the two in the middle. Infinity when that touches an infinite one. */
@@ -17,7 +17,7 @@ const maxBuckets = 10;
  *
  * @param values integers from 0
  */
-export function buckets(values: readonly number[]): Bucket[] {
+export function buildHistogram(values: readonly number[]): Bucket[] {
   if (values.length === 0) return [];
   const least = values.reduce((a, b) => Math.min(a, b));
   const most = values.reduce((a, b) => Math.max(a, b));
@@ -41,7 +41,7 @@ function widthFor(least: number, most: number): number {
 }
 
 /** Gathers runs, of which it keeps their numbers alone. */
-export class Gathering {
+export class RunStatistics {
   readonly #without: number[] = [];
   readonly #withoutService: Span[] = [];
   readonly #messages: number[] = [];
@@ -69,7 +69,7 @@ export class Gathering {
       median: this.#numbers(median, medianSpan),
       worst: this.#numbers((values) => values.reduce((a, b) => Math.max(a, b)), worstSpan),
       leaders: [...this.#leaders].map(([leader, runs]) => ({ leader, runs })).sort(mostFirst),
-      histogram: { buckets: buckets(finite), none: this.#without.length - finite.length },
+      histogram: { buckets: buildHistogram(finite), none: this.#without.length - finite.length },
       writes: [...this.#writes].map(([write, runs]) => ({ write, runs })).sort((a, b) => b.runs - a.runs),
     };
   }
@@ -93,7 +93,7 @@ export class Gathering {
 /** Time in a run, and what ended it where that was not the run itself. */
 interface Span {
   readonly ms: number | null;
-  readonly until: TwoUntil;
+  readonly until: TwoLeadersUntil;
 }
 
 /** As of numbers; but between two of which one is no time there is no middle, and the worse of them counts. */

@@ -2,7 +2,7 @@
 import type { Variable } from "./image-entrypoints.ts";
 
 /** A call of a client at a port that only the host knows. */
-export interface Miscalled {
+export interface HostPortConnection {
   /** "zoo2:2182" */
   readonly address: string;
   /** At which the container listens. */
@@ -14,7 +14,7 @@ export interface Miscalled {
 const fewest = 3;
 
 /** Whether one of these is meant to be an ensemble with others: a client has a list of them, or they are numbered. */
-export function areTogether(names: readonly string[], told: readonly Variable[]): boolean {
+export function looksLikeEnsemble(names: readonly string[], told: readonly Variable[]): boolean {
   const isList = ({ value }: Variable) => names.filter((name) => callsOf(value, name).length > 0).length > 1;
   const stems = new Set(names.map((name) => name.replace(/\d+$/, "")));
   return told.some(isList) || (names.length >= fewest && stems.size === 1 && !stems.has(names[0] ?? ""));
@@ -25,13 +25,13 @@ export function areTogether(names: readonly string[], told: readonly Variable[])
  *
  * @param ports the pairs that it publishes, as the file has them
  */
-export function miscalled(name: string, ports: unknown, told: readonly Variable[]): Miscalled[] {
+export function findHostPortConnections(name: string, ports: unknown, told: readonly Variable[]): HostPortConnection[] {
   const pairs = (Array.isArray(ports) ? ports : []).flatMap((pair) => {
     const [, outer, inner] = /^(?:[\d.]+:)?(\d+):(\d+)(?:\/tcp)?$/.exec(String(pair)) ?? [];
     return outer === undefined ? [] : [[Number(outer), Number(inner)] as const];
   });
   return told.flatMap(({ value, line }) =>
-    callsOf(value, name).flatMap((called): Miscalled[] => {
+    callsOf(value, name).flatMap((called): HostPortConnection[] => {
       const port = pairs.find(([outer]) => outer === called)?.[1];
       const isInner = pairs.some(([, inner]) => inner === called);
       return port === undefined || isInner ? [] : [{ address: `${name}:${called}`, port, line }];

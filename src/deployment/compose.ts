@@ -1,10 +1,18 @@
 /** The ZooKeeper servers of a docker-compose file. */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
-import { readYaml, type YamlText } from "../parsers/yaml.ts";
-import { areTogether, type Miscalled, miscalled } from "./compose-network.ts";
-import { type EnvFiles, filledIn, withEnvFiles } from "./env-files.ts";
-import { type ContainerServer, ids, isOpen, lists, serverOf, type Variable, Variables } from "./image-entrypoints.ts";
+import { type ParsedYaml, readYaml } from "../parsers/yaml.ts";
+import { findHostPortConnections, type HostPortConnection, looksLikeEnsemble } from "./compose-network.ts";
+import { type EnvFiles, mergeEnvFiles, substituteEnvVariables } from "./env-files.ts";
+import {
+  buildContainerServer,
+  type ContainerServer,
+  hasPlaceholder,
+  serverIdVariables,
+  serverListVariables,
+  type Variable,
+  Variables,
+} from "./image-entrypoints.ts";
 import { variablesOfImage } from "./images.ts";
 
 export type Neighbours = readonly string[] | "untold";
@@ -24,13 +32,13 @@ export interface ComposeServer extends ContainerServer {
   /** How many containers of it there are, all with the same variables; 2 stands for one on each machine. */
   readonly copies: number;
   /** Of ZooKeeper, where the tag of the image is one, and the line that has it. */
-  readonly version: Version | undefined;
+  readonly version: ImageVersion | undefined;
   /** Present where it is to be of an ensemble with others of the file, and nothing in it says so: the line of its name. */
   readonly unlisted?: number;
   /** Present where several are made of one description, which cannot give each an id of its own. */
   readonly scaled?: Scaled;
   /** Who calls it at a port that only the host knows. */
-  readonly miscalled?: readonly Miscalled[];
+  readonly miscalled?: readonly HostPortConnection[];
 }
 
 /** Containers of one service, or pods of a Deployment or StatefulSet, and how that is called. */
@@ -39,7 +47,7 @@ export interface Scaled {
   readonly name: string;
 }
 
-export interface Version {
+export interface ImageVersion {
   /** "3.5.6"; "3.5" where the tag says no more. */
   readonly text: string;
   readonly line: number;
@@ -55,36 +63,36 @@ export function looksLikeCompose(text: string): boolean {
  * @returns none where it is not YAML, or has no ZooKeeper
  */
 export async function readCompose(written: string, files: EnvFiles = new Map()): Promise<ComposeServer[]> {
-  const text = filledIn(written, files);
+  const text = substituteEnvVariables(written, files);
   const yaml = await readYaml(text);
   const all = Object.entries(fieldsOf(fieldsOf(yaml.data)["services"]));
-  const services = withTasks(Object.fromEntries(all.map(([name, one]) => [name, withEnvFiles(fieldsOf(one), files)])));
+  const services = withTasks(Object.fromEntries(all.map(([name, one]) => [name, mergeEnvFiles(fieldsOf(one), files)])));
   const told = services.flatMap(({ name, fields }) => variablesOf(fields["environment"], name, yaml, text).all);
   const bare = services.filter(isBare).map(({ name }) => name);
-  const isEnsemble = bare.length > 1 && areTogether(bare, told);
+  const isEnsemble = bare.length > 1 && looksLikeEnsemble(bare, told);
   return services.flatMap(({ name, task, fields }) => {
     const { image = "", environment } = fields;
     const variables = variablesOf(environment, name, yaml, text);
     const isOurs = /zookeeper/i.test(String(image)) || variables.has("ZOO_SERVERS") || variables.has("ZOO_MY_ID");
     const neighbours = fields["network_mode"] === undefined ? namesIn(services, fields) : undefined;
     // Of a server whose list is not known here nothing can be said.
-    const isUnknown = isOpen(variables.get(...lists, ...ids)?.value ?? "");
-    const version = versionOf(String(image), () => lineAt(text, yaml.offset(["services", name], "image")));
+    const isUnknown = hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
+    const version = parseImageVersion(String(image), () => lineAt(text, yaml.offset(["services", name], "image")));
     const copies = task === undefined ? copiesOf(fields) : 1;
     const label = task === undefined ? name : `${name}.${task}`;
-    const published = neighbours && !/ipv4_address/.test(text) ? publishedIn(fields["ports"]) : undefined;
-    const known = serverOf(label, String(image), variables);
+    const published = neighbours && !/ipv4_address/.test(text) ? parsePublishedPorts(fields["ports"]) : undefined;
+    const known = buildContainerServer(label, String(image), variables);
     const isSetMore = isSetElsewhere(fields);
-    const server = variables.get(...ids) || !isSetMore ? known : { ...known, myid: undefined };
+    const server = variables.get(...serverIdVariables) || !isSetMore ? known : { ...known, myid: undefined };
     const isScaled = copiesOf(fields) > 1;
     const isUnlisted = (isEnsemble || isScaled) && bare.includes(name) && !server.ignored.some((one) => one.server);
     const more = {
       ...{ neighbours, published, copies, version },
-      ...(published && { forwarded: forwardedIn(fields["ports"]) }),
+      ...(published && { forwarded: parsePortMappings(fields["ports"]) }),
       ...((isSetMore || hasOwnConfig(fields["volumes"])) && { isOpen: true as const }),
       ...(isUnlisted && { unlisted: variables.top }),
       ...(isScaled && { scaled: { as: "service", name } as const }),
-      ...(neighbours && { miscalled: miscalled(name, fields["ports"], told) }),
+      ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], told) }),
     };
     if (!isOurs) return [];
     return isUnknown ? [{ ...server, ...more, settings: [], myid: undefined, ignored: [] }] : [{ ...server, ...more }];
@@ -96,7 +104,7 @@ function isBare({ fields }: Service): boolean {
   const { image, environment } = fields;
   const variables = variablesOfImage(String(image));
   if (isSetElsewhere(fields) || !variables || hasOwnConfig(fields["volumes"])) return false;
-  return variables.list === "" || !lists.some((name) => JSON.stringify(environment ?? "").includes(name));
+  return variables.list === "" || !serverListVariables.some((name) => JSON.stringify(environment ?? "").includes(name));
 }
 
 /** Whether a configuration is mounted, in place of what the image writes. */
@@ -142,7 +150,7 @@ function copiesOf({ deploy, scale }: Record<string, unknown>): number {
 }
 
 /** `zookeeper:3.5.6`, `zookeeper:3.8`, `bitnami/zookeeper:3.8.0-debian-10`; Confluent's have tags of another product. */
-export function versionOf(image: string, line: () => number): Version | undefined {
+export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
   const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
   return text === undefined ? undefined : { text, line: line() };
 }
@@ -165,7 +173,7 @@ function namesIn(services: readonly Service[], own: Record<string, unknown>): st
 }
 
 /** The ports of a container in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp`, or `{ target: 2181 }`. */
-export function publishedIn(ports: unknown): number[] {
+export function parsePublishedPorts(ports: unknown): number[] {
   return (Array.isArray(ports) ? ports : []).flatMap((port) => {
     const target = String(fieldsOf(port)["target"] ?? port).replace(/^.*:|\/\w+$/g, "");
     const [from = Number.NaN, to = from] = target.split("-").map(Number);
@@ -176,7 +184,7 @@ export function publishedIn(ports: unknown): number[] {
 const mostPorts = 10_000;
 
 /** Of `20001:2888` or `{ published: 20001, target: 2888 }` both, by the port of the host. */
-export function forwardedIn(ports: unknown): Map<number, number> {
+export function parsePortMappings(ports: unknown): Map<number, number> {
   const pairs = (Array.isArray(ports) ? ports : []).flatMap((port): [number, number][] => {
     const { published, target } = fieldsOf(port);
     const [, host = published, own = target] = /(?:^|:)(\d+):(\d+)(?:\/tcp)?$/.exec(String(port)) ?? [];
@@ -186,7 +194,7 @@ export function forwardedIn(ports: unknown): Map<number, number> {
 }
 
 /** The environment of a service, a map or a list, with the line of each variable. */
-function variablesOf(environment: unknown, service: string, { offset }: YamlText, text: string): Variables {
+function variablesOf(environment: unknown, service: string, { offset }: ParsedYaml, text: string): Variables {
   const path = ["services", service];
   const isList = Array.isArray(environment);
   const all = Object.entries(isList ? environment : fieldsOf(environment)).map(([key, value]): [string, Variable] => {

@@ -1,9 +1,15 @@
 /** ZooKeeper servers that are started by `docker run`, as people paste the commands. */
 
-import { turnsOf } from "../parsers/shell.ts";
-import { type ComposeServer, forwardedIn, publishedIn, versionOf } from "./compose.ts";
-import { areTogether } from "./compose-network.ts";
-import { ids, lists, serverOf, type Variable, Variables } from "./image-entrypoints.ts";
+import { unrollLoop } from "../parsers/shell.ts";
+import { type ComposeServer, parseImageVersion, parsePortMappings, parsePublishedPorts } from "./compose.ts";
+import { looksLikeEnsemble } from "./compose-network.ts";
+import {
+  buildContainerServer,
+  serverIdVariables,
+  serverListVariables,
+  type Variable,
+  Variables,
+} from "./image-entrypoints.ts";
 import { variablesOfImage } from "./images.ts";
 
 /** The options of `docker run` that take no value; of the others the next word is the value. */
@@ -16,7 +22,7 @@ const looking = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|pi
  * @returns those of which the command gives the id, or the list of servers; also those that have neither, without settings, where
  * they are to be an ensemble
  */
-export function dockerRunsIn(text: string): ComposeServer[] {
+export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = text.split(/\r\n|\r|\n/);
   const isJoined = /\b(?:docker|podman) network connect\b/.test(text);
   const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
@@ -24,7 +30,7 @@ export function dockerRunsIn(text: string): ComposeServer[] {
     if (!/\b(?:docker|podman) (?:container )?run\b/.test(line)) return [];
     let to = at;
     while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
-    return turnsOf(lines, at, to).flatMap((own) => serverIn(own, at + 1, isJoined) ?? []);
+    return unrollLoop(lines, at, to).flatMap((own) => serverIn(own, at + 1, isJoined) ?? []);
   });
   const found = isEnsemble ? servers : withUnlisted(servers);
   return found.flatMap(({ isMounted, isSet, top, ...server }) =>
@@ -39,7 +45,7 @@ function withUnlisted(servers: readonly Started[]): Started[] {
   );
   const numbers = new Set(bare.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
   const names = bare.map(({ name }) => name);
-  const isEnsemble = numbers.size > 1 || areTogether(names, []);
+  const isEnsemble = numbers.size > 1 || looksLikeEnsemble(names, []);
   return servers.map((server) =>
     isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.top } : server,
   );
@@ -91,17 +97,20 @@ function serverIn(lines: readonly string[], first: number, isJoined: boolean): S
   const image = words[at];
   // Somebody only looks into it.
   if (looking.test(words[at + 1]?.text ?? "")) return undefined;
-  const isSet = [...ids, ...lists].some((one) => variables.has(one));
+  const isSet = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
   const isOurs = isSet || variablesOfImage(image?.text ?? "") !== undefined;
   if (!image || !isOurs || [...variables.values()].some(({ value }) => value.startsWith("$"))) return undefined;
-  const version = versionOf(image.text, () => image.line);
+  const version = parseImageVersion(image.text, () => image.line);
   // In the network that Docker has for all who name none, nobody is found by name.
   const isNameless = (network === "" || network === "bridge") && !isLinked;
   const neighbours = network === "host" ? undefined : isNameless ? [] : "untold";
-  const published = neighbours && !isOpen ? publishedIn(ports) : undefined;
-  const server = serverOf(name, image.text, new Variables(variables, first));
+  const published = neighbours && !isOpen ? parsePublishedPorts(ports) : undefined;
+  const server = buildContainerServer(name, image.text, new Variables(variables, first));
   const own = { ...server, ...(!isSet && { settings: [] }) };
-  const more = { ...(published && { forwarded: forwardedIn(ports) }), ...(isMounted && { isOpen: true as const }) };
+  const more = {
+    ...(published && { forwarded: parsePortMappings(ports) }),
+    ...(isMounted && { isOpen: true as const }),
+  };
   return { ...own, ...more, neighbours, published, copies: 1, version, isMounted, isSet, top: first };
 }
 

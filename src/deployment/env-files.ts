@@ -5,7 +5,7 @@ import { fieldsOf } from "../parsers/plain-data.ts";
 export type EnvFiles = ReadonlyMap<string, string>;
 
 /** Names that may be of such files. */
-export function envFilesNamedIn(text: string): string[] {
+export function findEnvFileNames(text: string): string[] {
   const named = text.match(/(?<![\w./-])(?:\.\/)?(?:[\w-][\w.-]*\/)*[\w.-]*\.env(?:\.[\w-]+)?(?![\w/])/g) ?? [];
   return [...new Set([".env", ...named.map(plain)])];
 }
@@ -23,7 +23,7 @@ function variablesIn(text = ""): Map<string, string> {
 }
 
 /** With what `.env` sets in place of `${NAME}` and `$NAME`; each line stays where it is. */
-export function filledIn(text: string, files: EnvFiles): string {
+export function substituteEnvVariables(text: string, files: EnvFiles): string {
   const known = variablesIn(files.get(".env"));
   if (known.size === 0) return text;
   return text.replace(
@@ -33,7 +33,7 @@ export function filledIn(text: string, files: EnvFiles): string {
 }
 
 /** A service with the variables of its files among its own, which count for more; as it is where one of the files is not here. */
-export function withEnvFiles(service: Record<string, unknown>, files: EnvFiles): Record<string, unknown> {
+export function mergeEnvFiles(service: Record<string, unknown>, files: EnvFiles): Record<string, unknown> {
   const { env_file: named, environment, ...others } = service;
   if (named === undefined) return service;
   const names = (Array.isArray(named) ? named : [named]).map((one) => plain(String(fieldsOf(one)["path"] ?? one)));

@@ -1,11 +1,11 @@
 /** How the entry points of the usual images set up a server by variables: the official one, Bitnami's and Confluent's. */
 
 import type { Property } from "../parsers/properties.ts";
-import { type Setup, setupOf } from "./images.ts";
+import { detectContainerSetup, type Setup } from "./images.ts";
 
 /** Variables with the id of a server, and with the list of all, by image. */
-export const ids: readonly string[] = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"];
-export const lists: readonly string[] = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"];
+export const serverIdVariables: readonly string[] = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"];
+export const serverListVariables: readonly string[] = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"];
 
 /** What else the variables of an image say, by the setting of zoo.cfg that it becomes. */
 const settingVariables: Readonly<Record<string, readonly string[]>> = {
@@ -30,7 +30,7 @@ export interface Variable {
 }
 
 /** A variable that is set, and that its image does not read: it wants another. */
-export interface Ignored {
+export interface IgnoredVariable {
   readonly name: string;
   readonly wanted: string;
   readonly line: number;
@@ -47,7 +47,7 @@ export interface ContainerServer {
   /** And into myid, which is 1 where nothing says otherwise; undefined where a variable says it that is not known here. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
   /** Variables that are for another image. */
-  readonly ignored: readonly Ignored[];
+  readonly ignored: readonly IgnoredVariable[];
   /** Undefined where the image is not known. */
   readonly setup: Setup | undefined;
 }
@@ -77,7 +77,7 @@ export class Variables {
 }
 
 /** Whether the shell, the swarm or a chart has to fill in a value. */
-export function isOpen(value: string): boolean {
+export function hasPlaceholder(value: string): boolean {
   return /^\$|\{\{/.test(value);
 }
 
@@ -86,18 +86,18 @@ export function isOpen(value: string): boolean {
  *
  * @param usual what the image writes where none is set; one that is still to be filled in counts as this, too
  */
-export function givenSettings(variables: Variables, usual: Readonly<Record<string, string | undefined>> = {}) {
+export function settingsFromVariables(variables: Variables, usual: Readonly<Record<string, string | undefined>> = {}) {
   return Object.entries(settingVariables).flatMap(([key, names]): Property[] => {
     const set = variables.get(...names);
-    const value = set && !isOpen(set.value) ? set.value : usual[key];
+    const value = set && !hasPlaceholder(set.value) ? set.value : usual[key];
     return value === undefined || value === "" ? [] : [{ key, value, line: set?.line ?? variables.top, column: 1 }];
   });
 }
 
-export function serverOf(name: string, image: string, variables: Variables): ContainerServer {
+export function buildContainerServer(name: string, image: string, variables: Variables): ContainerServer {
   const isConfluent = /confluent|cp-zookeeper/i.test(image);
   const isOfficial = !isConfluent && !/bitnami/i.test(image);
-  const setup = setupOf(image, (variable) => variables.get(variable)?.value);
+  const setup = detectContainerSetup(image, (variable) => variables.get(variable)?.value);
   const isAlone = setup?.list === "";
   // Confluent's writes only what is set, and both limits for an ensemble.
   const byDefault = (own: string, usual: string) => (isConfluent && !variables.has(own) ? undefined : usual);
@@ -106,14 +106,14 @@ export function serverOf(name: string, image: string, variables: Variables): Con
   const hasPort = isAlone || !isOfficial || /:3\.4/.test(image);
   const settings = [
     { key: "dataDir", value: "/data", line: variables.top, column: 1 },
-    ...givenSettings(variables, {
+    ...settingsFromVariables(variables, {
       tickTime: byDefault("ZOOKEEPER_TICK_TIME", "2000"),
       initLimit: limits[0],
       syncLimit: limits[1],
       clientPort: hasPort ? byDefault("ZOOKEEPER_CLIENT_PORT", "2181") : undefined,
     }),
     ...listensOnAll(variables),
-    ...(isAlone || isOpen(variables.get(...lists)?.value ?? "")
+    ...(isAlone || hasPlaceholder(variables.get(...serverListVariables)?.value ?? "")
       ? []
       : isConfluent
         ? confluentLines(variables)
@@ -121,13 +121,17 @@ export function serverOf(name: string, image: string, variables: Variables): Con
   ];
   const own = setup?.id ? setup : undefined;
   const ignored = own
-    ? [...ignoredOf(ids, own.id, variables), ...ignoredOf(lists, own.list, variables), ...singleServers(own, variables)]
+    ? [
+        ...ignoredOf(serverIdVariables, own.id, variables),
+        ...ignoredOf(serverListVariables, own.list, variables),
+        ...singleServers(own, variables),
+      ]
     : [];
-  const myid = variables.get(...(own ? [own.id] : ids));
+  const myid = variables.get(...(own ? [own.id] : serverIdVariables));
   const line = myid?.line ?? ignored[0]?.line ?? variables.top;
   const id = myid?.value ?? "1";
   // Without the others it does not matter.
-  const isUnsaid = isOpen(id) || (!myid && !settings.some(({ key }) => key.startsWith("server.")));
+  const isUnsaid = hasPlaceholder(id) || (!myid && !settings.some(({ key }) => key.startsWith("server.")));
   return { name, settings, myid: isUnsaid ? undefined : { text: id, line }, ignored, setup };
 }
 
@@ -140,7 +144,7 @@ function listensOnAll(variables: Variables): Property[] {
 }
 
 /** What is set of these in place of the one that is read. */
-function ignoredOf(names: readonly string[], wanted: string, variables: Variables): Ignored[] {
+function ignoredOf(names: readonly string[], wanted: string, variables: Variables): IgnoredVariable[] {
   if (variables.has(wanted)) return [];
   return names.flatMap((name) => {
     const set = variables.get(name);
@@ -149,9 +153,9 @@ function ignoredOf(names: readonly string[], wanted: string, variables: Variable
 }
 
 /** `ZOOKEEPER_SERVER_1=zk1:2888:3888`: each server in a variable of its own, as no image has it. */
-function singleServers({ id, list: wanted }: Setup, variables: Variables): Ignored[] {
+function singleServers({ id, list: wanted }: Setup, variables: Variables): IgnoredVariable[] {
   if (variables.has(wanted)) return [];
-  return variables.all.flatMap(({ name, value, line }): Ignored[] => {
+  return variables.all.flatMap(({ name, value, line }): IgnoredVariable[] => {
     const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
     return place !== undefined && /SERVER_?\d+$/i.test(name) ? [{ name, wanted, line, server: { place, id } }] : [];
   });
@@ -159,7 +163,7 @@ function singleServers({ id, list: wanted }: Setup, variables: Variables): Ignor
 
 /** `server.1=a:2888:3888;2181 …`, or addresses alone, which count from 1 where they do not end in `::id`. */
 function serverLines(variables: Variables, isOfficial: boolean): Property[] {
-  const given = variables.get(...lists);
+  const given = variables.get(...serverListVariables);
   if (!given) return [];
   const isNamed = /\bserver\.\d+=/.test(given.value);
   // The entry point of the official image takes blanks alone: with commas all is one line.
@@ -173,7 +177,7 @@ function serverLines(variables: Variables, isOfficial: boolean): Property[] {
 
 /** Addresses between semicolons, in older images with their ids: `1|zk1:2888:3888;2|zk2:2888:3888`. */
 function confluentLines(variables: Variables): Property[] {
-  const given = variables.get(...lists);
+  const given = variables.get(...serverListVariables);
   const parts = given?.value.split(";").filter((part) => part.trim() !== "") ?? [];
   return parts.map((part, at) => {
     const [, id = String(at + 1), value = part] = /^\s*(\d+)\|(.*)$/.exec(part) ?? [];

@@ -46,7 +46,7 @@ const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 /** @param id the variable that an image has for ids, which tells it */
-export function settingsOf(id: string): Readonly<Record<string, string>> | undefined {
+export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
   return settings[id];
 }
 
@@ -59,7 +59,7 @@ export interface Setup extends ImageVariables {
 }
 
 /** @param setTo what a variable is set to */
-export function setupOf(image: string, setTo: (name: string) => string | undefined): Setup | undefined {
+export function detectContainerSetup(image: string, setTo: (name: string) => string | undefined): Setup | undefined {
   const own = variablesOfImage(image);
   if (!own) return undefined;
   const list = setTo(own.list);

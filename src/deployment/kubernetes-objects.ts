@@ -15,7 +15,7 @@ export interface KubernetesObject {
 }
 
 /** Those of each document of a text; a document may be a list of them. */
-export async function objectsIn(text: string): Promise<KubernetesObject[]> {
+export async function parseKubernetesObjects(text: string): Promise<KubernetesObject[]> {
   const found = await Promise.all(
     documentsIn(text).map(async (document) => {
       const { data, offset } = await readYaml(document);
@@ -54,7 +54,7 @@ export interface Container {
  *
  * @param part which of a variable's lines is told
  */
-export function containersIn(
+export function extractContainers(
   { fields: { kind, data, spec }, lineOf }: KubernetesObject,
   part: "name" | "value" = "name",
 ): Container[] {

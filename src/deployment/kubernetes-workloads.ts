@@ -2,9 +2,14 @@
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import type { Property } from "../parsers/properties.ts";
-import { givenSettings, ids, serverOf } from "./image-entrypoints.ts";
+import { buildContainerServer, serverIdVariables, settingsFromVariables } from "./image-entrypoints.ts";
 import { variablesOfImage } from "./images.ts";
-import { type Container, containersIn, type KubernetesObject, objectsIn } from "./kubernetes-objects.ts";
+import {
+  type Container,
+  extractContainers,
+  type KubernetesObject,
+  parseKubernetesObjects,
+} from "./kubernetes-objects.ts";
 
 /** What stands somewhere as `key: value`, and the line of the first. */
 interface Labels {
@@ -13,7 +18,7 @@ interface Labels {
 }
 
 /** A StatefulSet that runs ZooKeeper. */
-export interface PodSet {
+export interface StatefulSet {
   readonly name: string;
   readonly namespace: string | undefined;
   /** Of the Service that gives its pods their names. */
@@ -41,8 +46,8 @@ export interface Service {
   readonly line: number;
 }
 
-export interface Objects {
-  readonly sets: readonly PodSet[];
+export interface KubernetesWorkloads {
+  readonly sets: readonly StatefulSet[];
   readonly services: readonly Service[];
 }
 
@@ -51,9 +56,9 @@ const kinds = /^[ \t{"-]*kind"?\s*:\s*"?(?:StatefulSet|Service|List)\b/m;
 const typed = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
 
 /** @returns none where a text has no such objects, or is no YAML */
-export async function readObjects(text: string): Promise<Objects> {
+export async function readWorkloads(text: string): Promise<KubernetesWorkloads> {
   if (!kinds.test(text)) return { sets: [], services: [] };
-  const found = (await objectsIn(text.replace(typed, ""))).map(partsOf);
+  const found = (await parseKubernetesObjects(text.replace(typed, ""))).map(partsOf);
   const sets = found.flatMap((one) => one.sets);
   // Which of several a script is for it does not say.
   const numbered = sets.length === 1 ? numberingIn(text) : undefined;
@@ -61,7 +66,7 @@ export async function readObjects(text: string): Promise<Objects> {
 }
 
 /** `echo $((ORD+1)) > /data/myid`, or a variable that was set so, where the number of the pod is taken from its name. */
-function numberingIn(text: string): PodSet["numbered"] {
+function numberingIn(text: string): StatefulSet["numbered"] {
   const lines = text.split(/\r\n|\r|\n/);
   const own = lines.findIndex((line) => /\bstart-zookeeper\b/.test(line));
   if (own >= 0) return { from: 1, line: own + 1 };
@@ -81,7 +86,7 @@ function startedSettings(template: unknown, { name }: { readonly name: string },
   });
 }
 
-function partsOf(object: KubernetesObject): Objects {
+function partsOf(object: KubernetesObject): KubernetesWorkloads {
   const { kind, metadata, spec } = object.fields;
   const { serviceName, template, selector, clusterIP, replicas } = fieldsOf(spec);
   const labelsAt = (labels: unknown, path: readonly (string | number)[]): Labels => ({
@@ -97,12 +102,12 @@ function partsOf(object: KubernetesObject): Objects {
   if (kind !== "StatefulSet" || !/zookeeper|ZOO_/i.test(JSON.stringify(object.fields)))
     return { sets: [], services: [] };
   const { labels } = fieldsOf(fieldsOf(template)["metadata"]);
-  const set: PodSet = {
+  const set: StatefulSet = {
     ...nameOf(metadata),
     service: String(serviceName ?? ""),
     labels: labelsAt(labels, ["spec", "template", "metadata", "labels"]),
     settings: [
-      ...containersIn(object, "value").flatMap(settingsOf),
+      ...extractContainers(object, "value").flatMap(settingsOf),
       ...startedSettings(
         template,
         nameOf(metadata),
@@ -110,7 +115,7 @@ function partsOf(object: KubernetesObject): Objects {
         object.lineOf(["spec", "template", "spec", "containers", 0], "command"),
       ),
     ],
-    idVariable: ids.find((one) => JSON.stringify(template ?? {}).includes(`"name":"${one}"`)),
+    idVariable: serverIdVariables.find((one) => JSON.stringify(template ?? {}).includes(`"name":"${one}"`)),
     wrongId: wrongIdIn(object),
     line: object.lineOf(["spec"], "serviceName"),
     pods: { count: typeof replicas === "number" ? replicas : 1, line: object.lineOf(["spec"], "replicas") },
@@ -123,7 +128,7 @@ function partsOf(object: KubernetesObject): Objects {
 const wordFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
 /** `valueFrom: { fieldRef: { fieldPath: metadata.name } }` in the variable from which an image writes myid, and no script of its own. */
-function wrongIdIn(object: KubernetesObject): PodSet["wrongId"] {
+function wrongIdIn(object: KubernetesObject): StatefulSet["wrongId"] {
   const template = fieldsOf(fieldsOf(fieldsOf(object.fields["spec"])["template"])["spec"]);
   const { containers } = template;
   const found = (Array.isArray(containers) ? containers : []).flatMap((container, index) => {
@@ -148,6 +153,6 @@ function nameOf(metadata: unknown): { readonly name: string; readonly namespace:
 
 /** What the environment of a container sets; what an image adds to it, a command may change. */
 function settingsOf({ image, variables }: Container): Property[] {
-  const servers = serverOf("", image, variables).settings.filter(({ key }) => key.startsWith("server."));
-  return [...givenSettings(variables), ...servers.filter(({ value }) => !/[${]/.test(value))];
+  const servers = buildContainerServer("", image, variables).settings.filter(({ key }) => key.startsWith("server."));
+  return [...settingsFromVariables(variables), ...servers.filter(({ value }) => !/[${]/.test(value))];
 }

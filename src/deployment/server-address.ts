@@ -40,7 +40,7 @@ export function parseServerAddress(value: string): ServerAddress | undefined {
 }
 
 /** The role alone; undefined when the value is malformed. */
-export function readServerAddress(value: string): "participant" | "observer" | undefined {
+export function parseServerRole(value: string): "participant" | "observer" | undefined {
   return parseServerAddress(value)?.role;
 }
 

@@ -1,43 +1,46 @@
-import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import type { Answer, Mode } from "./evidence/status/status-response.ts";
-import { type Case, configured } from "./facts/facts.ts";
-import { answersInForce, answersOfOthers, leadershipOf } from "./facts/leadership.ts";
-import { runsAt } from "./machine-findings.ts";
+import type { StatusMode, StatusResponse } from "./evidence/status/status-response.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
+import { currentResponses, determineLeadership, responsesOfServingPeers } from "./facts/leadership.ts";
+import { isRunningOnHost } from "./machine-findings.ts";
 import type { Members } from "./members.ts";
 import type { Finding } from "./model/finding.ts";
 
 /** zkServer.sh says the same of a server that does not run, and of one that has no leader. */
-function isUp({ evidence, host }: Answer, about: Case): boolean {
-  return !evidence.text.startsWith("Error contacting service") || (host !== "" && runsAt(host, about));
+function isUp({ evidence, host }: StatusResponse, about: Facts): boolean {
+  return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, about));
 }
 
 /** Of those whose id is not known. */
-function hostsOf(answers: readonly Answer[]): string[] {
+function hostsOf(answers: readonly StatusResponse[]): string[] {
   return [...new Set(answers.flatMap(({ sid, host }) => (sid === undefined ? [host] : [])))];
 }
 
 /** A leader that counts fewer followers than there are others that vote. */
-function missingFollowers({ sid, host, synced, voters, evidence }: Answer, members: Members): Finding[] {
+function missingFollowers({ sid, host, synced, voters, evidence }: StatusResponse, members: Members): Finding[] {
   const all = voters ?? members.participants.length;
   if (synced === null || synced >= all - 1) return [];
   const sids = sid === undefined ? [] : [sid];
-  return [configured("warning", sids, [evidence], { kind: "followers-missing", host, synced, voters: all } as const)];
+  return [
+    findingFromFiles("warning", sids, [evidence], { kind: "followers-missing", host, synced, voters: all } as const),
+  ];
 }
 
 /** Whether they are what shows who leads; where logs do, these say more. */
-function isNews(about: Case): boolean {
+function isNews(about: Facts): boolean {
   if (about.logs.length === 0) return true;
   // What they show of who is left out is told with that.
   return (
-    answersInForce(about).length > answersOfOthers(about).length && !leadershipOf({ ...about, answers: [] }).isSeen
+    currentResponses(about).length > responsesOfServingPeers(about).length &&
+    !determineLeadership({ ...about, answers: [] }).isSeen
   );
 }
 
 /** Who is left of the members without those that do not answer, where that is no quorum. */
 function leftBy(
-  away: readonly Answer[],
-  { members, configs }: Case,
+  away: readonly StatusResponse[],
+  { members, configs }: Facts,
 ): { sids: number[]; need: number; of: number } | undefined {
   const isKnown = configs.some(({ servers }) => servers.size > 0) && away.every(({ sid }) => sid !== undefined);
   const { left, support } = members.standing(away.flatMap(({ sid }) => sid ?? []));
@@ -46,19 +49,19 @@ function leftBy(
 }
 
 /** Whether it is the only one that was asked, and answers so, too, where it leads (leaderServes=no). */
-function mayLead(silent: readonly Answer[], { answers, configs }: Case): boolean {
+function mayLead(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
   const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
   const isOne = new Set(answers.map(({ host, sid }) => sid ?? host)).size === 1;
   return isMute && isOne && silent.every(({ evidence: { text } }) => /not currently serving/.test(text));
 }
 
 /** What saved answers show. */
-export function answerFindings(about: Case): Finding[] {
+export function statusFindings(about: Facts): Finding[] {
   const { answers, members } = about;
-  const by = (mode: Mode) => answers.filter((answer) => answer.mode === mode);
+  const by = (mode: StatusMode) => answers.filter((answer) => answer.mode === mode);
   const [leading, silent, alone] = [by("leader"), by("not-serving"), by("standalone")];
-  const evidence = (all: readonly Answer[]) => all.map((answer) => answer.evidence);
-  const of = (all: readonly Answer[]) => sidsOf(all.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
+  const evidence = (all: readonly StatusResponse[]) => all.map((answer) => answer.evidence);
+  const of = (all: readonly StatusResponse[]) => sidsOf(all.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
   // Beside others that were asked, too, it is meant to be one of them.
   const isMeant =
     alone.length > 1 ||
@@ -66,7 +69,13 @@ export function answerFindings(about: Case): Finding[] {
     new Set(answers.map(({ host, sid }) => sid ?? host)).size > 1;
   const hosts = new Set(leading.map(({ host, sid }) => sid ?? host));
   const [refused, away] = [by("refused"), by("unreachable")];
-  const others: ReadonlySet<Mode> = new Set<Mode>(["not-serving", "refused", "unreachable", "running", "unready"]);
+  const others: ReadonlySet<StatusMode> = new Set<StatusMode>([
+    "not-serving",
+    "refused",
+    "unreachable",
+    "running",
+    "unready",
+  ]);
   const unready = by("unready");
   const left = silent.length > 0 ? leftBy(away, about) : undefined;
   const isBlocked = away.length > 0 && away.every((one) => /No route to host|timed out/i.test(one.evidence.text));
@@ -80,7 +89,7 @@ export function answerFindings(about: Case): Finding[] {
   return [
     ...(hosts.size > 1
       ? [
-          configured("error", of(leading), evidence(leading), {
+          findingFromFiles("error", of(leading), evidence(leading), {
             kind: "two-leaders",
             leaders: of(leading),
             hosts: hostsOf(leading),
@@ -89,7 +98,7 @@ export function answerFindings(about: Case): Finding[] {
         ]
       : []),
     ...groupBy(silent, (answer) => String(isUp(answer, about))).map((group) =>
-      configured(mayLead(group, about) ? "note" : "error", of(group), evidence(group), {
+      findingFromFiles(mayLead(group, about) ? "note" : "error", of(group), evidence(group), {
         kind: "not-serving",
         isUp: isUp(group[0], about),
         hosts: hostsOf(group.filter(({ host }) => host !== "")),
@@ -97,7 +106,7 @@ export function answerFindings(about: Case): Finding[] {
     ),
     ...(unready.length > 0
       ? [
-          configured("error", of(unready), evidence(unready), {
+          findingFromFiles("error", of(unready), evidence(unready), {
             kind: "not-ready",
             hosts: hostsOf(unready),
           } as const),
@@ -106,18 +115,23 @@ export function answerFindings(about: Case): Finding[] {
     ...leading.flatMap((answer) => missingFollowers(answer, members)),
     ...(away.length > 0
       ? [
-          configured(isBlocked || left ? "error" : "warning", of(away), evidence([...away, ...(left ? silent : [])]), {
-            kind: "no-answer",
-            blocked: isBlocked,
-            hosts: [...new Set(away.flatMap(({ host }) => (host === "" ? [] : [host])))],
-            ports: ascending(new Set(away.flatMap(({ port }) => port ?? []))),
-            ...(left && { left }),
-          } as const),
+          findingFromFiles(
+            isBlocked || left ? "error" : "warning",
+            of(away),
+            evidence([...away, ...(left ? silent : [])]),
+            {
+              kind: "no-answer",
+              blocked: isBlocked,
+              hosts: [...new Set(away.flatMap(({ host }) => (host === "" ? [] : [host])))],
+              ports: sortUnique(new Set(away.flatMap(({ port }) => port ?? []))),
+              ...(left && { left }),
+            } as const,
+          ),
         ]
       : []),
     ...(refused.length > 0
       ? [
-          configured("note", of(refused), evidence(refused), {
+          findingFromFiles("note", of(refused), evidence(refused), {
             kind: "command-blocked",
             probed: false,
             commands: [...new Set(refused.flatMap(({ command }) => command ?? []))],
@@ -126,7 +140,7 @@ export function answerFindings(about: Case): Finding[] {
       : []),
     ...(alone.length > 0
       ? [
-          configured(isMeant ? "error" : "note", of(alone), evidence(alone), {
+          findingFromFiles(isMeant ? "error" : "note", of(alone), evidence(alone), {
             kind: "stand-alone",
             meant: isMeant,
             hosts: hostsOf(alone.filter(({ host }) => host !== "")),
@@ -136,7 +150,7 @@ export function answerFindings(about: Case): Finding[] {
     ...(!isNews(about) || plain.length === 0
       ? []
       : [
-          configured("note", of(plain), evidence(plain), {
+          findingFromFiles("note", of(plain), evidence(plain), {
             kind: "answer",
             answers: plain.map(({ sid = null, host, mode, zxid, leader, isMute }) => ({
               ...{ sid, host, mode, zxid, leader },

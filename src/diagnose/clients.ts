@@ -4,9 +4,9 @@ import { sidsOf } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
 import { counterOf, epochOf } from "../zxid.ts";
 import type { ClientLog } from "./evidence/clients/client-log.ts";
-import { expiredOf } from "./evidence/clients/expired-sessions.ts";
-import { isPiece } from "./evidence/server-log/fragments.ts";
-import { type Case, configured, found, graceMs } from "./facts/facts.ts";
+import { matchExpiredSession } from "./evidence/clients/expired-sessions.ts";
+import { isFragment } from "./evidence/server-log/fragments.ts";
+import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "./facts/facts.ts";
 import type { Finding } from "./model/finding.ts";
 import { isClientFault } from "./model/findings/clients.ts";
 import { clientTlsFindings } from "./rules/clients/client-refused.ts";
@@ -17,7 +17,7 @@ export function isOwnHost(address: string): boolean {
 }
 
 /** One finding for each limit, which is the same on all servers as a rule, however many addresses reach it. */
-export function clientFindings(about: Case): Finding[] {
+export function clientFindings(about: Facts): Finding[] {
   return [
     ...crowdFindings(about),
     ...refusedFindings(about),
@@ -29,10 +29,10 @@ export function clientFindings(about: Case): Finding[] {
 }
 
 /** What clients log themselves. */
-function viewFindings({ clients, expired }: Case): Finding[] {
+function viewFindings({ clients, expired }: Facts): Finding[] {
   return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
     const servers = [...new Set(group.flatMap((one) => one.servers))];
-    const gone = group.map((one) => expiredOf(one, expired)).find(Boolean);
+    const gone = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(gone ? [gone.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
     // Why a server does not answer its own log tells; what is wrong with the client is known.
@@ -42,7 +42,14 @@ function viewFindings({ clients, expired }: Case): Finding[] {
       ...(gone && !isKnown && { expiredMs: gone.timeoutMs }),
       ...(trouble === "paused" && { pausedMs: Math.max(...group.map(({ pausedMs }) => pausedMs ?? 0)) }),
     };
-    return configured(severity, [], evidence, { kind: "client-log", trouble, servers, speaks, hadSession, ...lasting });
+    return findingFromFiles(severity, [], evidence, {
+      kind: "client-log",
+      trouble,
+      servers,
+      speaks,
+      hadSession,
+      ...lasting,
+    });
   });
 }
 
@@ -79,11 +86,11 @@ function areWithoutEpoch(text: string): boolean {
   return !isEmpty(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
 }
 
-function aheadFindings({ tallies, logs }: Case): Finding[] {
+function aheadFindings({ tallies, logs }: Facts): Finding[] {
   const all = tallies.of("client-ahead");
   const told = all.filter(({ sid, first, last }) => {
     // In a piece of a log it counts where the epochs differ: no follower lags by an epoch.
-    const isCut = logs.some((log) => log.sid === sid && isPiece(log)) && isOtherEpoch(first.text);
+    const isCut = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return isCut || isEmpty(first.text) || areWithoutEpoch(first.text) || (last.ms ?? 0) - (first.ms ?? 0) >= longMs;
   });
   const [, seen, own] = zxids.exec(told[0]?.first.text ?? "") ?? [];
@@ -101,39 +108,41 @@ function aheadFindings({ tallies, logs }: Case): Finding[] {
     ...(isBegun && { begun: true as const }),
     ...(isFresh ? { fresh: true as const } : isAlone && { alone: true as const }),
   };
-  return [found("error", sidsOf(told), told, { kind: "client-ahead", seen, own, ...why })];
+  return [findingFromLogs("error", sidsOf(told), told, { kind: "client-ahead", seen, own, ...why })];
 }
 
 /** Servers that turn away every client to the end, though their logs do not say why. */
-function idleFindings({ tallies, logs }: Case): Finding[] {
+function idleFindings({ tallies, logs }: Facts): Finding[] {
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
     // Somebody who gives these lines alone sees no others.
-    if (log && isPiece(log) && log.records === count) return true;
+    if (log && isFragment(log) && log.records === count) return true;
     const isServing = log?.service.isDone === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < longMs;
     return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
   });
-  return idle.length === 0 ? [] : [found("error", sidsOf(idle), idle, { kind: "not-serving", isUp: true, hosts: [] })];
+  return idle.length === 0
+    ? []
+    : [findingFromLogs("error", sidsOf(idle), idle, { kind: "not-serving", isUp: true, hosts: [] })];
 }
 
 /** Fewer may be somebody who tries a command. */
 const manyRefused = 3;
 
-function refusedFindings({ tallies }: Case): Finding[] {
+function refusedFindings({ tallies }: Facts): Finding[] {
   const plain = tallies.of("netty-exception").filter(({ cause }) => /NotSslRecordException/.test(cause));
   return [tallies.of("client-refused"), plain].flatMap((refused) => {
     const isMany = refused.reduce((sum, { count }) => sum + count, 0) >= manyRefused;
     const detail = { kind: "client-refused", plain: refused === plain } as const;
-    return isMany ? [found("warning", sidsOf(refused), refused, detail)] : [];
+    return isMany ? [findingFromLogs("warning", sidsOf(refused), refused, detail)] : [];
   });
 }
 
-function crowdFindings({ tallies }: Case): Finding[] {
+function crowdFindings({ tallies }: Facts): Finding[] {
   return groupBy(tallies.of("too-many-connections"), ({ args }) => String(args["limit"])).map((group) => {
     const sids = group.map(({ sid }) => sid);
     const clients = [...new Set(group.map(({ args }) => String(args["client"])))];
-    return found("warning", sids, group, {
+    return findingFromLogs("warning", sids, group, {
       kind: "too-many-connections",
       clients,
       limit: Number(group[0].args["limit"]),

@@ -1,15 +1,21 @@
 /** What configurations of several servers do not agree on. */
 
-import { ascending } from "../trace/cluster/sids.ts";
+import { sortUnique } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { type ConfigFile, type ConfigServer, isWildcard, ownerOf, versionOf } from "./evidence/config/zoo-cfg.ts";
-import { type Case, configured } from "./facts/facts.ts";
+import {
+  type ConfigFile,
+  type ConfigServer,
+  findConfigOwner,
+  isWildcard,
+  versionOf,
+} from "./evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
 
 type How = Extract<Finding, { kind: "members-differ" }>["how"];
 
 /** What they say otherwise of servers, of TLS between them, and of client ports. */
-export function compareConfigs(about: Case): Finding[] {
+export function compareConfigs(about: Facts): Finding[] {
   const listed = about.configs.filter(({ servers }) => servers.size > 0);
   // Dynamic files of several versions are a history, not a disagreement.
   const histories = groupBy(listed, (config) => String(versionOf(config)));
@@ -32,8 +38,8 @@ interface Difference {
 }
 
 /** Servers that one file has and another has not, or has otherwise; of the same files one finding. */
-function differences(configs: readonly ConfigFile[], about: Case): Finding[] {
-  const ids = ascending(configs.flatMap(({ servers }) => [...servers.keys()]));
+function differences(configs: readonly ConfigFile[], about: Facts): Finding[] {
+  const ids = sortUnique(configs.flatMap(({ servers }) => [...servers.keys()]));
   const all = ids.flatMap((id) => differenceOf(id, configs, about) ?? []);
   const renamed = all.some(({ how }) => how === "missing") ? renamedIn(configs, all, about) : undefined;
   if (renamed) return [renamed];
@@ -42,7 +48,7 @@ function differences(configs: readonly ConfigFile[], about: Case): Finding[] {
     const isOne = group.length === 1 && right !== undefined;
     const isOfPorts = group.every(({ ports }) => ports === true);
     const detail = { kind: "members-differ", id, ids: group.map((one) => one.id), how, files } as const;
-    return configured("error", ownersOf(files, about), evidence, {
+    return findingFromFiles("error", ownersOf(files, about), evidence, {
       ...detail,
       ...(isOne && { right }),
       ...(isOfPorts && { ports: true }),
@@ -51,7 +57,7 @@ function differences(configs: readonly ConfigFile[], about: Case): Finding[] {
 }
 
 /** Where the same servers have other ids in some files, and all that differs comes of it. */
-function renamedIn(configs: readonly ConfigFile[], all: readonly Difference[], about: Case): Finding | undefined {
+function renamedIn(configs: readonly ConfigFile[], all: readonly Difference[], about: Facts): Finding | undefined {
   const lines = configs.flatMap((config) =>
     Array.from(config.servers.values(), (server) => ({ config, server, address: addressOf(server) })),
   );
@@ -78,16 +84,16 @@ function renamedIn(configs: readonly ConfigFile[], all: readonly Difference[], a
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
   const evidence = [fewest[0], most[0]].flatMap((config) => lineIn(config) ?? []);
   const files = fewest.map(({ file }) => file);
-  const ids = ascending(renamed.flatMap(({ id, other }) => [id, other]));
+  const ids = sortUnique(renamed.flatMap(({ id, other }) => [id, other]));
   const isClear = moved.length === 1 && others.length === 1 && fewest.length < most.length;
   const right = isClear ? lineIn(most[0])?.text.trim() : undefined;
-  return configured("error", ownersOf(files, about), evidence, {
+  return findingFromFiles("error", ownersOf(files, about), evidence, {
     ...{ kind: "members-differ", id: ids[0] ?? 0, ids, how: "id", files, renamed },
     ...(right !== undefined && { right }),
   });
 }
 
-function differenceOf(id: number, configs: readonly ConfigFile[], about: Case): Difference | undefined {
+function differenceOf(id: number, configs: readonly ConfigFile[], about: Facts): Difference | undefined {
   const lines = configs.flatMap((config) => {
     const server = config.servers.get(id);
     return server ? [{ config, server }] : [];
@@ -108,9 +114,9 @@ function differenceOf(id: number, configs: readonly ConfigFile[], about: Case): 
 type Line = { readonly config: ConfigFile; readonly server: ConfigServer };
 
 /** Those whose line is wrong, and the right one where that can be told. */
-function oddOnes(id: number, groups: readonly (readonly Line[])[], about: Case): Omit<Difference, "id" | "how"> {
+function oddOnes(id: number, groups: readonly (readonly Line[])[], about: Facts): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = about;
-  const hasOwn = (group: readonly Line[]) => group.some(({ config }) => ownerOf(config, myids, configs) === id);
+  const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
   // Whom nobody calls back is at odds with all, though not all of their files are here.
   const isAlone = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (isAlone && hasOwn(group) ? 0.5 : 0);
@@ -133,7 +139,7 @@ function minority(groups: readonly (readonly Line[])[]): Pick<Difference, "files
 }
 
 /** Servers that speak TLS to each other, and others that do not, without port unification. */
-function tlsOfSome(about: Case): Finding[] {
+function tlsOfSome(about: Facts): Finding[] {
   const whole = about.configs.filter(({ settings }) => settings.has("dataDir"));
   const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";
   const secure = whole.filter((config) => isOn(config, "sslQuorum"));
@@ -145,21 +151,25 @@ function tlsOfSome(about: Case): Finding[] {
       about,
     );
   const evidence = secure.flatMap(({ settings }) => settings.get("sslQuorum")?.evidence ?? []);
-  return [configured("error", of(secure), evidence, { kind: "tls-differs", with: of(secure), without: of(plain) })];
+  return [
+    findingFromFiles("error", of(secure), evidence, { kind: "tls-differs", with: of(secure), without: of(plain) }),
+  ];
 }
 
 function addressOf({ endpoints }: ConfigServer): string {
   return endpoints.map(({ host, quorumPort, electionPort }) => `${host}:${quorumPort}:${electionPort}`).join("|");
 }
 
-function ownersOf(files: readonly string[], { configs, myids }: Case): number[] {
-  return configs.filter(({ file }) => files.includes(file)).flatMap((config) => ownerOf(config, myids, configs) ?? []);
+function ownersOf(files: readonly string[], { configs, myids }: Facts): number[] {
+  return configs
+    .filter(({ file }) => files.includes(file))
+    .flatMap((config) => findConfigOwner(config, myids, configs) ?? []);
 }
 
 /** What a setting says for each server of which the host is known. */
-function settingsOf(key: string, { configs, myids }: Case) {
+function settingsOf(key: string, { configs, myids }: Facts) {
   return configs.flatMap((config) => {
-    const owner = ownerOf(config, myids, configs);
+    const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
     // To each of the machines localhost is another host.
@@ -176,13 +186,13 @@ function onlyHost({ servers }: ConfigFile): string | undefined {
 }
 
 /** Servers on one host that keep their data, and so their ids, in one folder. */
-function folders(about: Case): Finding[] {
+function folders(about: Facts): Finding[] {
   // Containers have files of their own, and a relative path is another one to each process.
   const own = settingsOf("dataDir", about).filter(
     ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
   );
   return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap((group): Finding[] => {
-    const owners = ascending(group.flatMap(({ owner }) => owner ?? []));
+    const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
     const evidence = group.map((one) => one.evidence);
     // The configuration of one server may be there twice, and one of them not say whose it is.
     const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
@@ -191,12 +201,12 @@ function folders(about: Case): Finding[] {
     const servers = new Set(others.map(({ config }) => portOf(config)));
     return owners.length + servers.size < 2
       ? []
-      : [configured("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
+      : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
   });
 }
 
 /** Servers on one host that have one clientPort. */
-function clientPorts(about: Case): Finding[] {
+function clientPorts(about: Facts): Finding[] {
   // Each container has ports of its own, whatever the host has for them.
   const own = settingsOf("clientPort", about).filter(({ config }) => config.neighbours === undefined);
   const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
@@ -206,7 +216,7 @@ function clientPorts(about: Case): Finding[] {
     if (owners.length < 2) return [];
     const uses = owners.map((id) => ({ id, what: "client" }) as const);
     return [
-      configured(
+      findingFromFiles(
         "error",
         owners,
         group.map(({ evidence }) => evidence),

@@ -2,17 +2,17 @@
 
 import { isBareIpv6 } from "../deployment/server-address.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { asJava, unseen } from "./as-java.ts";
-import { type ConfigFile, type ConfigLine, isWildcard, membersOf, ownerOf } from "./evidence/config/zoo-cfg.ts";
-import { type Case, configured } from "./facts/facts.ts";
+import { decodeAsLatin1, invisibleCharacters } from "./as-java.ts";
+import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard, membersOf } from "./evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
 import type { PortUse } from "./model/findings/configs.ts";
 
-export function configFindings(about: Case): Finding[] {
+export function configFindings(about: Facts): Finding[] {
   // A server that complains of a limit shows that the lines are all there are.
   const isWhole = about.tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   return about.configs.flatMap((config) => {
-    const owner = ownerOf(config, about.myids, about.configs);
+    const owner = findConfigOwner(config, about.myids, about.configs);
     const sids = owner === undefined ? [] : [owner];
     return [
       ...lineFindings(config, sids, isWhole),
@@ -34,15 +34,15 @@ function lineFindings(
   // One mistake is made in all lines, as a rule.
   const bad = groupBy(badLines, ({ value }) => String(isBareIpv6(value))).map((group): Finding => {
     const [{ key, value: written }] = group;
-    const value = unseen.test(written) ? asJava(written) : written;
+    const value = invisibleCharacters.test(written) ? decodeAsLatin1(written) : written;
     const lines = group.map(({ evidence }) => evidence);
     const detail = { keys: group.map((one) => one.key), bare: isBareIpv6(value) };
-    return configured("error", sids, lines, { kind: "bad-server-line", key, value, ...detail });
+    return findingFromFiles("error", sids, lines, { kind: "bad-server-line", key, value, ...detail });
   });
   const again = twice.map(({ id, evidence }): Finding => {
     const detail = { kind: "id-twice", id, times: evidence.length, alone: servers.size === 1 } as const;
     const free = twice.length === 1 && evidence.length === 2 ? freeAmong([...servers.keys()]) : undefined;
-    return configured("error", sids, evidence, { ...detail, ...(free !== undefined && { free }) });
+    return findingFromFiles("error", sids, evidence, { ...detail, ...(free !== undefined && { free }) });
   });
   const top = settings.get("dataDir")?.evidence;
   // QuorumPeerConfig.checkValidity; a dynamic file has neither.
@@ -54,7 +54,7 @@ function lineFindings(
   const absent = isWhole && !isQuoted ? ["initLimit", "syncLimit"].filter((key) => !isThere(key)) : [];
   const [key] = absent;
   if (key === undefined) return [...bad, ...again];
-  const missing = configured("error", sids, top ? [top] : [], { kind: "setting-missing", key, keys: absent });
+  const missing = findingFromFiles("error", sids, top ? [top] : [], { kind: "setting-missing", key, keys: absent });
   return [...bad, ...again, missing];
 }
 
@@ -79,9 +79,11 @@ function sizeFindings(config: ConfigFile, sids: readonly number[]): Finding[] {
   const evidence = pods ? [pods.evidence] : voters.map((voter) => voter.evidence);
   if (participants === 0 || config.groups.length > 0) return [];
   if (participants < 3 && (pods ? participants : config.servers.size) > 1) {
-    return [configured("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
+    return [findingFromFiles("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
   }
-  return participants % 2 === 0 ? [configured("warning", sids, evidence, { kind: "even-ensemble", participants })] : [];
+  return participants % 2 === 0
+    ? [findingFromFiles("warning", sids, evidence, { kind: "even-ensemble", participants })]
+    : [];
 }
 
 /** QuorumPeerConfig.setupPeerType: where the two disagree, the list of servers decides. */
@@ -94,10 +96,10 @@ function observerFindings({ settings, servers }: ConfigFile, owner: number | und
     const listed = own ? own.role === "observer" : [...servers.values()].some(({ role }) => role === "observer");
     const sids = owner === undefined ? [] : [owner];
     const evidence = [setting.evidence, ...(own ? [own.evidence] : [])];
-    return listed ? [] : [configured("error", sids, evidence, { kind: "observer-votes" })];
+    return listed ? [] : [findingFromFiles("error", sids, evidence, { kind: "observer-votes" })];
   }
   if (own?.role !== "observer") return [];
-  return [configured("note", [own.id], [own.evidence], { kind: "observer-untold" })];
+  return [findingFromFiles("note", [own.id], [own.evidence], { kind: "observer-untold" })];
 }
 
 function groupFindings(config: ConfigFile, sids: readonly number[]): Finding[] {
@@ -108,10 +110,10 @@ function groupFindings(config: ConfigFile, sids: readonly number[]): Finding[] {
   const lines = ids.flatMap((id) => servers.get(id)?.evidence ?? []);
   const weightless = groups.filter((group) => group.ids.every((id) => (weights.get(id) ?? 1) === 0));
   return [
-    ...(ids.length > 0 ? [configured("error", sids, lines, { kind: "groupless", ids })] : []),
+    ...(ids.length > 0 ? [findingFromFiles("error", sids, lines, { kind: "groupless", ids })] : []),
     ...weightless.map(
       ({ group, ids: all, evidence }): Finding =>
-        configured("warning", sids, [evidence], { kind: "weightless-group", group, ids: all }),
+        findingFromFiles("warning", sids, [evidence], { kind: "weightless-group", group, ids: all }),
     ),
   ];
 }
@@ -129,7 +131,7 @@ function selfFindings({ servers, neighbours, ignored }: ConfigFile, owner: numbe
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
   const evidence = others.map((one) => one.evidence);
   const detail = { kind: "no-such-host", ids, hosts, self: true, contained: false, known: [] } as const;
-  return [configured("error", owner === undefined ? [] : [owner], evidence, detail)];
+  return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, detail)];
 }
 
 interface Use extends PortUse {
@@ -169,7 +171,7 @@ function portFindings(config: ConfigFile, owner: number | undefined): Finding[] 
       ...(isOfLine(groups[0]) && { lines: groups.flatMap(([one]) => one?.id ?? []) }),
     } as const;
     const evidence = all.map((one) => one.evidence);
-    return configured("error", sids, evidence, detail);
+    return findingFromFiles("error", sids, evidence, detail);
   });
 }
 
@@ -219,7 +221,7 @@ function noteFindings({ settings, servers, image }: ConfigFile, owner: number | 
   const severity = passing.length > 0 && servers.size > 1 ? "warning" : "note";
   const detail = { kind: "wildcard-address", peer: null, peers: [], proven: true } as const;
   return [
-    ...(isClosed ? [configured("note", sids, [whitelist.evidence], { kind: "commands-closed", allowed })] : []),
-    ...(own && isAny && !isHarmless ? [configured(severity, sids, [own.evidence, ...passing], detail)] : []),
+    ...(isClosed ? [findingFromFiles("note", sids, [whitelist.evidence], { kind: "commands-closed", allowed })] : []),
+    ...(own && isAny && !isHarmless ? [findingFromFiles(severity, sids, [own.evidence, ...passing], detail)] : []),
   ];
 }

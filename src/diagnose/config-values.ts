@@ -1,11 +1,11 @@
 /** Lines of a zoo.cfg that the server reads otherwise than a person does (QuorumPeerConfig.parseProperties). */
 import { parseServerAddress } from "../deployment/server-address.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { asJava, unseen } from "./as-java.ts";
-import { type ConfigFile, type ConfigLine, ownerOf } from "./evidence/config/zoo-cfg.ts";
-import { type Case, configured } from "./facts/facts.ts";
+import { decodeAsLatin1, invisibleCharacters } from "./as-java.ts";
+import { type ConfigFile, type ConfigLine, findConfigOwner } from "./evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
-import { hasComment } from "./trailing-comment.ts";
+import { hasTrailingComment } from "./trailing-comment.ts";
 
 const numbers = [
   ...["tickTime", "initLimit", "syncLimit", "clientPort", "secureClientPort", "observerMasterPort", "electionAlg"],
@@ -23,9 +23,9 @@ const paths = ["dataDir", "dataLogDir", "dynamicConfigFile"];
 type Want = Extract<Finding, { kind: "misread-value" }>["want"];
 const known = [...numbers, ...switches, ...paths, "clientPortAddress", "peerType"];
 
-export function valueFindings(about: Case): Finding[] {
+export function configValueFindings(about: Facts): Finding[] {
   return about.configs.flatMap((config) => {
-    const owner = ownerOf(config, about.myids, about.configs);
+    const owner = findConfigOwner(config, about.myids, about.configs);
     const sids = owner === undefined ? [] : [owner];
     const isTaken = takesBlanks(config, about);
     const mistakes = config.lines.flatMap(
@@ -43,7 +43,7 @@ function shortTicks({ settings, servers }: ConfigFile): Finding[] {
   const tick = settings.get("tickTime");
   const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
   if (!tick || servers.size < 2 || !(tickMs * ticks < shortMs)) return [];
-  return [configured("error", [], [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
+  return [findingFromFiles("error", [], [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
 }
 
 /** What is wrong with a line. */
@@ -68,7 +68,7 @@ function findingsOf(mistakes: readonly Mistake[]): Finding[] {
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
-    return configured("error", [], evidence, { key, keys, ...what });
+    return findingFromFiles("error", [], evidence, { key, keys, ...what });
   });
 }
 
@@ -97,17 +97,17 @@ function longLimits({ settings }: ConfigFile): Finding[] {
   const { key, ticks, ms } = first;
   const lines = long.map(({ evidence }) => evidence);
   const keys = long.map((one) => one.key);
-  return [configured("warning", [], lines, { kind: "long-limit", key, keys, ticks, ms })];
+  return [findingFromFiles("warning", [], lines, { kind: "long-limit", key, keys, ticks, ms })];
 }
 
 function mistakeIn(line: ConfigLine, { settings }: ConfigFile): Mistake | undefined {
   const { key, value, raw } = line;
   const evidence = { ...line.evidence, text: raw };
   const meant = meantBy(key) ?? misspeltServer(key, value);
-  if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: asJava(key) } };
+  if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
   // What can be seen says more as it was typed.
-  const read = unseen.test(value) ? asJava(value) : value;
-  const comment = hasComment(value);
+  const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
+  const comment = hasTrailingComment(value);
   const misread = (want: Want): Mistake => ({ key, evidence, what: { kind: "misread-value", read, want, comment } });
   if (numbers.includes(key) && !/^[+-]?\d{1,10}$/.test(value)) return misread("number");
   if (switches.includes(key) && !/^(?:true|false)$/i.test(value)) return misread("switch");
@@ -133,7 +133,7 @@ function strayBlankIn({ key, value, raw, evidence }: ConfigLine, { servers, orig
  * Whether servers are shown to start with such blanks, as 3.4 does, or these may come from a terminal, which fills its lines with
  * them; a server that complains of them counts for more.
  */
-function takesBlanks({ file, settings, shown }: ConfigFile, { tallies, logs }: Case): boolean {
+function takesBlanks({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))
     return false;
   const isOld = /\b3\.4\.\d+\b/.test(`${file} ${settings.get("dataDir")?.value}`);

@@ -1,15 +1,15 @@
 /** Logs that were given twice, as when one is packed or copied beside the other. */
-import { ascending } from "../trace/cluster/sids.ts";
+import { sortUnique } from "../trace/cluster/sids.ts";
 import type { ServerLog } from "./evidence/server-log/server-log.ts";
-import { type Case, found, once } from "./facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "./facts/facts.ts";
 import type { Finding } from "./model/finding.ts";
-import { isFine } from "./parse/timestamp-precision.ts";
+import { hasSubsecondPrecision } from "./parse/timestamp-precision.ts";
 
 /** So many lines in common, at the same ms, and two processes cannot have written them. */
 const manyLines = 5;
 
 /** Logs that repeat another log of the same server; of two, the one that says less is the copy. */
-export function copiesAmong(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
+export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
   /** By line: the positions in `kept` of the logs that have it. A copy shares a line with its original. */
   const byLine = new Map<string, number[]>();
@@ -18,7 +18,7 @@ export function copiesAmong(logs: readonly ServerLog[]): { copy: ServerLog; of: 
     const lines = [`${copy.first.at} ${copy.first.text}`, ...copy.lines];
     const sharing = new Set<number>();
     for (const line of lines) for (const at of byLine.get(line) ?? []) sharing.add(at);
-    const candidates = copy.lines.size === 0 ? kept : ascending([...sharing]).map((at) => kept[at] as ServerLog);
+    const candidates = copy.lines.size === 0 ? kept : sortUnique([...sharing]).map((at) => kept[at] as ServerLog);
     const of = candidates.find((other) => isCopy(copy, other));
     if (of) return [{ copy, of }];
     for (const line of lines) {
@@ -35,7 +35,7 @@ function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (isAmid(one, other)) return false;
   // By times that are no finer than seconds servers that start together write the same.
-  if (!isFine(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
+  if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;
   for (const line of one.lines) if (other.lines.has(line)) common++;
@@ -49,10 +49,10 @@ function isAmid(one: ServerLog, other: ServerLog): boolean {
 }
 
 /** One note for all of them. */
-export function copyFindings({ copies }: Case): Finding[] {
+export function duplicateLogFindings({ copies }: Facts): Finding[] {
   if (copies.length === 0) return [];
   const sids = copies.map(({ copy }) => copy.sid);
-  const seen = copies.map(({ copy }) => once(copy.first));
+  const seen = copies.map(({ copy }) => singleOccurrence(copy.first));
   const files = copies.map(({ copy, of }) => ({ file: copy.first.file, of: of.first.file }));
-  return [found("note", sids, seen, { kind: "log-copy", files })];
+  return [findingFromLogs("note", sids, seen, { kind: "log-copy", files })];
 }

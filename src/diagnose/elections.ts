@@ -1,24 +1,30 @@
 /** Elections that elect nobody, and elections that come again and again. */
 
 import type { ElectionSummary } from "../logs/model/election-summary.ts";
-import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../trace/cluster/sids.ts";
 import type { StateReason } from "../trace/format/events.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { heldUp } from "./analysis/stalled-election.ts";
-import { whyUnreachable } from "./connections.ts";
+import { findServersStalledByPeer } from "./analysis/stalled-election.ts";
+import { findUnreachableCause } from "./connections.ts";
 import { versionOf } from "./evidence/config/zoo-cfg.ts";
-import { fewLines } from "./evidence/server-log/fragments.ts";
-import { lookedFor } from "./evidence/server-log/looking-period.ts";
+import { maxFragmentLines } from "./evidence/server-log/fragments.ts";
+import { lookingDurationMs } from "./evidence/server-log/looking-period.ts";
 import type { ServerLog } from "./evidence/server-log/server-log.ts";
-import type { Answer } from "./evidence/status/status-response.ts";
-import { type Case, found, graceMs, once } from "./facts/facts.ts";
-import { answersOfOthers, elsewhere, isGone, lastLogs, leadershipOf } from "./facts/leadership.ts";
+import type { StatusResponse } from "./evidence/status/status-response.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "./facts/facts.ts";
+import {
+  determineLeadership,
+  isServerGone,
+  lastLogs,
+  responsesOfServingPeers,
+  serversPossiblyServingElsewhere,
+} from "./facts/leadership.ts";
 import type { Finding } from "./model/finding.ts";
 import type { MissingCause } from "./model/findings/replication.ts";
 import { evidenceOf, type Occurrence } from "./model/occurrence.ts";
-import { isNamed } from "./model/server-id.ts";
-import { loopback } from "./places.ts";
-import { idleLeader, leadsAlone, leftOut } from "./rules/election/left-out.ts";
+import { isKnownSid } from "./model/server-id.ts";
+import { loopbackPattern } from "./places.ts";
+import { idleLeaderFinding, leadsWithoutQuorum, leftOutFinding } from "./rules/election/left-out.ts";
 
 /** More elections than this within that time, in ms, are too many. */
 const manyElections = 3;
@@ -31,32 +37,32 @@ const vainMs = 5000;
 const quietMs = 2000;
 
 /** Who is left LOOKING at the end: without a quorum, or though there is a leader. */
-export function endFindings(about: Case): Finding[] {
+export function stalledElectionFindings(about: Facts): Finding[] {
   const { endMs, members } = about;
   const current = lastLogs(about.logs);
-  const [waiting, ...others] = heldUp(current, about);
+  const [waiting, ...others] = findServersStalledByPeer(current, about);
   if (waiting) return [withoutQuorum([waiting, ...others], current, about)];
   const searching = current.filter((log) => log.looking && !log.exit && isToTheEnd(log, endMs));
   // Where there is a leader, who looks for one may find it any moment; where there is none, nobody is served.
-  const forMs = ({ looking: own }: ServerLog) => (own ? lookedFor(own) : 0);
+  const forMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
   const looking = searching.filter((log) => forMs(log) >= graceMs);
   const voters = searching
     .filter((log) => forMs(log) >= (isNewlyStarted(log) ? vainMs : electionMs) || saysItIsUnled(log, about))
-    .filter(({ sid }) => members.participants.includes(sid) || !isNamed(sid));
+    .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
   // Who is no member may have followed one that looks now, and nobody calls it any more.
   const serving = current.filter(
-    ({ sid, state }) => state !== "LOOKING" && !isGone(sid, about) && !about.lists.lacks(sid),
+    ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, about) && !about.lists.lacks(sid),
   );
   const leading = serving.filter(({ state }) => state === "LEADING");
   const shown = (leading.find(({ service }) => service.isDone) ?? leading[0])?.sid ?? leaderTold(searching, about);
-  const isAnswered = answersOfOthers(about).length > 0;
-  const leader = shown ?? (isAnswered ? (leadershipOf(about).leader ?? undefined) : undefined);
+  const isAnswered = responsesOfServingPeers(about).length > 0;
+  const leader = shown ?? (isAnswered ? (determineLeadership(about).leader ?? undefined) : undefined);
   const isLed = leader !== undefined || isAnswered || serving.some(({ state }) => state === "FOLLOWING");
   if (isLed) {
-    const idle = leader === undefined ? [] : leading.filter((log) => leadsAlone(log, about));
+    const idle = leader === undefined ? [] : leading.filter((log) => leadsWithoutQuorum(log, about));
     return [
-      ...looking.map((log) => leftOut(log, leader ?? null, about)),
-      ...idle.map((log) => idleLeader(log, leader ?? null, endMs)),
+      ...looking.map((log) => leftOutFinding(log, leader ?? null, about)),
+      ...idle.map((log) => idleLeaderFinding(log, leader ?? null, endMs)),
     ];
   }
   const observers = looking.filter(({ sid }) => members.has(sid) && !members.participants.includes(sid));
@@ -76,11 +82,11 @@ function isEnough({ support }: NoQuorum): boolean {
 
 /** Whether it was given from its start on, and ends before servers that start one by one are all there. */
 function isNewlyStarted({ start, until, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  return until - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > fewLines;
+  return until - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
 /** Whether those that have only just begun, and have had no time to look for others, are all that it takes. */
-function isJoined({ looking }: NoQuorum, current: readonly ServerLog[], { members, endMs }: Case): boolean {
+function isJoined({ looking }: NoQuorum, current: readonly ServerLog[], { members, endMs }: Facts): boolean {
   const isNew = ({ start, until, exit, isStarting }: ServerLog) =>
     !exit && endMs - until < graceMs && (isStarting || endMs - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs);
   const { have, need } = members.supportOf([...looking, ...sidsOf(current.filter(isNew))]);
@@ -88,11 +94,11 @@ function isJoined({ looking }: NoQuorum, current: readonly ServerLog[], { member
 }
 
 /** For how long these were a quorum, in ms: since the last of them that it takes came, by its own log or by those that hear it. */
-function togetherFor(searching: readonly ServerLog[], sids: readonly number[], { members }: Case): number {
+function togetherFor(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const cameAt = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
     Math.min(...searching.flatMap(({ looking }) => looking?.heard.get(sid) ?? []));
-  const times = ascending(sids.map(cameAt));
+  const times = sortUnique(sids.map(cameAt));
   const until = Math.max(...searching.map((log) => log.until));
   const full = times.find((ms) => {
     const { have, need } = members.supportOf(sids.filter((sid) => cameAt(sid) <= ms));
@@ -102,20 +108,20 @@ function togetherFor(searching: readonly ServerLog[], sids: readonly number[], {
 }
 
 /** Whether a server was asked, too, and did not serve: then a log that ends early shows why. */
-function saysItIsUnled({ sid, unreachable }: ServerLog, { answers, logs }: Case): boolean {
+function saysItIsUnled({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
-  const isIdle = ({ mode }: Answer) => mode === "not-serving" || mode === "unready";
+  const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
   return unreachable.size > 0 && answers.some((answer) => isIdle(answer) && isOwn(answer.sid));
 }
 
 function withoutQuorum(
   voters: readonly [ServerLog, ...ServerLog[]],
   current: readonly ServerLog[],
-  about: Case,
+  about: Facts,
 ): NoQuorum {
   const { members } = about;
   const sids = presentOf(voters, about);
-  const looking = sids.length === 0 ? ascending(sidsOf(voters)) : sids;
+  const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
     // Who hears one of them there has them on its own machine, or what forwards to them.
@@ -127,22 +133,22 @@ function withoutQuorum(
   // Who leads without a quorum has found nobody either.
   const seen = voters.flatMap(({ looking, longest }) => {
     const own = looking ?? longest;
-    return own ? [once(own.since)] : [];
+    return own ? [singleOccurrence(own.since)] : [];
   });
-  const waits = voters.flatMap(({ looking: own }) => (own?.timeouts ? [once(own.timeouts.last)] : []));
+  const waits = voters.flatMap(({ looking: own }) => (own?.timeouts ? [singleOccurrence(own.timeouts.last)] : []));
   const refused = refusedIn(voters, missing);
   const until = Math.max(...voters.map((log) => log.until));
   const ms = until - Math.min(...seen.map((one) => one.first.ms ?? until));
-  const perhaps = elsewhere(
+  const perhaps = serversPossiblyServingElsewhere(
     missing.map(({ sid }) => sid),
     about,
   );
-  const strangers = ascending(sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, about))));
+  const strangers = sortUnique(sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, about))));
   const unlisted = about.lists.outsiders.filter(({ sid }) => strangers.includes(sid));
   const isStatic = unlisted.some(({ version }) => version === 0n);
   const voteless = strangers.length === 0 ? {} : { voteless: { sids: strangers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
-  const finding = found("error", looking, [...refused, ...waits, ...seen], detail);
+  const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
   // One line is enough for all of them; it came long before.
   const said = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
   const evidence = [...finding.evidence.slice(0, 2), ...said, ...finding.evidence.slice(2)].slice(0, 4);
@@ -150,8 +156,8 @@ function withoutQuorum(
 }
 
 /** Whether a server runs that is no member: by its leader, or by a list that changes while they run. */
-function isVoteless(sid: number, { members, lists, configs }: Case): boolean {
-  if (!isNamed(sid) || members.has(sid)) return false;
+function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
+  if (!isKnownSid(sid) || members.has(sid)) return false;
   return (
     lists.lacks(sid) || configs.some((one) => versionOf(one) > 0n && one.servers.size > 0 && !one.servers.has(sid))
   );
@@ -177,7 +183,7 @@ function refusedIn(voters: readonly ServerLog[], missing: NoQuorum["missing"]): 
 }
 
 /** Those that look, and the voters that they hear: of these the logs may be missing. */
-function presentOf(looking: readonly ServerLog[], { members }: Case): number[] {
+function presentOf(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
     [...(log.looking ?? log).heard.keys()].filter((peer) => !log.unreachable.has(peer)),
   );
@@ -186,8 +192,8 @@ function presentOf(looking: readonly ServerLog[], { members }: Case): number[] {
 }
 
 /** The leader of which those hear that look for one; some may not know yet that it is gone, or looks itself. */
-function leaderTold(looking: readonly ServerLog[], about: Case): number | undefined {
-  const leads = (sid: number) => !isGone(sid, about) && !looking.some((log) => log.sid === sid);
+function leaderTold(looking: readonly ServerLog[], about: Facts): number | undefined {
+  const leads = (sid: number) => !isServerGone(sid, about) && !looking.some((log) => log.sid === sid);
   return looking.flatMap(({ toldLeader }) => toldLeader ?? []).find(leads);
 }
 
@@ -196,13 +202,13 @@ function isLocal(sid: number, looking: readonly ServerLog[]): boolean {
   // Whoever has heard it there has nothing in between that is to be started.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
   const calls = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
-  return calls.length > 0 && calls.every(({ cause, address }) => cause === "refused" && loopback.test(address));
+  return calls.length > 0 && calls.every(({ cause, address }) => cause === "refused" && loopbackPattern.test(address));
 }
 
 function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {
   if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
   const isMute = looking.some(({ looking: own }) => own?.dropped.has(sid));
-  return whyUnreachable(sid, looking) ?? (isMute ? "mute" : hearsThem(sid, looking, logs) ? "unheard" : "silent");
+  return findUnreachableCause(sid, looking) ?? (isMute ? "mute" : hearsThem(sid, looking, logs) ? "unheard" : "silent");
 }
 
 /** Whether it had a word of one that looks, which has gone on since and had no answer. */
@@ -216,8 +222,8 @@ function hearsThem(sid: number, looking: readonly ServerLog[], logs: readonly Se
 }
 
 /** The most elections within ten minutes, where those are too many. Who merely starts, or joins a leader, counts not. */
-export function repeatedElections({ elections, logs }: Case): Finding[] {
-  const again = elections.filter(isAgain).sort((a, b) => a.start.ms - b.start.ms);
+export function repeatedElectionFindings({ elections, logs }: Facts): Finding[] {
+  const again = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
   const most = densest(again);
   const [first, last] = [most[0], most.at(-1)];
   if (most.length <= manyElections || !first || !last) return [];
@@ -225,7 +231,7 @@ export function repeatedElections({ elections, logs }: Case): Finding[] {
   const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
   const slowDisks = logs.filter(({ service }) => service.slowDisk).map(({ sid }) => sid);
   const seen = most.map(({ start, looking }) =>
-    once({
+    singleOccurrence({
       file: start.file,
       line: start.line,
       at: start.at,
@@ -234,7 +240,7 @@ export function repeatedElections({ elections, logs }: Case): Finding[] {
     }),
   );
   return [
-    found("error", ascending(most.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
+    findingFromLogs("error", sortUnique(most.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
       kind: "repeated-elections",
       elections: most.length,
       withinMs: last.start.ms - first.start.ms,
@@ -259,6 +265,6 @@ function isLoss(reason: StateReason): boolean {
 }
 
 /** Whether a leader was lost, and another had to be elected. */
-export function isAgain({ looking, outcome }: ElectionSummary): boolean {
+export function isReelection({ looking, outcome }: ElectionSummary): boolean {
   return outcome.kind !== "joined" && looking.some(({ reason }) => isLoss(reason));
 }

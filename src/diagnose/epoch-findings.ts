@@ -2,7 +2,7 @@ import { groupBy } from "../trace/view/group-by.ts";
 import { epochOf, hexZxid } from "../zxid.ts";
 import type { DataFile } from "./evidence/data-dir/data-files.ts";
 import type { EpochFile } from "./evidence/data-dir/epoch-files.ts";
-import { type Case, configured } from "./facts/facts.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
 import type { DatabaseProblem } from "./model/findings/startup.ts";
 
@@ -18,7 +18,7 @@ interface Misfit {
 const lastEpoch = 2 ** 31 - 1;
 
 /** What a server finds wrong when it loads its data (QuorumPeer.loadDataBase, FileTxnSnapLog.restore), by folder. */
-export function epochFindings({ epochs, dataFiles, myids }: Case): Finding[] {
+export function epochFindings({ epochs, dataFiles, myids }: Facts): Finding[] {
   return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap((group): Finding[] => {
     const ofEpochs = group.filter((one): one is EpochFile => "epoch" in one);
     const files = group.filter((one): one is DataFile => "zxid" in one);
@@ -27,7 +27,7 @@ export function epochFindings({ epochs, dataFiles, myids }: Case): Finding[] {
     const data = folderOf(folderOf(group[0].evidence.file));
     const owner = myids.find((myid) => folderOf(myid.file) === data)?.id;
     const { evidence, ...detail } = misfit;
-    return [configured("error", owner === undefined ? [] : [owner], evidence, { kind: "database", ...detail })];
+    return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, { kind: "database", ...detail })];
   });
 }
 

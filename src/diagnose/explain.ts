@@ -1,7 +1,7 @@
 /** One cause, one finding: what only follows from another finding is not told again, with a cure that would not help. */
 
-import { isOfHeldUp, isOfSasl, isToldWith } from "./analysis/relations.ts";
-import { isOfCertificate } from "./certificates.ts";
+import { isCausedByStalledPeer, isReportedWithElection, isSaslFailure } from "./analysis/relations.ts";
+import { isCausedByCertificate } from "./certificates.ts";
 import { reportOrder } from "./engine/order.ts";
 import { findRootCauses } from "./engine/root-causes.ts";
 import type { Follows, Kind, Others } from "./follows.ts";
@@ -9,12 +9,12 @@ import { ofConnections } from "./follows-connections.ts";
 import { ofService } from "./follows-service.ts";
 import { ofStarts } from "./follows-start.ts";
 import type { Finding } from "./model/finding.ts";
-import { isOfScaled } from "./rules/containers/scaled-down.ts";
-import { hasOtherCause, isOfSidecar } from "./rules/containers/sidecar.ts";
-import { isOfExchanged } from "./rules/identity/addresses-exchanged.ts";
-import { isOfOldList } from "./rules/membership/old-list.ts";
-import { isOfNoDatabase } from "./rules/storage/no-database.ts";
-import { cutOffIn } from "./whom.ts";
+import { isCausedByScaleDown } from "./rules/containers/scaled-down.ts";
+import { hasOtherCause, isCausedBySidecar } from "./rules/containers/sidecar.ts";
+import { isCausedBySwappedAddresses } from "./rules/identity/addresses-exchanged.ts";
+import { isCausedByOldList } from "./rules/membership/old-list.ts";
+import { isCausedByNoDatabase } from "./rules/storage/no-database.ts";
+import { cutOffServers } from "./whom.ts";
 
 /** What comes of it when servers part after moments without a word. */
 const ofShortTicks: ReadonlySet<Kind> = new Set<Kind>([
@@ -33,7 +33,7 @@ const follows: Follows = { ...ofStarts, ...ofConnections, ...ofService };
  *
  * @param leader the server that leads at the end of the logs, if any
  */
-export function causesAmong(
+export function separateCausesFromEffects(
   findings: readonly Finding[],
   leader: number | null,
 ): { causes: Finding[]; explained: Finding[] } {
@@ -47,23 +47,27 @@ export function causesAmong(
 
 function isExplained(one: Finding, all: readonly Finding[], leader: number | null): boolean {
   // Of the two the one that says what comes of it is told.
-  const others = one.kind === "no-quorum" ? all.filter((other) => !isToldWith(other, one)) : all;
+  const others = one.kind === "no-quorum" ? all.filter((other) => !isReportedWithElection(other, one)) : all;
   const errors = others.filter(({ severity }) => severity === "error");
   // Who may not authenticate hears nobody, and its threads end.
-  if (others.some(({ kind }) => kind === "fips-digest") && (ofSilence.has(one.kind) || isOfSasl(one))) return true;
+  if (others.some(({ kind }) => kind === "fips-digest") && (ofSilence.has(one.kind) || isSaslFailure(one))) return true;
   if (ofShortTicks.has(one.kind) && others.some(({ kind }) => kind === "short-ticks")) return true;
-  if (others.some((other) => isOfOldList(one, other) || isOfCertificate(one, other) || isOfScaled(one, other)))
+  if (
+    others.some(
+      (other) => isCausedByOldList(one, other) || isCausedByCertificate(one, other) || isCausedByScaleDown(one, other),
+    )
+  )
     return true;
-  if (others.some((other) => isOfHeldUp(one, other) || isOfNoDatabase(one, other))) return true;
-  if (others.some((other) => isOfExchanged(one, other))) return true;
-  const isBehindSidecar = others.some((other) => isOfSidecar(one, other));
+  if (others.some((other) => isCausedByStalledPeer(one, other) || isCausedByNoDatabase(one, other))) return true;
+  if (others.some((other) => isCausedBySwappedAddresses(one, other))) return true;
+  const isBehindSidecar = others.some((other) => isCausedBySidecar(one, other));
   if (isBehindSidecar && !hasOtherCause(errors.filter(({ kind }) => kind !== "sidecar"))) return true;
   const isOfOthers = follows[one.kind] as ((one: Finding, about: Others) => boolean) | undefined;
   return (
     isOfOthers?.(one, {
       others,
       errors,
-      away: new Set(errors.filter(({ kind }) => kind !== "no-quorum").flatMap(cutOffIn)),
+      away: new Set(errors.filter(({ kind }) => kind !== "no-quorum").flatMap(cutOffServers)),
       leader,
       of: (kinds) => others.filter(({ kind }) => kinds.has(kind)),
       isExplained: (other) =>

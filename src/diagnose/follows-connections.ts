@@ -1,31 +1,31 @@
 /** What follows from another finding, of servers that do not reach or hear each other, and so find no leader. */
 
 import {
-  areMislaid,
+  coversSameConnections,
   hasLostThread,
   hasOtherAddress,
-  isBetween,
-  isDeserted,
-  isGivenTwice,
+  isBlockedByRefusedReconfig,
+  isCausedByStalledPeer,
+  isDesertedLeader,
   isLeftOut,
-  isOfHeldUp,
-  isOfIds,
-  isOfOne,
-  isOnFewLists,
-  isParted,
-  isSameWay,
-  isShutOut,
-  isSomebodyInner,
-  isStrangerToItself,
-  isToldWith,
-  neverRan,
+  isLoopbackOnUnknownHost,
+  isMissingFromMostConfigs,
+  isMissingFromOwnList,
+  isPortAssignedTwice,
+  isReportedWithElection,
+  isSameServer,
+  isSilentAcrossPartition,
+  isUnreachableAcrossPartition,
+  listenAtOtherAddress,
+  serversNeverStarted,
+  showsSwappedIds,
   waitsForPod,
 } from "./analysis/relations.ts";
 import { apart, type Follows, type Kind, misread, touches, unled } from "./follows.ts";
 import type { Finding } from "./model/finding.ts";
 import type { MissingCause } from "./model/findings/replication.ts";
-import { isUncalled } from "./moved.ts";
-import { awayIn, ended } from "./whom.ts";
+import { isNotCalledBack } from "./moved.ts";
+import { absentServers, processDownKinds } from "./whom.ts";
 
 /** Whether nothing else is known of a missing server. */
 function isUnheard({ why }: { readonly why: MissingCause }): boolean {
@@ -41,10 +41,10 @@ export const ofConnections: Follows = {
   "no-quorum": (one, { away, of, others }) => {
     const missing = one.missing.map(({ sid }) => sid);
     // Those that they lack cannot come.
-    if (missing.some((sid) => others.some((other) => isShutOut([sid], other)))) return true;
+    if (missing.some((sid) => others.some((other) => isBlockedByRefusedReconfig([sid], other)))) return true;
     // Without the thread that did it they hear nobody, whoever is up.
     if (areDeaf(one.looking, others)) return true;
-    if (others.some((other) => areMislaid(one.looking, other))) return true;
+    if (others.some((other) => listenAtOtherAddress(one.looking, other))) return true;
     // Who cannot listen for elections hears nobody either.
     const cannotListen = (sid: number) =>
       others.some((other) => other.kind === "cannot-bind" && other.port === "election" && other.sids.includes(sid));
@@ -54,14 +54,14 @@ export const ofConnections: Follows = {
       return true;
     const free = others.flatMap((other) => (other.kind === "duplicate-sid" ? other.free : []));
     if (missing.some((sid) => free.includes(sid))) return true;
-    if (others.some(isSomebodyInner) && one.missing.some(({ why }) => why === "refused")) return true;
+    if (others.some(isLoopbackOnUnknownHost) && one.missing.some(({ why }) => why === "refused")) return true;
     // What one host does not publish, the others do not either.
     if (others.some(({ kind }) => kind === "unpublished") && one.missing.every(({ why }) => why === "refused"))
       return true;
     // Whoever has no certificate of its own reaches nobody.
     if (others.some((other) => other.kind === "key-store" && one.looking.every((sid) => other.sids.includes(sid))))
       return true;
-    if (others.some((other) => isStrangerToItself(other) && one.looking.every((sid) => other.sids.includes(sid))))
+    if (others.some((other) => isMissingFromOwnList(other) && one.looking.every((sid) => other.sids.includes(sid))))
       return true;
     // Those that it does not hear cannot reach it.
     const isShut = others.some(
@@ -88,7 +88,7 @@ export const ofConnections: Follows = {
     }
     const causes = [...of(apart), ...of(unled), ...of(new Set<Kind>(["duplicate-sid", "ids-moved"]))];
     return touches(
-      causes.filter((other) => !isOfHeldUp(other, one)),
+      causes.filter((other) => !isCausedByStalledPeer(other, one)),
       one.looking,
     );
   },
@@ -98,14 +98,14 @@ export const ofConnections: Follows = {
     if (others.some((other) => other.kind === "partition" && other.groups.flat().includes(one.sids[0] ?? -1)))
       return true;
     return touches(
-      [...of(ended), ...of(apart), ...of(new Set<Kind>(["cannot-bind"]))].filter(
+      [...of(processDownKinds), ...of(apart), ...of(new Set<Kind>(["cannot-bind"]))].filter(
         (other) => other.kind !== "one-way" || !isLeftOut(other, one),
       ),
       one.sids,
     );
   },
   unreachable: (one, { errors, of, others }) => {
-    if (one.cause === "refused" && others.some(isSomebodyInner)) return true;
+    if (one.cause === "refused" && others.some(isLoopbackOnUnknownHost)) return true;
     // Their own configurations keep them from their start.
     const isMisread = (peer: number) => errors.some(({ kind, sids }) => misread.has(kind) && sids.includes(peer));
     if (one.cause === "refused" && !one.peerRuns && one.peers.every(isMisread)) return true;
@@ -113,38 +113,41 @@ export const ofConnections: Follows = {
     if (one.peers.every((peer) => others.some((other) => other.kind === "duplicate-sid" && other.free.includes(peer))))
       return true;
     // Who is in an old list alone is not there any more.
-    if (!one.peerRuns && one.peers.every((peer) => others.some((other) => isOnFewLists(peer, other)))) return true;
+    if (!one.peerRuns && one.peers.every((peer) => others.some((other) => isMissingFromMostConfigs(peer, other))))
+      return true;
     const isMisled = others.some((other) =>
       one.peerRuns
         ? hasOtherAddress(one.sids, one.peers, other)
-        : one.cause === "refused" && areMislaid(one.peers, other),
+        : one.cause === "refused" && listenAtOtherAddress(one.peers, other),
     );
     if (isMisled) return true;
     // What they say of these is told, and the way is broken in both directions.
-    if (others.some((other) => other.kind === "unreachable" && isSameWay(one, other))) return true;
+    if (others.some((other) => other.kind === "unreachable" && coversSameConnections(one, other))) return true;
     if (
       one.peers.every((peer) =>
         others.some(
           (other) =>
-            ["firewalled", "unpublished", "other-address"].includes(other.kind) && awayIn(other).includes(peer),
+            ["firewalled", "unpublished", "other-address"].includes(other.kind) && absentServers(other).includes(peer),
         ),
       )
     )
       return true;
     return (
-      others.some((other) => other.kind === "partition" && isBetween(one, other)) ||
-      one.peers.every((peer) => errors.some((other) => ended.has(other.kind) && other.sids.includes(peer))) ||
+      others.some((other) => other.kind === "partition" && isUnreachableAcrossPartition(one, other)) ||
+      one.peers.every((peer) =>
+        errors.some((other) => processDownKinds.has(other.kind) && other.sids.includes(peer)),
+      ) ||
       touches(of(new Set<Kind>(["loopback", "cannot-bind", "duplicate-sid"])), [...one.peers, ...one.sids])
     );
   },
   unresolved: (one, { of, others }) => {
-    if (one.peers.length > 0 && one.peers.every((peer) => neverRan(others).includes(peer))) return true;
+    if (one.peers.length > 0 && one.peers.every((peer) => serversNeverStarted(others).includes(peer))) return true;
     if (one.hosts.length > 0 && one.hosts.every((host) => waitsForPod(host, others))) return true;
     // A name that is nobody else's is its own.
     const isOwn = one.peers.length === 0 && one.hosts.length === 1;
     if (
       isOwn &&
-      others.some((other) => other.kind === "cannot-bind" && other.why === "unresolved" && isOfOne(one, other))
+      others.some((other) => other.kind === "cannot-bind" && other.why === "unresolved" && isSameServer(one, other))
     )
       return true;
     // What gives names shows why these have none.
@@ -156,7 +159,7 @@ export const ofConnections: Follows = {
     return touches(of(new Set<Kind>(["duplicate-sid"])), one.sids);
   },
   "wildcard-address": (one, { of, others }) => {
-    if (isUncalled(one) && others.some((other) => other.kind === "unreachable" && other.uncalled)) return true;
+    if (isNotCalledBack(one) && others.some((other) => other.kind === "unreachable" && other.uncalled)) return true;
     if (areDeaf(one.peers, others)) return true;
     // Whoever is to call back does so at the wrong port.
     const isMisled = others.some(
@@ -169,22 +172,29 @@ export const ofConnections: Follows = {
     if (one.peer === null) {
       return others.some(
         (other) =>
-          (other.kind === "wildcard-address" && (other.peer !== null || isOfOne(one, other))) ||
+          (other.kind === "wildcard-address" && (other.peer !== null || isSameServer(one, other))) ||
           (other.kind === "cannot-follow" && other.wildcard),
       );
     }
     return touches(of(new Set<Kind>(["sasl-refused", "duplicate-sid", "ends-at-once", "tls-differs"])), one.sids);
   },
   "one-way": (one, { of, others }) => {
-    if (others.some((other) => isToldWith(one, other) || areMislaid(one.sids, other) || areMislaid(one.peers, other)))
+    if (
+      others.some(
+        (other) =>
+          isReportedWithElection(one, other) ||
+          listenAtOtherAddress(one.sids, other) ||
+          listenAtOtherAddress(one.peers, other),
+      )
+    )
       return true;
     if (areDeaf(one.peers, others)) return true;
     // It was busy all the while.
     if (others.some((other) => other.kind === "standstill" && one.peers.every((peer) => other.sids.includes(peer))))
       return true;
     // Who has found a leader, or become one, sends no votes unasked.
-    if (others.some((other) => isDeserted(one, other))) return true;
-    if (others.some((other) => other.kind === "partition" && isParted(one, other))) return true;
+    if (others.some((other) => isDesertedLeader(one, other))) return true;
+    if (others.some((other) => other.kind === "partition" && isSilentAcrossPartition(one, other))) return true;
     return (
       others.some((other) => isLeftOut(one, other)) ||
       touches(
@@ -217,7 +227,7 @@ export const ofConnections: Follows = {
     // Those say why they end it.
     if (others.some((other) => other.kind === "bad-greeting" && other.sids.some((sid) => one.peers.includes(sid))))
       return true;
-    return touches(of(new Set<Kind>(["sasl-refused", "duplicate-sid", "tls-differs", ...ended])), one.peers);
+    return touches(of(new Set<Kind>(["sasl-refused", "duplicate-sid", "tls-differs", ...processDownKinds])), one.peers);
   },
   "sasl-failed": (_, { of }) => of(new Set<Kind>(["sasl-refused"])).length > 0,
   "bad-greeting": (one, { of }) =>
@@ -229,10 +239,10 @@ export const ofConnections: Follows = {
     // No key fits what the other one asks for.
     (/^(?:other|version)$/.test(one.problem) && touches(of(new Set<Kind>(["key-store"])), [...one.sids, ...one.peers])),
   "cannot-bind": (one, { of, others }) => {
-    if (one.why === "foreign" && others.some(isOfIds)) return true;
+    if (one.why === "foreign" && others.some(showsSwappedIds)) return true;
     if (one.why === "other" && touches(of(new Set<Kind>(["tls-differs"])), one.sids)) return true;
     if (touches(of(new Set<Kind>(["open-files"])), one.sids)) return true;
-    if (others.some((other) => other.kind === "port-collision" && isGivenTwice(one, other))) return true;
+    if (others.some((other) => other.kind === "port-collision" && isPortAssignedTwice(one, other))) return true;
     // Two ports that are taken are those of one other server.
     return others.some(
       (other) =>

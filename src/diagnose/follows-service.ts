@@ -1,19 +1,19 @@
 /** What follows from another finding, of leaders, of those that follow them, and of servers that do not serve. */
 
 import {
+  coversAllNonServing,
   hasOtherAddress,
-  isCalledIn,
-  isLedBehind,
-  isOfAll,
-  isOnce,
-  isParted,
+  isConnectionTarget,
+  isLeaderBehindFirewall,
+  isSilentAcrossPartition,
   isSoonAfter,
+  occurredOnce,
 } from "./analysis/relations.ts";
 import { graceMs } from "./facts/facts.ts";
 import { apart, type Follows, type Kind, type Of, type Others, touches, unled } from "./follows.ts";
 import type { Finding } from "./model/finding.ts";
 import type { FollowCause } from "./model/findings/replication.ts";
-import { ended } from "./whom.ts";
+import { processDownKinds } from "./whom.ts";
 
 /** What is seen of servers from outside, whatever the reason. */
 const machineStates: ReadonlySet<Kind> = new Set<Kind>([
@@ -21,7 +21,7 @@ const machineStates: ReadonlySet<Kind> = new Set<Kind>([
 ]);
 
 /** What keeps a server from serving. */
-const keepsOff: ReadonlySet<Kind> = new Set<Kind>([...apart, ...unled, ...ended, "left-out", "no-quorum"]);
+const keepsOff: ReadonlySet<Kind> = new Set<Kind>([...apart, ...unled, ...processDownKinds, "left-out", "no-quorum"]);
 
 /** What followers see of a leader that gives up, or takes too long. */
 const ofLeader: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
@@ -40,7 +40,7 @@ function isOfStorm(one: Finding, { others, isExplained }: Others): boolean {
 
 /** Whether a server ends by it. */
 function isEndOf(sid: number | null, { kind, severity, sids }: Finding): boolean {
-  return sid !== null && severity === "error" && ended.has(kind) && sids.includes(sid);
+  return sid !== null && severity === "error" && processDownKinds.has(kind) && sids.includes(sid);
 }
 
 /** A follower that is busy with a snapshot notices so much later that its leader has gone, in ms. */
@@ -69,7 +69,7 @@ const ofLeaderSilent = (one: Of<"leader-silent" | "leader-lost">, about: Others)
         isSoonAfter(one, other)) ||
       // It was the first sign of what went on.
       (other.kind === "no-quorum" &&
-        isOnce(one) &&
+        occurredOnce(one) &&
         one.sids.every((sid) => other.looking.includes(sid)) &&
         other.missing.some(({ sid }) => one.leader === null || sid === one.leader) &&
         isSoonAfter(one, other)) ||
@@ -110,13 +110,13 @@ export const ofService: Follows = {
           other.missing.some(({ sid, why }) => why === "unheard" && one.sids.includes(sid))) ||
         (other.kind === "partition" &&
           ofLeader.has(one.cause) &&
-          isParted({ ...one, peers: [one.leader ?? -1] }, other)) ||
+          isSilentAcrossPartition({ ...one, peers: [one.leader ?? -1] }, other)) ||
         (one.cause === "unreachable" && one.leader !== null && hasOtherAddress(one.sids, [one.leader], other)) ||
         (other.kind === "never-synchronised" && ofLeader.has(one.cause) && one.leader === other.sids[0]) ||
         (other.kind === "cannot-bind" &&
           other.port === "quorum" &&
           (one.leader === null || other.sids.includes(one.leader))) ||
-        (other.kind === "firewalled" && one.cause === "unreachable" && isLedBehind(one.leader, other)) ||
+        (other.kind === "firewalled" && one.cause === "unreachable" && isLeaderBehindFirewall(one.leader, other)) ||
         // The leader says why it ends the connection.
         (other.kind === "follower-silent" && ofLeader.has(one.cause) && isGivenUp(one, other)) ||
         (other.kind === "too-long" && one.cause === "too-long") ||
@@ -140,12 +140,12 @@ export const ofService: Follows = {
         (other.kind === "slow-disk" && other.lost?.leader === one.sids[0]) ||
         (other.kind === "leader-silent" && other.leader !== null && other.leader === one.sids[0]) ||
         (other.kind === "paused" && other.sids.includes(one.sids[0] ?? -1)) ||
-        (other.kind === "no-quorum" && isOnce(one) && isSoonAfter(one, other)) ||
+        (other.kind === "no-quorum" && occurredOnce(one) && isSoonAfter(one, other)) ||
         // Without those that are gone there is none.
         (other.kind === "unreachable" &&
           other.standing.support.have < other.standing.support.need &&
           other.sids.includes(one.sids[0] ?? -1) &&
-          isOnce(one) &&
+          occurredOnce(one) &&
           isSoonAfter(one, other)) ||
         (other.kind === "stopped-outside" && !one.sids.every((sid) => other.sids.includes(sid))),
     );
@@ -165,7 +165,8 @@ export const ofService: Follows = {
   "repeated-elections": (one, { of }) => touches(of(unled), one.sids),
   "no-answer": (one, { errors, others }) => {
     // Where others were to connect there in vain, that is told.
-    if (one.hosts.length > 0 && one.hosts.every((host) => others.some((other) => isCalledIn(other, host)))) return true;
+    if (one.hosts.length > 0 && one.hosts.every((host) => others.some((other) => isConnectionTarget(other, host))))
+      return true;
     // Those that look for a leader miss the same servers.
     const isMissed = (asked: number) =>
       others.some((other) => other.kind === "no-quorum" && other.missing.some(({ sid }) => sid === asked));
@@ -173,7 +174,7 @@ export const ofService: Follows = {
     // Why it does not run is told.
     return (
       one.sids.length > 0 &&
-      one.sids.every((sid) => errors.some((other) => ended.has(other.kind) && other.sids.includes(sid)))
+      one.sids.every((sid) => errors.some((other) => processDownKinds.has(other.kind) && other.sids.includes(sid)))
     );
   },
   "not-listening": ofNotListening,
@@ -184,7 +185,11 @@ export const ofService: Follows = {
     if (others.some((other) => other.kind === "killed-by-hand" && one.sids.every((sid) => other.sids.includes(sid))))
       return true;
     // That no process is there says more, and so does a disk that is full.
-    if (others.some((other) => (other.kind === "not-running" || other.kind === "disk-full") && isOfAll(one, other)))
+    if (
+      others.some(
+        (other) => (other.kind === "not-running" || other.kind === "disk-full") && coversAllNonServing(one, other),
+      )
+    )
       return true;
     if (others.some((other) => other.kind === "stopped-outside" && other.mute)) return true;
     // Its log shows why.
@@ -200,7 +205,7 @@ export const ofService: Follows = {
         touches([...of(new Set<Kind>(["stopped-outside"])), ...of(apart)], one.sids) ||
           // One that did not start, whoever it is.
           (one.sids.length + one.hosts.length < 2 &&
-            errors.some(({ kind, sids }) => ended.has(kind) && kind !== "stand-alone" && sids.length === 0));
+            errors.some(({ kind, sids }) => processDownKinds.has(kind) && kind !== "stand-alone" && sids.length === 0));
   },
   "server-down": (one, { away }) => one.sids.every((sid) => away.has(sid)),
 };

@@ -2,24 +2,24 @@
 
 import {
   hasNoVote,
-  isIdIn,
-  isLineLost,
-  isNumberedSo,
-  isOfMishap,
-  isOfOne,
-  isOther,
+  hasSecondMemberList,
+  isBlockedByRefusedReconfig,
+  isMyidProblemInSameLog,
+  isOtherPortOfSameServers,
   isProbeRefused,
-  isSecondList,
-  isShutOut,
-  isToldByServers,
-  namelessIn,
+  isRecoverableErrorExplained,
+  isReportedByServers,
+  isSameServer,
+  isServerLineMisread,
+  isSharedId,
+  unresolvedServers,
 } from "./analysis/relations.ts";
 import { blamesNobody, type Follows, type Kind, misread, type Of, type Others, touches } from "./follows.ts";
 import type { Finding } from "./model/finding.ts";
 import type { DiskProblem } from "./model/findings/replication.ts";
-import { isNamed } from "./model/server-id.ts";
+import { isKnownSid } from "./model/server-id.ts";
 import { hasOtherCause } from "./rules/containers/sidecar.ts";
-import { ended } from "./whom.ts";
+import { processDownKinds } from "./whom.ts";
 
 const ofDisk: ReadonlySet<DiskProblem> = new Set(["read-only", "broken", "full"] as const);
 
@@ -33,7 +33,7 @@ const ofTinyEnsemble = (_: Of<"tiny-ensemble" | "even-ensemble">, { others }: Ot
 
 /** Whoever emptied /tmp took the myid file with the data: a log without an id is of the server that lost these. */
 function isSweptWith(one: Of<"myid-missing">, other: Of<"disk-failed">): boolean {
-  return one.swept === true && !one.sids.some(isNamed) && other.problem === "gone" && other.reason.includes("/tmp/");
+  return one.swept === true && !one.sids.some(isKnownSid) && other.problem === "gone" && other.reason.includes("/tmp/");
 }
 
 export const ofStarts: Follows = {
@@ -44,7 +44,7 @@ export const ofStarts: Follows = {
   ended: (one, { errors, of }) => {
     // That a thread died says nothing where its exception is left out, and another line of that server says what is wrong.
     const saysMore = (other: Finding) =>
-      !(other.kind === "ended" || blamesNobody.has(other.kind)) && isOfOne(one, other);
+      !(other.kind === "ended" || blamesNobody.has(other.kind)) && isSameServer(one, other);
     if (one.thread && one.reason === null && errors.some(saysMore)) return true;
     return (
       /Too many open files/.test(`${one.reason} ${one.said}`) && touches(of(new Set<Kind>(["open-files"])), one.sids)
@@ -54,21 +54,21 @@ export const ofStarts: Follows = {
   "disk-failed": (one, { errors }) =>
     one.problem === "denied" &&
     /^Cannot write to |^Unable to create data directory/.test(one.reason) &&
-    errors.some((other) => other.kind === one.kind && ofDisk.has(other.problem) && isOfOne(one, other)),
-  mishap: (one, { others }) => isOfMishap(one, others),
+    errors.some((other) => other.kind === one.kind && ofDisk.has(other.problem) && isSameServer(one, other)),
+  mishap: (one, { others }) => isRecoverableErrorExplained(one, others),
   // It could not be written.
   "myid-missing": (one, { others }) =>
     others.some(
       (other) =>
-        (other.kind === "disk-failed" && (isOfOne(one, other) || isSweptWith(one, other))) ||
+        (other.kind === "disk-failed" && (isSameServer(one, other) || isSweptWith(one, other))) ||
         // It is sought where a dataDir that is read otherwise than it is meant has it.
         (other.kind === "misread-value" && other.keys.includes("dataDir")) ||
         (other.kind === "misread-key" && other.keys.includes("dataDir")),
     ),
-  "not-in-list": (one, { others }) => others.some((other) => isLineLost(one, other)),
+  "not-in-list": (one, { others }) => others.some((other) => isServerLineMisread(one, other)),
   killed: (one, { errors, others }) => {
     // It is to join by a change of members, and ends when that is refused.
-    if (one.by === "itself" && others.some((other) => isShutOut(one.sids, other))) return true;
+    if (one.by === "itself" && others.some((other) => isBlockedByRefusedReconfig(one.sids, other))) return true;
     // Who ended it says more than that it does not stay up.
     if (
       one.by === "itself" &&
@@ -80,7 +80,7 @@ export const ofStarts: Follows = {
       return true;
     // Its log says it, or the script that was to start it.
     if (one.by === "crashed" || one.by === "uncalled" || one.by === "emulated")
-      return errors.some(({ kind }) => kind !== "killed" && kind !== "stand-alone" && ended.has(kind));
+      return errors.some(({ kind }) => kind !== "killed" && kind !== "stand-alone" && processDownKinds.has(kind));
     // Probes fail, too, where a server does not serve for another reason; and what ends by itself says why.
     return (
       (one.by === "probe" || one.by === "itself" || one.by === "stopped") &&
@@ -88,14 +88,14 @@ export const ofStarts: Follows = {
     );
   },
   sidecar: (_, { errors }) => hasOtherCause(errors),
-  "client-log": (one, { others }) => isToldByServers(one, others),
+  "client-log": (one, { others }) => isReportedByServers(one, others),
   "stand-alone": (one, { others }) =>
     others.some(
       (other) =>
         other.kind === "no-server-list" ||
         (other.kind === "ignored-variable" && !other.wanted.endsWith("_ID")) ||
         (other.kind === "id-twice" && other.alone) ||
-        (other.kind === "cannot-bind" && other.loner !== undefined && isOfOne(one, other)),
+        (other.kind === "cannot-bind" && other.loner !== undefined && isSameServer(one, other)),
     ),
   "stopped-outside": (_, { of, others }) => of(new Set<Kind>(["killed"])).length > 0 || others.some(isProbeRefused),
   "no-client-port": (_, { others }) =>
@@ -104,13 +104,13 @@ export const ofStarts: Follows = {
   "duplicate-sid": (one, { others }) =>
     (one.how === "files" && others.some(({ kind }) => kind === "ignored-variable")) ||
     // Their lines have that id, too.
-    (one.how !== "connection" && one.sids.every((sid) => others.some((other) => isNumberedSo(sid, other)))) ||
+    (one.how !== "connection" && one.sids.every((sid) => others.some((other) => isSharedId(sid, other)))) ||
     // One of them is on the host of another server.
     others.some(
       (other) => other.kind === "ids-moved" && one.sids.every((sid) => other.hosts.some(({ id }) => id === sid)),
     ),
   "members-differ": (one, { others }) => {
-    if (others.some((other) => isSecondList(one, other))) return true;
+    if (others.some((other) => hasSecondMemberList(one, other))) return true;
     // A line that is not understood is there.
     if (
       others.some(
@@ -125,7 +125,7 @@ export const ofStarts: Follows = {
     return (
       one.how === "address" &&
       others.some((other) =>
-        one.ids.every((id) => (other.kind === "loopback" ? other.sids : namelessIn(other)).includes(id)),
+        one.ids.every((id) => (other.kind === "loopback" ? other.sids : unresolvedServers(other)).includes(id)),
       )
     );
   },
@@ -151,7 +151,7 @@ export const ofStarts: Follows = {
         // All of one description have one name, too.
         (other.kind === "duplicate-sid" && other.scaled !== undefined) ||
         // Of two that have one address the first port is told.
-        (other.kind === "port-collision" && other.host === one.host && isOther(one, other)),
+        (other.kind === "port-collision" && other.host === one.host && isOtherPortOfSameServers(one, other)),
     ),
   "tiny-ensemble": ofTinyEnsemble,
   "even-ensemble": ofTinyEnsemble,
@@ -167,7 +167,7 @@ export const ofStarts: Follows = {
     ),
   "invalid-config": (one, { errors, of, others }) => {
     // Its exception is told by itself, and not whose it is.
-    if (/^Invalid config, /.test(one.reason) && others.some((other) => isIdIn(other, one))) return true;
+    if (/^Invalid config, /.test(one.reason) && others.some((other) => isMyidProblemInSameLog(other, one))) return true;
     if (/participants/.test(one.reason) && of(new Set<Kind>(["empty-dynamic"])).length > 0) return true;
     // The line itself says where.
     return errors.some(
@@ -180,7 +180,7 @@ export const ofStarts: Follows = {
   "too-long": (_, { others }) => others.some((other) => other.kind === "database" && other.problem === "too-long"),
   // The server says so itself.
   // What is missing in its log makes its data others than those of the leader.
-  digest: (one, { others }) => others.some((other) => other.kind === "database" && isOfOne(one, other)),
+  digest: (one, { others }) => others.some((other) => other.kind === "database" && isSameServer(one, other)),
   "disk-full": (_, { others }) => others.some((other) => other.kind === "disk-failed" && other.full),
   "members-disagree": (one, { others }) =>
     others.some((other) => other.kind === "members-differ" && other.ids.includes(one.stranger)),

@@ -1,6 +1,6 @@
 /** With what it is decided whether a finding only follows from another one. */
 import type { Finding } from "./model/finding.ts";
-import { namedIn } from "./whom.ts";
+import { involvedServers } from "./whom.ts";
 
 export type Kind = Finding["kind"];
 export type Of<K extends Kind> = Finding & { readonly kind: K };
@@ -22,7 +22,7 @@ export type Follows = { readonly [K in Kind]?: (one: Of<K>, about: Others) => bo
 
 /** Whether one of these findings is about one of these servers. */
 export function touches(all: readonly Finding[], sids: readonly number[]): boolean {
-  return all.some((other) => namedIn(other).some((sid) => sids.includes(sid)));
+  return all.some((other) => involvedServers(other).some((sid) => sids.includes(sid)));
 }
 
 /** Lines of a zoo.cfg with which no server starts. */

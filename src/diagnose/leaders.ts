@@ -1,19 +1,19 @@
 /** What is wrong with leaders, whoever follows them. */
 
-import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
 import { hexZxid } from "../zxid.ts";
-import type { Tally } from "./evidence/server-log/failure-counts.ts";
-import { isPiece } from "./evidence/server-log/fragments.ts";
-import type { Term } from "./evidence/server-log/role-tracker.ts";
+import type { FailureCount } from "./evidence/server-log/failure-counts.ts";
+import { isFragment } from "./evidence/server-log/fragments.ts";
+import type { LeaderTerm } from "./evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "./evidence/server-log/server-log.ts";
-import { type Case, found, once } from "./facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "./facts/facts.ts";
 import { lastLogs } from "./facts/leadership.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
-import { refusals } from "./model/findings/leaders.ts";
+import { reconfigRefusals } from "./model/findings/leaders.ts";
 import type { Occurrence } from "./model/occurrence.ts";
-import { isNamed } from "./model/server-id.ts";
-import { isFine } from "./parse/timestamp-precision.ts";
+import { isKnownSid } from "./model/server-id.ts";
+import { hasSubsecondPrecision } from "./parse/timestamp-precision.ts";
 
 /** A JVM that stands still for longer than this loses sessions, in ms. */
 const longPauseMs = 4000;
@@ -22,16 +22,19 @@ const sameMs = 2000;
 /** So often a leader is lost by accident. */
 const fewLosses = 2;
 
-export function leaderFindings(about: Case): Finding[] {
+export function leaderFindings(about: Facts): Finding[] {
   const { tallies, logs } = about;
   const idle = tallies.of("not-designated");
   const otherEpoch = groupBy(tallies.of("other-epoch"), ({ args }) => String(args["from"]));
   return [
     ...twoLeaders(about),
-    ...(idle.length > 0 ? [found("error", sidsOf(idle), idle, { kind: "cannot-commit" } as const)] : []),
+    ...(idle.length > 0 ? [findingFromLogs("error", sidsOf(idle), idle, { kind: "cannot-commit" } as const)] : []),
     ...refusedChanges(about),
     ...otherEpoch.map((group) =>
-      found("error", sidsOf(group), group, { kind: "other-epoch", from: Number(group[0].args["from"]) } as const),
+      findingFromLogs("error", sidsOf(group), group, {
+        kind: "other-epoch",
+        from: Number(group[0].args["from"]),
+      } as const),
     ),
     ...lostLeaders(logs),
     ...diverged(about),
@@ -41,17 +44,17 @@ export function leaderFindings(about: Case): Finding[] {
 }
 
 /** Changes of members that were refused, by the leader's log or by that of who asked. */
-function refusedChanges({ tallies, kills, logs }: Case): Finding[] {
-  const whyOf = ({ args }: Tally) => refusals.find((why) => args[why]) ?? "quorum";
+function refusedChanges({ tallies, kills, logs }: Facts): Finding[] {
+  const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
   return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {
-    const waiting = ascending(sidsOf(lastLogs(logs).filter(({ looking, exit }) => looking && !exit)));
+    const waiting = sortUnique(sidsOf(lastLogs(logs).filter(({ looking, exit }) => looking && !exit)));
     const joins = sidsOf(group).some((sid) => kills.some((one) => one.by === "itself" && one.sid === sid));
     const detail = { kind: "reconfig-refused", why: whyOf(group[0]), ...(joins && { joins, waiting }) } as const;
-    return found(joins ? "error" : "warning", sidsOf(group), group, detail);
+    return findingFromLogs(joins ? "error" : "warning", sidsOf(group), group, detail);
   });
 }
 
-interface Leading extends Term {
+interface Leading extends LeaderTerm {
   readonly log: ServerLog;
 }
 
@@ -59,10 +62,10 @@ interface Leading extends Term {
  * Servers that lead at the same time to the end, each with a quorum. One that was paused or cut off steps down when it
  * notices, and one that was killed has no more lines: neither counts.
  */
-function twoLeaders({ logs }: Case): Finding[] {
+function twoLeaders({ logs }: Facts): Finding[] {
   const leading = logs.flatMap((log): Leading[] => {
     const term = log.service.terms.at(-1);
-    return term && term.to === undefined && !log.exit && isNamed(log.sid) ? [{ ...term, log }] : [];
+    return term && term.to === undefined && !log.exit && isKnownSid(log.sid) ? [{ ...term, log }] : [];
   });
   const rivals = leading.filter((one) =>
     leading.some((other) => other.log.sid !== one.log.sid && meet(one, other) && meet(other, one)),
@@ -70,12 +73,12 @@ function twoLeaders({ logs }: Case): Finding[] {
   if (rivals.length < 2) return [];
   const leaders = sidsOf(rivals.map(({ log }) => log));
   const all = rivals.flatMap(({ sids }) => [...new Set(sids)]);
-  const both = ascending(all.filter((sid, index) => all.indexOf(sid) !== index));
+  const both = sortUnique(all.filter((sid, index) => all.indexOf(sid) !== index));
   return [
-    found(
+    findingFromLogs(
       "error",
       leaders,
-      rivals.map(({ from }) => once(from)),
+      rivals.map(({ from }) => singleOccurrence(from)),
       { kind: "two-leaders", leaders, hosts: [], both },
     ),
   ];
@@ -84,21 +87,26 @@ function twoLeaders({ logs }: Case): Finding[] {
 /** Whether one still wrote when the other had its quorum: within a second that a log does not divide nobody can tell. */
 function meet({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;
-  return at !== null && at !== "" && log.until >= (ms ?? 0) + (isFine(at) ? 0 : 1000);
+  return at !== null && at !== "" && log.until >= (ms ?? 0) + (hasSubsecondPrecision(at) ? 0 : 1000);
 }
 
 /** Followers whose log has warnings alone: that they found a leader again each time it does not tell. */
 function lostLeaders(logs: readonly ServerLog[]): Finding[] {
   const lost = logs.flatMap((log) => {
     const { sid, service } = log;
-    return service.leaderLost ? [{ sid, isChosen: isPiece(log), ...service.leaderLost }] : [];
+    return service.leaderLost ? [{ sid, isChosen: isFragment(log), ...service.leaderLost }] : [];
   });
   const told = lost.filter((one) => one.count > fewLosses || lost.some((other) => isSameLoss(one, other)));
   return groupBy(told, ({ leader }) => String(leader)).map((group) => {
     const times = Math.max(...group.map(({ count }) => count));
     const isTogether = group.some((one) => group.some((other) => isSameLoss(one, other)));
     const together = isTogether ? ({ together: true } as const) : {};
-    return found("warning", sidsOf(group), group, { kind: "leader-lost", leader: group[0].leader, times, ...together });
+    return findingFromLogs("warning", sidsOf(group), group, {
+      kind: "leader-lost",
+      leader: group[0].leader,
+      times,
+      ...together,
+    });
   });
 }
 
@@ -118,24 +126,26 @@ function isSameLoss(one: Loss, other: Loss): boolean {
 }
 
 /** Servers that hold what their leader had them cut off: nobody notices, and clients there see other data. */
-function diverged({ data }: Case): Finding[] {
+function diverged({ data }: Facts): Finding[] {
   return [...data].flatMap(([sid, { remnant }]): Finding[] => {
     if (!remnant) return [];
     const { snapshot, cut } = remnant;
     const detail = { kind: "diverged", snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(cut.zxid) } as const;
-    return [found("error", [sid], [once(snapshot.evidence), once(cut.evidence)], detail)];
+    return [
+      findingFromLogs("error", [sid], [singleOccurrence(snapshot.evidence), singleOccurrence(cut.evidence)], detail),
+    ];
   });
 }
 
-function otherDigests({ tallies }: Case): Finding[] {
+function otherDigests({ tallies }: Facts): Finding[] {
   return groupBy(tallies.of("digest"), ({ sid }) => String(sid)).map((group) =>
-    found("error", sidsOf(group), group, { kind: "digest" }),
+    findingFromLogs("error", sidsOf(group), group, { kind: "digest" }),
   );
 }
 
 function pauses(logs: readonly ServerLog[]): Finding[] {
   return logs.flatMap(({ sid, service: { pause } }): Finding[] => {
     if (!pause || pause.longestMs < longPauseMs) return [];
-    return [found("warning", [sid], [pause], { kind: "paused", longestMs: pause.longestMs })];
+    return [findingFromLogs("warning", [sid], [pause], { kind: "paused", longestMs: pause.longestMs })];
   });
 }

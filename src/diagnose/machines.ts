@@ -1,28 +1,28 @@
 /** What stands beside logs of the machines that servers run on: their firewalls, ports and processes. */
-import { type Firewall, firewallsIn } from "./evidence/hosts/firewalls.ts";
-import { type Load, loadIn } from "./evidence/hosts/host-load.ts";
-import { addressesIn, type HostAddress } from "./evidence/hosts/ip-addr.ts";
-import { type Listing, listingsIn } from "./evidence/hosts/listening-ports.ts";
-import { type Unit, unitsIn } from "./evidence/processes/service-units.ts";
-import { machineProcesses, type Processes } from "./running-processes.ts";
+import { type Firewall, readFirewalls } from "./evidence/hosts/firewalls.ts";
+import { type HostLoad, readHostLoad } from "./evidence/hosts/host-load.ts";
+import { type HostAddress, readHostAddresses } from "./evidence/hosts/ip-addr.ts";
+import { type PortListing, readPortListings } from "./evidence/hosts/listening-ports.ts";
+import { readServiceUnits, type ServiceUnit } from "./evidence/processes/service-units.ts";
+import { type HostProcesses, readHostProcesses } from "./running-processes.ts";
 
-export interface Machines extends Load {
+export interface HostObservations extends HostLoad {
   readonly firewalls: readonly Firewall[];
-  readonly listings: readonly Listing[];
-  readonly processes: readonly Processes[];
+  readonly listings: readonly PortListing[];
+  readonly processes: readonly HostProcesses[];
   readonly addresses: readonly HostAddress[];
-  readonly units: readonly Unit[];
+  readonly units: readonly ServiceUnit[];
 }
 
 /** Undefined where a text shows nothing of them. */
-export function machinesIn(file: string, text: string): Machines | undefined {
+export function readHostObservations(file: string, text: string): HostObservations | undefined {
   const found = {
-    firewalls: firewallsIn(file, text),
-    listings: listingsIn(file, text),
-    processes: machineProcesses(file, text),
-    addresses: addressesIn(file, text),
-    units: unitsIn(file, text),
-    ...(loadIn(file, text) ?? { disks: [], collections: [], pings: [] }),
+    firewalls: readFirewalls(file, text),
+    listings: readPortListings(file, text),
+    processes: readHostProcesses(file, text),
+    addresses: readHostAddresses(file, text),
+    units: readServiceUnits(file, text),
+    ...(readHostLoad(file, text) ?? { disks: [], collections: [], pings: [] }),
   };
   const host = hostOf(file);
   const named = <T extends { readonly host: string }>(all: readonly T[]) =>
@@ -47,7 +47,7 @@ function hostOf(file: string): string {
 }
 
 /** Those of several texts as one. */
-export function allMachines(all: readonly Machines[]): Machines {
+export function mergeHostObservations(all: readonly HostObservations[]): HostObservations {
   return {
     firewalls: all.flatMap(({ firewalls }) => firewalls),
     listings: all.flatMap(({ listings }) => listings),
@@ -61,7 +61,7 @@ export function allMachines(all: readonly Machines[]): Machines {
 }
 
 /** The files that they come from; addresses alone say nothing of a server. */
-export function filesOf({ addresses, ...all }: Machines): Set<string> {
+export function sourceFilesOf({ addresses, ...all }: HostObservations): Set<string> {
   return new Set(
     Object.values(all)
       .flat()
@@ -70,6 +70,6 @@ export function filesOf({ addresses, ...all }: Machines): Set<string> {
 }
 
 /** Whether there is nothing but units that can keep a server up: of the servers these say nothing. */
-export function isOfUnits({ units, ...all }: Machines): boolean {
+export function hasOnlyServiceUnits({ units, ...all }: HostObservations): boolean {
   return Object.values(all).every(({ length }) => length === 0) && units.every(({ returns }) => !returns);
 }

@@ -1,11 +1,14 @@
 import { type ConfigFile, membersOf } from "./evidence/config/zoo-cfg.ts";
-import type { Answer } from "./evidence/status/status-response.ts";
+import type { StatusResponse } from "./evidence/status/status-response.ts";
 
 /**
  * With leaderServes=no a leader answers as if it had none itself: the one server that does, while all others say that they
  * follow, is theirs.
  */
-export function withMuteLeader(answers: readonly Answer[], configs: readonly ConfigFile[]): readonly Answer[] {
+export function withMuteLeader(
+  answers: readonly StatusResponse[],
+  configs: readonly ConfigFile[],
+): readonly StatusResponse[] {
   const config = configs.find(({ settings }) => settings.get("leaderServes")?.value === "no");
   const [mute, ...others] = answers.filter(({ mode }) => mode === "not-serving");
   if (!config || !mute || others.length > 0) return answers;

@@ -1,6 +1,6 @@
 /** Host names that have other addresses on other machines, or in other logs. */
-import type { Case } from "./facts/facts.ts";
-import { serversAt } from "./facts/hosts.ts";
+import type { Facts } from "./facts/facts.ts";
+import { serversOnHost } from "./facts/hosts.ts";
 import type { Evidence } from "./model/finding.ts";
 
 /** "zk3/10.0.0.3:2888" */
@@ -10,10 +10,10 @@ const resolved = /^([^/]+)\/([\d.]+):\d+$/;
  * Another address than the one that these servers call, which a host name has elsewhere: where it listens, on other machines, or
  * for others that call it.
  */
-export function otherAddress(
+export function findAlternativeAddress(
   called: string,
   sids: readonly number[],
-  about: Case,
+  about: Facts,
 ): { readonly name: string; readonly address: string; readonly evidence: Evidence } | undefined {
   const [, name, own] = resolved.exec(called) ?? [];
   if (name === undefined) return undefined;
@@ -29,7 +29,7 @@ export function otherAddress(
   });
   const listed = about.hostEntries.filter(
     ({ host, names }) =>
-      names.includes(name) && host !== "" && !serversAt(host, about).some((sid) => sids.includes(sid)),
+      names.includes(name) && host !== "" && !serversOnHost(host, about).some((sid) => sids.includes(sid)),
   );
   const other = [...logged, ...listed].find(({ address }) => address !== own && !/^(?:127|0)\./.test(address));
   return other && { name, address: other.address, evidence: other.evidence };

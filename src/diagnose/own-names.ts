@@ -1,9 +1,9 @@
 /** Hosts that find their own name at the loopback interface, by their /etc/hosts or by what ping says, as a terminal showed it. */
-import { askedIn } from "./evidence/document/command-target.ts";
+import { commandTarget } from "./evidence/document/command-target.ts";
 import type { Evidence } from "./model/finding.ts";
 import { evidenceAt } from "./model/occurrence.ts";
 
-export interface OwnName {
+export interface LocalHostName {
   readonly name: string;
   readonly address: string;
   /** Whether the text names others that are called like it: zk2 beside zk1. */
@@ -19,11 +19,11 @@ const pinged = /^PING ([\w.-]+) \((\d{1,3}(?:\.\d{1,3}){3})\)/;
  *
  * @param whole the text with what servers logged, who may name the others
  */
-export function ownNamesIn(file: string, text: string, whole = text): OwnName[] {
-  const found = new Map<string, OwnName>();
+export function readLocalHostNames(file: string, text: string, whole = text): LocalHostName[] {
+  const found = new Map<string, LocalHostName>();
   let host = "";
   for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
-    host = askedIn(line)?.host ?? host;
+    host = commandTarget(line)?.host ?? host;
     const [, target = "", answering = ""] = pinged.exec(line) ?? [];
     const [, address = answering, names = target] = entry.exec(line) ?? [];
     if (host === "" || found.has(host) || !names.trim().split(/\s+/).includes(host)) continue;

@@ -1,23 +1,23 @@
 /** The rules by which findings are made. */
 import { groupBy } from "../trace/view/group-by.ts";
-import { answerFindings } from "./answer-findings.ts";
-import { besidesFindings } from "./besides-findings.ts";
+import { statusFindings } from "./answer-findings.ts";
+import { observationFindings } from "./besides-findings.ts";
 import { clientFindings } from "./clients.ts";
 import { compareConfigs } from "./config-compare.ts";
 import { configFindings } from "./config-findings.ts";
-import { valueFindings } from "./config-values.ts";
-import { connectionFindings, silenceFindings } from "./connections.ts";
+import { configValueFindings } from "./config-values.ts";
+import { connectionFindings, silentPeerFindings } from "./connections.ts";
 import { containerFindings } from "./containers.ts";
-import { copyFindings } from "./copies.ts";
-import { endFindings, repeatedElections } from "./elections.ts";
-import { processFindings } from "./ending.ts";
+import { duplicateLogFindings } from "./copies.ts";
+import { repeatedElectionFindings, stalledElectionFindings } from "./elections.ts";
+import { processExitFindings } from "./ending.ts";
 import { withFiles } from "./engine/merge.ts";
 import { withAnswered, withCured, withOver, withPast } from "./engine/recovery.ts";
 import { epochFindings } from "./epoch-findings.ts";
 import { withEmptyLogs } from "./evidence/data-dir/ls-listing.ts";
-import { causesAmong } from "./explain.ts";
-import { type Case, graceMs } from "./facts/facts.ts";
-import { elsewhere, leadershipOf } from "./facts/leadership.ts";
+import { separateCausesFromEffects } from "./explain.ts";
+import { type Facts, graceMs } from "./facts/facts.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "./facts/leadership.ts";
 import { blamesNobody } from "./follows.ts";
 import { leaderFindings } from "./leaders.ts";
 import { lostDataFindings, overwrittenFindings } from "./lost-data.ts";
@@ -26,77 +26,77 @@ import { membershipFindings } from "./membership.ts";
 import { withMislaid } from "./mislaid.ts";
 import type { Finding } from "./model/finding.ts";
 import { withUncalled } from "./moved.ts";
-import { placeFindings } from "./places.ts";
+import { listenerAndAuthFindings } from "./places.ts";
 import { podNameFindings } from "./pod-names.ts";
 import { withHolders } from "./port-findings.ts";
 import { withCutOff } from "./rules/clients/client-cut-off.ts";
-import { scaledFindings } from "./rules/containers/scaled-down.ts";
+import { scaledDownFindings } from "./rules/containers/scaled-down.ts";
 import { sidecarFindings } from "./rules/containers/sidecar.ts";
-import { nodeCountFindings } from "./rules/data/znodes-differ.ts";
-import { mishapFindings } from "./rules/general/mishap.ts";
+import { znodeCountFindings } from "./rules/data/znodes-differ.ts";
+import { recoverableErrorFindings } from "./rules/general/mishap.ts";
 import { timeFindings } from "./rules/general/other-times.ts";
-import { errorsWhileServing, unknownErrors } from "./rules/general/unknown-error.ts";
-import { exchangedFindings } from "./rules/identity/addresses-exchanged.ts";
+import { errorsWhileServing, unknownErrorFindings } from "./rules/general/unknown-error.ts";
+import { swappedAddressFindings } from "./rules/identity/addresses-exchanged.ts";
 import { unreadIdFindings } from "./rules/identity/id-not-read.ts";
 import { movedIdFindings } from "./rules/identity/ids-moved.ts";
 import { oldListFindings } from "./rules/membership/old-list.ts";
 import { withOpenHosts } from "./rules/network/firewalled.ts";
 import { killFindings } from "./rules/process/killed.ts";
-import { downFindings } from "./rules/process/server-down.ts";
+import { serverDownFindings } from "./rules/process/server-down.ts";
 import { supervisedFindings } from "./rules/process/supervised.ts";
 import { lineEndFindings } from "./rules/settings/line-ends.ts";
-import { aloneFindings } from "./rules/startup/stand-alone.ts";
-import { unfinishedFindings } from "./rules/startup/start-unfinished.ts";
+import { standaloneFindings } from "./rules/startup/stand-alone.ts";
+import { unfinishedStartFindings } from "./rules/startup/start-unfinished.ts";
 import { refusedCommandFindings } from "./rules/status/command-blocked.ts";
 import { probeFindings } from "./rules/status/probed.ts";
 import { noDatabaseFindings } from "./rules/storage/no-database.ts";
 import { standstillFindings } from "./rules/storage/standstill.ts";
-import { runningFindings } from "./running.ts";
+import { runtimeFindings } from "./running.ts";
 import { withSecondList } from "./second-list.ts";
-import { startFindings, toldOfStart } from "./starting.ts";
-import { serviceFindings } from "./synchronising.ts";
-import { thrownFindings } from "./thrown-findings.ts";
-import { awayIn } from "./whom.ts";
+import { startupFindings, streamsWithStartupFinding } from "./starting.ts";
+import { synchronizationFindings } from "./synchronising.ts";
+import { stackTraceFindings } from "./thrown-findings.ts";
+import { absentServers } from "./whom.ts";
 
-type Rule = (about: Case) => Finding[];
+type Rule = (about: Facts) => Finding[];
 
 /** What can keep servers from their work. A new finding that depends on no other is a line here, or below. */
 const causes: readonly Rule[] = [
   lostDataFindings,
   overwrittenFindings,
-  startFindings,
+  startupFindings,
   movedIdFindings,
-  exchangedFindings,
+  swappedAddressFindings,
   unreadIdFindings,
-  (about) => processFindings(about, toldOfStart(about)),
+  (about) => processExitFindings(about, streamsWithStartupFinding(about)),
   killFindings,
-  besidesFindings,
-  runningFindings,
-  aloneFindings,
+  observationFindings,
+  runtimeFindings,
+  standaloneFindings,
   epochFindings,
   noDatabaseFindings,
-  placeFindings,
+  listenerAndAuthFindings,
   leaderFindings,
   membershipFindings,
   oldListFindings,
-  mishapFindings,
+  recoverableErrorFindings,
   standstillFindings,
 ];
 
 /** What else is worth knowing. */
 const remarks: readonly Rule[] = [
   ...[
-    repeatedElections,
+    repeatedElectionFindings,
     clientFindings,
-    answerFindings,
+    statusFindings,
     refusedCommandFindings,
-    nodeCountFindings,
+    znodeCountFindings,
     machineFindings,
     supervisedFindings,
   ],
   // With a line that it misreads a server does not start: that goes first.
-  ...[valueFindings, configFindings, lineEndFindings, containerFindings, podNameFindings, sidecarFindings],
-  ...[compareConfigs, copyFindings, timeFindings],
+  ...[configValueFindings, configFindings, lineEndFindings, containerFindings, podNameFindings, sidecarFindings],
+  ...[compareConfigs, duplicateLogFindings, timeFindings],
 ];
 
 /** Kinds that are told since nothing is there that says otherwise. */
@@ -141,10 +141,10 @@ function united(findings: readonly Finding[]): Finding[] {
 }
 
 /** All findings, in no order that matters; what only follows from another one is `explained`. */
-export function findingsOf(about: Case): ReturnType<typeof causesAmong> {
-  const end = endFindings(about);
+export function runRules(about: Facts): ReturnType<typeof separateCausesFromEffects> {
+  const end = stalledElectionFindings(about);
   const missing = new Set(end.flatMap((one) => (one.kind === "no-quorum" ? one.missing.map(({ sid }) => sid) : [])));
-  const silent = silenceFindings(about);
+  const silent = silentPeerFindings(about);
   const found = [
     ...withPast(
       causes.flatMap((rule) => rule(about)),
@@ -152,35 +152,38 @@ export function findingsOf(about: Case): ReturnType<typeof causesAmong> {
     ),
     ...connectionFindings(about, missing),
     ...silent,
-    ...serviceFindings(about, silent),
+    ...synchronizationFindings(about, silent),
   ];
-  found.push(...scaledFindings(about, found));
-  const away = new Set([...missing, ...found.flatMap(awayIn)]);
+  found.push(...scaledDownFindings(about, found));
+  const away = new Set([...missing, ...found.flatMap(absentServers)]);
   const every = [
     ...found,
     ...end,
-    ...unfinishedFindings(about, away),
-    ...downFindings(about, away),
+    ...unfinishedStartFindings(about, away),
+    ...serverDownFindings(about, away),
     ...remarks.flatMap((rule) => rule(about)),
   ];
   // A log says more of the same.
   const isUntold = every.every(
     ({ kind, severity }) => severity === "note" || kind === "killed" || blamesNobody.has(kind),
   );
-  const once = united([...withFiles(every), ...(isUntold && !leadershipOf(about).isSeen ? thrownFindings(about) : [])]);
+  const once = united([
+    ...withFiles(every),
+    ...(isUntold && !determineLeadership(about).isSeen ? stackTraceFindings(about) : []),
+  ]);
   const sure = about.isExcerpt ? once.filter((one) => !restsOnAbsence(one)) : once;
   const data = withEmptyLogs(sure, about);
   const all = withCured(withUncalled(withHolders(withOpenHosts(data, about), about)), about);
-  const { causes: left, explained } = causesAmong(all, leadershipOf(about).leader);
+  const { causes: left, explained } = separateCausesFromEffects(all, determineLeadership(about).leader);
   const own = withSecondList(withMislaid(left, explained, about), explained, about);
   const isWell = all.every(({ severity }) => severity === "note");
-  const isCalm = !about.isExcerpt && isWell && !leadershipOf(about).isSeen;
+  const isCalm = !about.isExcerpt && isWell && !determineLeadership(about).isSeen;
   // Beside a fault they would only distract.
   const probes = own.every(({ severity }) => severity === "note") ? probeFindings(about) : [];
   return {
     causes: [
       ...withCutOff(withAnswered(withOver(standing(own, about), about), about), about),
-      ...(isCalm ? unknownErrors(about) : []),
+      ...(isCalm ? unknownErrorFindings(about) : []),
       ...(isWell ? errorsWhileServing(about) : []),
       ...probes,
     ],
@@ -189,15 +192,15 @@ export function findingsOf(about: Case): ReturnType<typeof causesAmong> {
 }
 
 /** What is left of the ensemble is the same in every finding: all that are away count, whoever tells of them. */
-function standing(findings: readonly Finding[], about: Case): Finding[] {
-  const { leader, isSeen, following } = leadershipOf(about);
+function standing(findings: readonly Finding[], about: Facts): Finding[] {
+  const { leader, isSeen, following } = determineLeadership(about);
   const serves = (sid: number) => isSeen && (sid === leader || following.includes(sid));
   const stateWithout = (without: readonly number[]) => {
-    const others = elsewhere(without, about);
+    const others = serversPossiblyServingElsewhere(without, about);
     const led = isSeen && leader !== null && others.includes(leader) ? leader : null;
     return { ...about.members.standing(without), elsewhere: others, leader: led };
   };
-  const away = new Set(findings.flatMap(awayIn));
+  const away = new Set(findings.flatMap(absentServers));
   const without = about.members.participants.filter((sid) => away.has(sid));
   const all = stateWithout(without);
   // Who cannot be reached for elections may follow all the same.

@@ -1,15 +1,15 @@
 /** Names of pods: Kubernetes makes them only where a StatefulSet, its Service and the server lines fit each other. */
-import type { PodSet, Service } from "../deployment/kubernetes-workloads.ts";
-import { ascending } from "../trace/cluster/sids.ts";
+import type { Service, StatefulSet } from "../deployment/kubernetes-workloads.ts";
+import { sortUnique } from "../trace/cluster/sids.ts";
 import type { ConfigFile, ConfigServer } from "./evidence/config/zoo-cfg.ts";
-import type { GivenObjects } from "./evidence/kubernetes/manifests.ts";
-import { type Case, configured } from "./facts/facts.ts";
+import type { ManifestFile } from "./evidence/kubernetes/manifests.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
 import { evidenceAt } from "./model/occurrence.ts";
 
 type Unnamed = Extract<Finding, { kind: "pods-unnamed" }>;
 
-export function podNameFindings({ objects, configs }: Case): Finding[] {
+export function podNameFindings({ objects, configs }: Facts): Finding[] {
   const servers = configs.flatMap((config) => [...config.servers.values()]);
   const services = objects.flatMap((of) => of.services.map((service) => ({ service, of })));
   return objects.flatMap((of) =>
@@ -44,14 +44,18 @@ export function podNameFindings({ objects, configs }: Case): Finding[] {
 const mostPods = 100;
 
 /** Pods whose script gives them ids that no server line has. */
-function idFindings({ name, pods, numbered }: PodSet, servers: readonly ConfigServer[], of: GivenObjects): Finding[] {
+function idFindings(
+  { name, pods, numbered }: StatefulSet,
+  servers: readonly ConfigServer[],
+  of: ManifestFile,
+): Finding[] {
   const own = servers.flatMap((server) => {
     const [, set, number] = /^(.+)-(\d{1,4})$/.exec(server.endpoints[0]?.host.split(".")[0] ?? "") ?? [];
     return set === name ? [{ server, from: server.id - Number(number) }] : [];
   });
   const [wanted, ...others] = new Set(own.map(({ from }) => from));
   if (!numbered || wanted === undefined || others.length > 0) return [];
-  const listed = ascending(new Set(own.map(({ server }) => server.id)));
+  const listed = sortUnique(new Set(own.map(({ server }) => server.id)));
   const all = Array.from({ length: Math.min(pods.count, mostPods) }, (_, at) => at + numbered.from);
   const ids = all.filter((id) => !listed.includes(id));
   const [id] = ids;
@@ -68,46 +72,46 @@ function idFindings({ name, pods, numbered }: PodSet, servers: readonly ConfigSe
     listed,
     pods: { set: name, count: pods.count, from, wanted },
   } as const;
-  return [configured("error", ids, lines, detail)];
+  return [findingFromFiles("error", ids, lines, detail)];
 }
 
 /** @param servers those that have such names */
 function unnamed(
-  { name, service }: PodSet,
+  { name, service }: StatefulSet,
   servers: readonly ConfigServer[],
   lines: readonly Evidence[],
   detail: Pick<Unnamed, "why" | "wanted" | "has">,
 ): Finding {
-  const ids = ascending(new Set(servers.map(({ id }) => id)));
+  const ids = sortUnique(new Set(servers.map(({ id }) => id)));
   const hosts = [...new Set(servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
-  return configured("error", [], lines, { kind: "pods-unnamed", set: name, service, ids, hosts, ...detail });
+  return findingFromFiles("error", [], lines, { kind: "pods-unnamed", set: name, service, ids, hosts, ...detail });
 }
 
-function lineAt({ file, lines }: GivenObjects, line: number): Evidence {
+function lineAt({ file, lines }: ManifestFile, line: number): Evidence {
   return evidenceAt(file, line - 1, lines[line - 1]);
 }
 
 /** The line of one of several labels that follow each other. */
-function labelIn(of: GivenObjects, key: string, from: number): Evidence {
+function labelIn(of: ManifestFile, key: string, from: number): Evidence {
   const isLabel = (line: string) => line.replace(/["']/g, "").trim().startsWith(`${key}:`);
   const at = of.lines.slice(from - 1).findIndex(isLabel);
   return lineAt(of, from + Math.max(at, 0));
 }
 
 /** Files with a set whose Service is given, too, so that it can be judged; those are left out that have more of a configuration. */
-export function judgedFiles(objects: readonly GivenObjects[], configs: readonly ConfigFile[]): Set<string> {
+export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);
   const judged = objects.filter(({ sets }) => sets.some((set) => services.some((one) => isOf(one, set))));
   const files = judged.map(({ file }) => file);
   return new Set(files.filter((file) => !configs.some(({ top }) => top.file === file)));
 }
 
-function isOf({ name, namespace }: Service, set: PodSet): boolean {
+function isOf({ name, namespace }: Service, set: StatefulSet): boolean {
   return name === set.service && (namespace ?? set.namespace) === (set.namespace ?? namespace);
 }
 
 /** Of "zk-0.zk-hs.infra.svc" zk-hs, where the set is called zk. */
-function serviceIn({ endpoints }: ConfigServer, { name }: PodSet): string | undefined {
+function serviceIn({ endpoints }: ConfigServer, { name }: StatefulSet): string | undefined {
   const [pod = "", service] = endpoints[0]?.host.split(".") ?? [];
   return pod.replace(/-\d+$/, "") === name && /-\d+$/.test(pod) ? service : undefined;
 }

@@ -1,23 +1,34 @@
 /** Ports of machines: at which nobody listens, or only the machine itself can connect, and who has them. */
-import { ascending } from "../trace/cluster/sids.ts";
-import type { Listing } from "./evidence/hosts/listening-ports.ts";
-import { type Case, configured } from "./facts/facts.ts";
-import { clientPorts, electionPorts, hostsOf, isOneHost, peerPorts, serversAt, serves } from "./facts/hosts.ts";
+import { sortUnique } from "../trace/cluster/sids.ts";
+import type { PortListing } from "./evidence/hosts/listening-ports.ts";
+import { type Facts, findingFromFiles } from "./facts/facts.ts";
+import {
+  clientPorts,
+  electionPorts,
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "./facts/hosts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
-import { isElsewhere } from "./rules/startup/cannot-bind.ts";
+import { isRemoteHost } from "./rules/startup/cannot-bind.ts";
 
 /** Whether an address is that of the host itself alone. */
 const loopback = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;
 
-export function listeningFindings(about: Case): Finding[] {
+export function listeningFindings(about: Facts): Finding[] {
   const { listings } = about.machines;
   const isSeveral = about.members.sids.length > 1 || new Set(listings.map(({ host }) => host)).size > 1;
   const told = listings.flatMap((listing): Finding[] => {
     const { host, listeners, shows, evidence } = listing;
-    const sids = serversAt(host, about);
-    const hosts = hostsOf([{ host, sids }]);
+    const sids = serversOnHost(host, about);
+    const hosts = unidentifiedHosts([{ host, sids }]);
     // What else runs in that place is no server of ours.
-    if (serves(host, sids, about) || (sids.length === 0 && about.configs.some(({ servers }) => servers.size > 0)))
+    if (
+      isHostServing(host, sids, about) ||
+      (sids.length === 0 && about.configs.some(({ servers }) => servers.size > 0))
+    )
       return [];
     const elections = electionPorts(sids, about);
     const own = listeners.filter(({ port }) => elections.includes(port));
@@ -25,7 +36,7 @@ export function listeningFindings(about: Case): Finding[] {
     if (local.length > 0 && local.length === own.length && !isOneHost(about) && !hasOthers(listing, elections)) {
       const addresses = local.map(({ address, port }) => `${address}:${port}`);
       return [
-        configured(
+        findingFromFiles(
           "error",
           sids,
           local.map((one) => one.evidence),
@@ -37,7 +48,7 @@ export function listeningFindings(about: Case): Finding[] {
     if (reached.length > 0) {
       const addresses = own.map(({ address, port }) => `${address}:${port}`);
       const lines = own.map((one) => one.evidence);
-      return [configured("error", sids, lines, { kind: "loopback", addresses, reached })];
+      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached })];
     }
     const clients = clientPorts(sids, about);
     const isUp = listeners.some(({ port }) => clients.includes(port));
@@ -46,7 +57,7 @@ export function listeningFindings(about: Case): Finding[] {
     );
     if (own.length > 0 || away.length === 0 || (isUp && !isSeveral)) return [];
     const lines = isUp ? rowsAt(listing, clients) : [evidence];
-    return [configured("error", sids, lines, { kind: "not-listening", hosts, ports: away, isUp })];
+    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: away, isUp })];
   });
   return told;
 }
@@ -55,10 +66,10 @@ const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
 
 /** Where others come to a host, if that is not where it listens for them. */
 function reachedElsewhere(
-  { host }: Listing,
-  own: Listing["listeners"],
+  { host }: PortListing,
+  own: PortListing["listeners"],
   sids: readonly number[],
-  { machines, logs }: Case,
+  { machines, logs }: Facts,
 ): string[] {
   const places = own.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
   if (places.some((place) => anyAddress.test(place))) return [];
@@ -77,21 +88,21 @@ function reachedElsewhere(
 }
 
 /** Whether more servers listen for elections on a host, as when it has a whole ensemble: 3889, 3890, 13888. */
-function hasOthers({ listeners }: Listing, [first = 0]: readonly number[]): boolean {
+function hasOthers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
   return listeners.some(({ port, address }) => isNear(port) && loopback.test(address));
 }
 
-function rowsAt({ listeners }: Listing, ports: readonly number[]): Evidence[] {
+function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[] {
   return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
 }
 
 /** The one host of several at which a quorum port is open: only a leader listens there. */
-export function listeningLeader(about: Case): string | null {
+export function findLeaderByOpenPort(about: Facts): string | null {
   const { listings } = about.machines;
   const open = listings.filter(({ host, listeners }) => {
-    const elections = electionPorts(serversAt(host, about), about);
-    const ports = peerPorts(serversAt(host, about), about).filter((port) => !elections.includes(port));
+    const elections = electionPorts(serversOnHost(host, about), about);
+    const ports = peerPorts(serversOnHost(host, about), about).filter((port) => !elections.includes(port));
     return listeners.some(({ port }) => ports.includes(port));
   });
   const [first, ...more] = new Set(open.map(({ host }) => host));
@@ -99,21 +110,26 @@ export function listeningLeader(about: Case): string | null {
 }
 
 /** Containers with closed ports, where servers cannot connect to others on other machines. */
-export function unpublishedFindings(about: Case): Finding[] {
+export function unpublishedFindings(about: Facts): Finding[] {
   const closed = about.machines.processes.flatMap((one) => {
-    const ports = peerPorts(serversAt(one.host, about), about).filter((port) => one.closed?.includes(port));
-    return ports.length === 0 ? [] : [{ ...one, ports, sids: serversAt(one.host, about) }];
+    const ports = peerPorts(serversOnHost(one.host, about), about).filter((port) => one.closed?.includes(port));
+    return ports.length === 0 ? [] : [{ ...one, ports, sids: serversOnHost(one.host, about) }];
   });
   const failed = about.logs.flatMap(({ unreachable }) =>
-    [...unreachable].filter(([, { address }]) => isElsewhere(address.replace(/^.*\/|:\d+$/g, ""))),
+    [...unreachable].filter(([, { address }]) => isRemoteHost(address.replace(/^.*\/|:\d+$/g, ""))),
   );
   const [first] = closed;
   if (!first || failed.length === 0) return [];
-  const sids = ascending(new Set(closed.flatMap((one) => one.sids)));
-  const peers = ascending(new Set(failed.map(([peer]) => peer)));
+  const sids = sortUnique(new Set(closed.flatMap((one) => one.sids)));
+  const peers = sortUnique(new Set(failed.map(([peer]) => peer)));
   const evidence = [...closed.map((one) => one.evidence), ...failed.map(([, { seen }]) => seen.first)];
   return [
-    configured("error", sids, evidence, { kind: "unpublished", hosts: hostsOf(closed), ports: first.ports, peers }),
+    findingFromFiles("error", sids, evidence, {
+      kind: "unpublished",
+      hosts: unidentifiedHosts(closed),
+      ports: first.ports,
+      peers,
+    }),
   ];
 }
 
@@ -121,7 +137,7 @@ export function unpublishedFindings(about: Case): Finding[] {
 const usual = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /** The same findings, with the process that has a port which a server wants. */
-export function withHolders(findings: readonly Finding[], { machines }: Case): Finding[] {
+export function withHolders(findings: readonly Finding[], { machines }: Facts): Finding[] {
   const listeners = machines.listings.flatMap((listing) => listing.listeners);
   return findings.map((one) => {
     if (one.kind !== "cannot-bind" || one.why !== "in-use") return one;

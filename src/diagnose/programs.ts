@@ -1,6 +1,6 @@
 /** Which program has a process id, as `ps` and `jps` show it: a number that is left in a file may be another program's by now. */
 
-export interface Program {
+export interface ListedProcess {
   readonly pid: string;
   /** "tuned", "QuorumPeerMain" */
   readonly name: string;
@@ -11,9 +11,9 @@ const row = /^\s*(?:[a-z_][\w+-]*\s+)?(\d{1,7})\s(?:.*\s)?\d+:\d\d(?::\d\d)?(?:\
 const ofJava = /^\s*(\d{1,7}) ([A-Z]\w+)\s*$/;
 const interpreters = /^(?:python[\d.]*|perl|ruby|node|bash|sh|java)$/;
 
-export function programsIn(text: string): Program[] {
+export function readProcessList(text: string): ListedProcess[] {
   if (!/\bj?ps\b/.test(text)) return [];
-  return text.split(/\r\n|\r|\n/).flatMap((line): Program[] => {
+  return text.split(/\r\n|\r|\n/).flatMap((line): ListedProcess[] => {
     const [, pid, command] = ofJava.exec(line) ?? row.exec(line) ?? [];
     return pid === undefined || command === undefined ? [] : [{ pid, name: nameOf(command) }];
   });

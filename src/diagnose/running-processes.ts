@@ -1,9 +1,9 @@
 /** Whether a server's process runs on a machine, as `jps` and `ps` show it. */
-import { askedIn } from "./evidence/document/command-target.ts";
+import { commandTarget } from "./evidence/document/command-target.ts";
 import type { Evidence } from "./model/finding.ts";
 import { evidenceAt } from "./model/occurrence.ts";
 
-export interface Processes {
+export interface HostProcesses {
   /** "" where nothing says. */
   readonly host: string;
   readonly isRunning: boolean;
@@ -27,13 +27,13 @@ const containers: readonly RegExp[] = [
 ];
 
 /** The name of a server's container that runs, where a row shows one. */
-export function containerIn(line: string): string | undefined {
+export function parseRunningContainer(line: string): string | undefined {
   return containers.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
 }
 
-function containersIn(file: string, text: string): Processes[] {
+function containersIn(file: string, text: string): HostProcesses[] {
   return text.split(/\r\n|\r|\n/).flatMap((line, at) => {
-    const host = containerIn(line);
+    const host = parseRunningContainer(line);
     if (host === undefined) return [];
     const closed = Array.from(line.matchAll(/(?<=\s)(\d+)\/tcp/g), ([, port]) => Number(port));
     return [{ host, isRunning: true, closed, evidence: evidenceAt(file, at, line) }];
@@ -49,10 +49,10 @@ function nameIn(line: string): string | undefined {
 }
 
 /** The last state of each host, and containers that run. */
-export function machineProcesses(file: string, text: string): Processes[] {
+export function readHostProcesses(file: string, text: string): HostProcesses[] {
   const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(text) ? containersIn(file, text) : [];
   if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(text)) return running;
-  const found = new Map<string, Processes>();
+  const found = new Map<string, HostProcesses>();
   let host = "";
   let rows: { readonly name: string; readonly evidence: Evidence }[] = [];
   const end = () => {
@@ -70,7 +70,7 @@ export function machineProcesses(file: string, text: string): Processes[] {
       rows.push({ name, evidence: evidenceAt(file, at, line) });
       continue;
     }
-    const asked = askedIn(line);
+    const asked = commandTarget(line);
     if (asked || asks.test(line)) end();
     if (asked) host = asked.host;
   }

@@ -3,12 +3,18 @@ import { groupBy } from "../trace/view/group-by.ts";
 import { epochOf } from "../zxid.ts";
 import type { ConfigFile } from "./evidence/config/zoo-cfg.ts";
 import type { HostAddress } from "./evidence/hosts/ip-addr.ts";
-import type { Answer, Mode } from "./evidence/status/status-response.ts";
+import type { StatusMode, StatusResponse } from "./evidence/status/status-response.ts";
 
 /** No ensemble is asked so often; a broken text may have any number. */
 const mostAnswers = 1000;
 
-const roles: ReadonlySet<Mode> = new Set<Mode>(["leader", "follower", "observer", "standalone", "read-only"]);
+const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
+  "leader",
+  "follower",
+  "observer",
+  "standalone",
+  "read-only",
+]);
 
 /** `ip-10-0-0-3`, as clouds call machines. */
 const cloudName = /^ip-(\d+)-(\d+)-(\d+)-(\d+)(?:\.|$)/;
@@ -23,7 +29,7 @@ function plain(host: string): string {
 /** Ways to name a host: two names of one way are two servers. `here`: none, as a command asks at its own machine. */
 const ways = ["name", "address", "container", "here"] as const;
 
-function wayOf({ host }: Answer): (typeof ways)[number] {
+function wayOf({ host }: StatusResponse): (typeof ways)[number] {
   const name = plain(host);
   if (name === "") return "here";
   if (/^\d+(?:\.\d+){3}(?::\d+)?$/.test(name) || name.split(":").length > 2) return "address";
@@ -31,10 +37,10 @@ function wayOf({ host }: Answer): (typeof ways)[number] {
 }
 
 /** What one server said of itself, each time alike. */
-type Server = [Answer, ...Answer[]];
+type Server = [StatusResponse, ...StatusResponse[]];
 
 /** By their names of one way; who has none may be any, unless another port tells it. */
-function serversOf(answers: readonly Answer[]): Server[] {
+function serversOf(answers: readonly StatusResponse[]): Server[] {
   return groupBy(answers, ({ host, mode, port, evidence }) =>
     host === "" ? `${mode} ${port ?? evidence.line}` : `${plain(host)} ${mode}`,
   );
@@ -42,19 +48,20 @@ function serversOf(answers: readonly Answer[]): Server[] {
 
 /** The answers, each server under one name. */
 export function withOneName(
-  answers: readonly Answer[],
+  answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
   addresses: readonly HostAddress[],
-): readonly Answer[] {
+): readonly StatusResponse[] {
   const telling = answers.filter(({ mode }) => roles.has(mode));
   if (telling.length > mostAnswers) return answers;
   const [own = [], ...others] = ways
     .map((way) => serversOf(telling.filter((one) => wayOf(one) === way)))
     .filter(({ length }) => length > 0);
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
-  const listed = ({ host }: Answer) => lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
+  const listed = ({ host }: StatusResponse) =>
+    lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
   /** Whether two hosts are one; undefined where nothing says it. */
-  const isSame = (one: Answer, other: Answer): boolean | undefined => {
+  const isSame = (one: StatusResponse, other: StatusResponse): boolean | undefined => {
     const [id, otherId] = [listed(one), listed(other)];
     if (id !== undefined && otherId !== undefined) return id === otherId;
     const known = addresses.filter(({ name }) => plain(name) === plain(one.host));
@@ -63,7 +70,7 @@ export function withOneName(
       : known.some(({ address }) => address === plain(other.host));
   };
   /** Answers that are told with another one. */
-  const told = new Map<Answer, Answer>();
+  const told = new Map<StatusResponse, StatusResponse>();
   for (const [first, ...again] of own) if (first.host !== "") for (const one of again) told.set(one, first);
   for (const way of others) {
     const isWhole = modesOf(way) === modesOf(own);
@@ -88,7 +95,7 @@ export function withOneName(
 }
 
 /** What one of them does not say, the other may. */
-function joined(answer: Answer, other: Answer, sid: number | undefined): Answer {
+function joined(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
   const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
   // How a text ends counts: what stood there before may be over.
   const { evidence, since } = isLater ? other : answer;
@@ -112,6 +119,6 @@ function modesOf(servers: readonly Server[]): string {
 }
 
 /** Two leaders of two epochs are two, or one before and after an election. */
-function isOfOneTime({ zxid }: Answer, other: Answer): boolean {
+function isOfOneTime({ zxid }: StatusResponse, other: StatusResponse): boolean {
   return zxid === null || other.zxid === null || epochOf(BigInt(zxid)) === epochOf(BigInt(other.zxid));
 }

@@ -1,19 +1,19 @@
 /** Two leaders at once, with the configuration that makes two ensembles of one. */
 
-import { isSecondList } from "./analysis/relations.ts";
-import type { Case } from "./facts/facts.ts";
+import { hasSecondMemberList } from "./analysis/relations.ts";
+import type { Facts } from "./facts/facts.ts";
 import type { Finding } from "./model/finding.ts";
 
 /** @param explained what follows from other findings, configurations that differ among them */
 export function withSecondList(
   findings: readonly Finding[],
   explained: readonly Finding[],
-  { configs }: Case,
+  { configs }: Facts,
 ): Finding[] {
   return findings.map((one) => {
     if (one.kind !== "two-leaders") return one;
     const odd = explained.flatMap((other) =>
-      other.kind === "members-differ" && isSecondList(other, one) ? [other] : [],
+      other.kind === "members-differ" && hasSecondMemberList(other, one) ? [other] : [],
     );
     if (odd.length === 0) return one;
     const files = [...new Set(odd.flatMap((other) => other.files))];

@@ -1,8 +1,8 @@
 /** What a text that was pasted together shows, line by line: of which file, and on which machine. */
-import { isBesideName, titleIn } from "../logs/repair/server-headings.ts";
-import { askedIn } from "./evidence/document/command-target.ts";
+import { isHeadingDecoration, parseServerHeading } from "../logs/repair/server-headings.ts";
+import { commandTarget } from "./evidence/document/command-target.ts";
 
-export interface Shown {
+export interface LineContext {
   /** The machine, "" where nothing says. */
   readonly host: string;
   /** Whether that is the name of a pod. */
@@ -28,7 +28,7 @@ const file =
   /(?<![\w./\\-])(?:[\w.~$@{}:\\/-]*[\\/])?(?:myid|[\w-]+(?:\.[\w-]+)*\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?))(?![\w/\\-]|\.\w)/gi;
 
 /** A fence, as issue trackers have it: what comes behind the second is of no file. */
-export const fence = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
+export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
 
 /** At a prompt something else than a file is shown. */
 const command = /(?:[^\s#][#$%]|^\s*[$%]) \S/;
@@ -36,11 +36,11 @@ const command = /(?:[^\s#][#$%]|^\s*[$%]) \S/;
 const setting = /[\w\]] ?= ?\S/;
 
 /** Of each line what it is a part of; lines of one file have the same `from`. */
-export function shownIn(lines: readonly string[]): Shown[] {
-  let shown: Shown = { host: "", isPod: false, path: "", from: 0 };
+export function buildLineContexts(lines: readonly string[]): LineContext[] {
+  let shown: LineContext = { host: "", isPod: false, path: "", from: 0 };
   let isFenced = false;
   return lines.map((line, from) => {
-    if (fence.test(line)) {
+    if (codeFencePattern.test(line)) {
       if (isFenced) shown = { ...shown, path: "", from };
       isFenced = !isFenced;
     } else if (line.length <= longest && !setting.test(line)) {
@@ -65,14 +65,14 @@ function pathIn(line: string): string | undefined {
   const [name, ...others] = line.match(file) ?? [];
   if (name === undefined || others.length > 0) return undefined;
   const rest = line.replace(name, " ").replace(/==+/g, " ");
-  return isBesideName(rest) || titleIn(rest) !== undefined ? name : undefined;
+  return isHeadingDecoration(rest) || parseServerHeading(rest) !== undefined ? name : undefined;
 }
 
 /** The machine that a line names; a number alone is what a myid file has. */
-function hostIn(line: string): Pick<Shown, "host" | "isPod"> | undefined {
+function hostIn(line: string): Pick<LineContext, "host" | "isPod"> | undefined {
   if (/^\W*\d*\W*$/.test(line)) return undefined;
-  const asked = askedIn(line);
+  const asked = commandTarget(line);
   if (asked) return asked;
-  const [, pod, host] = /^(pod\/)?(.+)$/.exec(titleIn(line) ?? "") ?? [];
+  const [, pod, host] = /^(pod\/)?(.+)$/.exec(parseServerHeading(line) ?? "") ?? [];
   return host === undefined ? undefined : { host, isPod: pod !== undefined };
 }

@@ -1,29 +1,29 @@
 /** Servers that do not start, or start as somebody else. */
 
 import type { Setup } from "../deployment/images.ts";
-import { countFromZero, sidOfName } from "../logs/identity/id-from-name.ts";
-import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { areNamesZeroBased, sidFromName } from "../logs/identity/id-from-name.ts";
+import { sidsOf, sortUnique } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { asJava } from "./as-java.ts";
+import { decodeAsLatin1 } from "./as-java.ts";
 import { databaseFinding } from "./database-finding.ts";
 import { diskFinding } from "./disk.ts";
-import { bindCause, looseReason } from "./ending.ts";
-import { setupAmong } from "./evidence/config/container-setup.ts";
-import { lacksMyid, type MyidFile } from "./evidence/config/myid.ts";
+import { classifyBindError, findDetachedDiskError } from "./ending.ts";
+import { findCommonSetup } from "./evidence/config/container-setup.ts";
+import { type MyidFile, showsMissingMyid } from "./evidence/config/myid.ts";
 import { isDynamic } from "./evidence/config/zoo-cfg.ts";
-import type { Tally } from "./evidence/server-log/failure-counts.ts";
-import type { Lives } from "./evidence/server-log/process-tracker.ts";
+import type { FailureCount } from "./evidence/server-log/failure-counts.ts";
+import type { ProcessTracker } from "./evidence/server-log/process-tracker.ts";
 import type { ServerLog } from "./evidence/server-log/server-log.ts";
-import { type Case, configured, found, graceMs, once } from "./facts/facts.ts";
+import { type Facts, findingFromFiles, findingFromLogs, graceMs, singleOccurrence } from "./facts/facts.ts";
 import type { Finding } from "./model/finding.ts";
 import { evidenceAt } from "./model/occurrence.ts";
-import { diskProblem, isUnreadable } from "./parse/java-errors.ts";
-import { remedyIn, withHostBound } from "./rules/startup/cannot-bind.ts";
+import { classifyDiskError, isUnreadableDataError } from "./parse/java-errors.ts";
+import { findBindRemedy, withHostBound } from "./rules/startup/cannot-bind.ts";
 
 /** Two logs of one server may overlap by this much where one is the continuation of the other, in ms. */
 const overlapMs = 1000;
 
-export function startFindings(about: Case): Finding[] {
+export function startupFindings(about: Facts): Finding[] {
   const duplicates = duplicateFindings(about);
   return [
     ...duplicates,
@@ -35,7 +35,7 @@ export function startFindings(about: Case): Finding[] {
 }
 
 /** Pairs of logs of which each says that it is of the same server, at the same time. */
-export function doubles(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
+export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
   const spans = logs.map((log, at) => ({ log, at, begins: log.first.ms ?? 0, ends: log.last.ms ?? 0 }));
   const pairs: [number, number][] = [];
   // In the order of their beginnings, a log can only overlap those that have not ended yet.
@@ -56,8 +56,8 @@ export function doubles(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
  * Processes with one id whose logs were joined to one: the second finds the port of the first in use, or each is on a machine of
  * its own and hears nobody else. A clock that was put back looks like that for a moment.
  */
-function joined({ lives, tallies, logs }: Case): Lives[] {
-  const taken = tallies.of("cannot-listen").filter(({ cause }) => bindCause(cause) === "in-use");
+function joined({ lives, tallies, logs }: Facts): ProcessTracker[] {
+  const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
   const isDeaf = (stream: number) => logs.some((log) => log.stream === stream && log.looking && log.heard.size === 0);
   return lives.filter(
     ({ twins, twinMs, stream }) =>
@@ -65,20 +65,20 @@ function joined({ lives, tallies, logs }: Case): Lives[] {
   );
 }
 
-function duplicateFindings(about: Case): Finding[] {
+function duplicateFindings(about: Facts): Finding[] {
   const { logs, tallies, myids, misnamed } = about;
-  const sure = doubles(logs).filter(([{ sid }]) => !misnamed.has(sid));
+  const sure = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
   const inLogs = groupBy(sure, ([{ sid }]) => String(sid)).map((pairs) => {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
-    const starts = twins.map((log) => once(log.start ?? log.first));
+    const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
     // Several processes in one log are told apart by their lines.
     const isOne = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
       return isOne ? (name ?? `${file}:${line}`) : file;
     });
-    return found("error", sidsOf(twins), [...starts, ...failed], {
+    return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], {
       kind: "duplicate-sid",
       how: "logs",
       files,
@@ -88,7 +88,7 @@ function duplicateFindings(about: Case): Finding[] {
   const inOne = joined(about).map(({ sid, stream, twins }) => {
     const failed = tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
     const files = twins.map(({ file, line }) => `${file}:${line}`);
-    return found("error", [sid], [...twins.map(once), ...failed], {
+    return findingFromLogs("error", [sid], [...twins.map(singleOccurrence), ...failed], {
       kind: "duplicate-sid",
       how: "logs",
       files,
@@ -109,7 +109,7 @@ function duplicateFindings(about: Case): Finding[] {
     ...inOne,
     ...inFiles,
     ...own.map((group) =>
-      found("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
+      findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
     ),
   ];
 }
@@ -120,8 +120,8 @@ function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[
 }
 
 /** Myid files of which each has the id of another, and the ids that no file has in their place. */
-function filesFinding(twins: readonly MyidFile[], about: Case): Finding {
-  const ids = ascending(new Set(twins.flatMap(({ id }) => id ?? [])));
+function filesFinding(twins: readonly MyidFile[], about: Facts): Finding {
+  const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
   const all = about.myids.flatMap(({ id }) => id ?? []);
   const count = about.myids.length;
   const places = Array.from({ length: count }, (_, at) => at + 1);
@@ -131,7 +131,7 @@ function filesFinding(twins: readonly MyidFile[], about: Case): Finding {
   const [scaled, ...others] = new Set(twins.map((one) => one.scaled));
   const isOne = scaled !== undefined && others.length === 0;
   const detail = { kind: "duplicate-sid", how: "files", files, free, ...setUp(about, ids) } as const;
-  return configured("error", ids, lines, { ...detail, ...(isOne && { scaled }) });
+  return findingFromFiles("error", ids, lines, { ...detail, ...(isOne && { scaled }) });
 }
 
 function isDropped(...stretches: ServerLog["longest"][]): boolean {
@@ -140,7 +140,7 @@ function isDropped(...stretches: ServerLog["longest"][]): boolean {
 
 const strangerText = /My id (-?\d+) not in the peer list/;
 
-function listFindings(about: Case): Finding[] {
+function listFindings(about: Facts): Finding[] {
   const { tallies, members, myids, configs, logs } = about;
   const isChanged = configs.some((config) => isDynamic(config) && config.servers.size > 0);
   const isRefused = tallies.of("reconfig-refused").length > 0;
@@ -157,13 +157,13 @@ function listFindings(about: Case): Finding[] {
     about.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.foundMs));
   // Ids that were never in a known list are one mistake.
   const isStranger = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
-  const keyOf = (tally: Tally) => (isStranger(Number(idIn(tally))) ? "strangers" : idIn(tally));
+  const keyOf = (tally: FailureCount) => (isStranger(Number(idIn(tally))) ? "strangers" : idIn(tally));
   const inLogs = groupBy([...byMain, ...alone], keyOf).map((group) => {
     const id = Number(idIn(group[0]));
-    const ids = ascending(new Set(group.map((tally) => Number(idIn(tally)))));
+    const ids = sortUnique(new Set(group.map((tally) => Number(idIn(tally)))));
     const listed = members.sids.filter((sid) => sid !== id);
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
-    return found("error", ids, group, { ...detail, ...setUp(about, ids) });
+    return findingFromLogs("error", ids, group, { ...detail, ...setUp(about, ids) });
   });
   // Its own log says whether that keeps it from its start: a reconfiguration takes a server out that goes on.
   const isKnownBy = (id: number) =>
@@ -173,23 +173,23 @@ function listFindings(about: Case): Finding[] {
     : [];
   const [first] = strangers;
   if (!first) return inLogs;
-  const ids = ascending(strangers.flatMap(({ id }) => id ?? []));
+  const ids = sortUnique(strangers.flatMap(({ id }) => id ?? []));
   const lines = strangers.map(({ evidence }) => evidence);
   const detail = { ...kind, id: ids[0] ?? -1, ids, listed: members.sids, ...setUp(about, ids) } as const;
-  return [...inLogs, configured("error", ids, lines, detail)];
+  return [...inLogs, findingFromFiles("error", ids, lines, detail)];
 }
 
 /** By which variables these get their ids, where they are containers. */
-function setUp(about: Case, sids: readonly number[]): { readonly setup?: Setup } {
-  const setup = setupAmong(about, sids);
+function setUp(about: Facts, sids: readonly number[]): { readonly setup?: Setup } {
+  const setup = findCommonSetup(about, sids);
   return setup ? { setup } : {};
 }
 
-function idIn(tally: Tally): string {
+function idIn(tally: FailureCount): string {
   return String(strangerText.exec(saidIn(tally))?.[1]);
 }
 
-function saidIn({ first, cause }: Tally): string {
+function saidIn({ first, cause }: FailureCount): string {
   return `${first.text} ${cause}`;
 }
 
@@ -197,30 +197,30 @@ function saidIn({ first, cause }: Tally): string {
 const cutPath = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing/i;
 
 /** Ids that cannot be read; what else QuorumPeerMain.main gives up for is told of the process (`ending.ts`). */
-function myidFindings(about: Case): Finding[] {
+function myidFindings(about: Facts): Finding[] {
   const { tallies, myids, configs } = about;
-  const bad = myids.filter(({ id, text }) => id === undefined && !lacksMyid(text));
-  const lacking = myids.filter(({ text }) => lacksMyid(text) && isOfDataDir(text, configs));
+  const bad = myids.filter(({ id, text }) => id === undefined && !showsMissingMyid(text));
+  const lacking = myids.filter(({ text }) => showsMissingMyid(text) && isOfDataDir(text, configs));
   const ofPods = about.objects.flatMap(({ file, lines, sets }) =>
     sets.flatMap(({ wrongId, idVariable }) => {
       if (!wrongId) return [];
       const line = evidenceAt(file, wrongId.line - 1, lines[wrongId.line - 1]);
       const detail = { found: wrongId.text, field: wrongId.field, variable: idVariable ?? "" };
-      return [configured("error", [], [line], { kind: "myid-not-number", ...detail })];
+      return [findingFromFiles("error", [], [line], { kind: "myid-not-number", ...detail })];
     }),
   );
   return [
     ...ofPods,
     ...tallies.of("myid-missing", "myid-not-number").map((tally) => myidFinding(tally, about)),
-    ...lacking.map(({ evidence }) => configured("error", [], [evidence], { kind: "myid-missing", cut: false })),
+    ...lacking.map(({ evidence }) => findingFromFiles("error", [], [evidence], { kind: "myid-missing", cut: false })),
     ...bad.map(({ text, evidence }) =>
-      configured("error", [], [evidence], { kind: "myid-not-number", found: asJava(text) }),
+      findingFromFiles("error", [], [evidence], { kind: "myid-not-number", found: decodeAsLatin1(text) }),
     ),
   ];
 }
 
 /** Whether a myid file that is not there was sought where the server does, as far as configurations say. */
-function isOfDataDir(text: string, configs: Case["configs"]): boolean {
+function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
   const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
   return folder === undefined || folders.length === 0 || folders.includes(folder);
@@ -230,17 +230,17 @@ function isOfDataDir(text: string, configs: Case["configs"]): boolean {
 const ofImage = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
 
 /** The variable by which a container gets its id, where one is set. */
-function variableOf(sid: number, about: Case): { readonly variable?: string } {
+function variableOf(sid: number, about: Facts): { readonly variable?: string } {
   const { setup } = setUp(about, [sid]);
   const [ofPods] = about.objects.flatMap(({ sets }) => sets.flatMap(({ idVariable }) => idVariable ?? []));
   const variable = setup?.isIdSet ? setup.id : ofPods;
   return variable === undefined ? {} : { variable };
 }
 
-function myidFinding(tally: Tally, about: Case): Finding {
+function myidFinding(tally: FailureCount, about: Facts): Finding {
   const { sid, signature, args } = tally;
   if (signature === "myid-missing")
-    return found("error", [sid], [tally], {
+    return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: cutPath.test(saidIn(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
       // Where the path is not known, or is that of the image, something else is wrong.
@@ -249,29 +249,29 @@ function myidFinding(tally: Tally, about: Case): Finding {
   // What Java reads from an empty file.
   const said = String(args["id"]);
   // What nobody sees is lost where logs are shown and copied: digits alone are a number.
-  const id = /^\ufeff?\d{1,18}$/.test(said) ? asJava(`\ufeff${said.replace("\ufeff", "")}`) : said;
-  return found("error", [sid], [tally], {
+  const id = /^\ufeff?\d{1,18}$/.test(said) ? decodeAsLatin1(`\ufeff${said.replace("\ufeff", "")}`) : said;
+  return findingFromLogs("error", [sid], [tally], {
     ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...variableOf(sid, about) },
   });
 }
 
 /** Processes of which something here says why they do not start, by their streams. */
-export function toldOfStart({ tallies }: Case): Set<number> {
+export function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => strangerText.test(saidIn(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
   return new Set([...byMain, ...known].map(({ stream }) => stream));
 }
 
 /** Addresses on which a server could not listen; what comes of two servers with one id is told there. */
-function bindFindings(about: Case): Finding[] {
+function bindFindings(about: Facts): Finding[] {
   const { tallies, logs } = about;
-  const double = new Set([...doubles(logs).flat(), ...joined(about)].map(({ stream }) => stream));
+  const double = new Set([...findDuplicateServerLogs(logs).flat(), ...joined(about)].map(({ stream }) => stream));
   const all = tallies.of("cannot-listen", "listener-left", "cannot-bind").filter(({ stream }) => !double.has(stream));
-  const portOf = ({ signature }: Tally) => (signature === "cannot-bind" ? "quorum" : "election");
-  const placeOf = (tally: Tally) => `${tally.sid} ${portOf(tally)}`;
+  const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
+  const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const nameless = new Set(all.filter(isUnresolved).map(placeOf));
   // A name that does not resolve is one cause, however many servers have it; so is an address of another host.
-  const foreign = new Set(all.filter(({ cause }) => bindCause(cause) === "foreign").map(placeOf));
+  const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
   // Nor is it told for each why it listens no longer, where nothing says that.
   const told = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
@@ -281,31 +281,31 @@ function bindFindings(about: Case): Finding[] {
   });
   return groups.map((group) => {
     const address = group.map(({ args }) => args["address"] ?? "").find((one) => one !== "") ?? "";
-    const causes = group.map(({ cause }) => bindCause(cause));
+    const causes = group.map(({ cause }) => classifyBindError(cause));
     const why = group.some(isUnresolved) ? "unresolved" : (causes.find((one) => one !== "other") ?? "other");
     const detail = { kind: "cannot-bind", port: portOf(group[0]), address, inUse: why === "in-use", why } as const;
     const swapped = why === "foreign" && isSwapped(group, logs);
     const { setup } = setUp(about, []);
     if (why === "foreign" && setup && !setup.isIdSet)
-      return found("error", sidsOf(group), group, { ...detail, unset: setup.id });
-    const remedy = why === "foreign" ? remedyIn(about) : undefined;
-    if (remedy) return found("error", sidsOf(group), group, { ...detail, ...remedy });
-    return found("error", sidsOf(group), group, swapped ? { ...detail, swapped } : detail);
+      return findingFromLogs("error", sidsOf(group), group, { ...detail, unset: setup.id });
+    const remedy = why === "foreign" ? findBindRemedy(about) : undefined;
+    if (remedy) return findingFromLogs("error", sidsOf(group), group, { ...detail, ...remedy });
+    return findingFromLogs("error", sidsOf(group), group, swapped ? { ...detail, swapped } : detail);
   });
 }
 
 /** Whether the log of each is called after another server: then so is the host. */
-function isSwapped(group: readonly Tally[], logs: readonly ServerLog[]): boolean {
-  const isFromZero = countFromZero(logs.map(({ first }) => first.file));
-  const named = group.map(({ sid, first }) => ({ sid, name: sidOfName(first.file, isFromZero) }));
+function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
+  const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
+  const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
   return named.every(({ sid, name }) => name !== sid && name !== undefined);
 }
 
-function isUnresolved({ cause, args }: Tally): boolean {
+function isUnresolved({ cause, args }: FailureCount): boolean {
   return /Unresolved address|UnknownHost/.test(cause) || (args["address"] ?? "").includes("<unresolved>");
 }
 
-function databaseFindings(about: Case): Finding[] {
+function databaseFindings(about: Facts): Finding[] {
   const { tallies } = about;
   // Where only errors are logged, or copied, its exception is not there.
   const told = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
@@ -316,14 +316,14 @@ function databaseFindings(about: Case): Finding[] {
     const damaged = about.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
     // Who types a line off may put the exception behind it.
     const behind = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
-    const cause = tally.cause || (behind ?? looseReason(tally, about) ?? damaged[0]?.first.text ?? "");
+    const cause = tally.cause || (behind ?? findDetachedDiskError(tally, about) ?? damaged[0]?.first.text ?? "");
     if (tally.signature === "log-gap") {
       const said = tally.first.text;
       return databaseFinding(tally, [tally], { said, reason: said }, about);
     }
-    const disk = diskProblem(cause);
+    const disk = classifyDiskError(cause);
     if (disk) {
-      return diskFinding([sid], [tally], cause, isUnreadable(cause) ? "unreadable" : disk, false);
+      return diskFinding([sid], [tally], cause, isUnreadableDataError(cause) ? "unreadable" : disk, false);
     }
     return databaseFinding(tally, [...damaged, tally], { said: cause, reason: cause }, about);
   });

@@ -1,36 +1,36 @@
 /** What goes wrong after an election: leaders and followers that do not come together, or part again. */
 
 import type { Support } from "../trace/cluster/quorum.ts";
-import { ascending, sidsOf } from "../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { slowDisks, unwrittenEpochs } from "./disk.ts";
-import { isPiece } from "./evidence/server-log/fragments.ts";
+import { slowDiskFindings, unwrittenEpochFindings } from "./disk.ts";
+import { isFragment } from "./evidence/server-log/fragments.ts";
 import type { ServerLog } from "./evidence/server-log/server-log.ts";
-import { type Case, found, nearMs } from "./facts/facts.ts";
-import { leadershipOf } from "./facts/leadership.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "./facts/facts.ts";
+import { determineLeadership } from "./facts/leadership.ts";
 import type { Finding } from "./model/finding.ts";
 import type { Occurrence } from "./model/occurrence.ts";
-import { isNamed } from "./model/server-id.ts";
-import { messageOf, syncedSids } from "./parse/java-errors.ts";
-import { followFindings, leaderOf } from "./rules/replication/cannot-follow.ts";
-import { blockedFindings } from "./rules/status/command-blocked.ts";
+import { isKnownSid } from "./model/server-id.ts";
+import { exceptionMessageOf, parseSyncedSids } from "./parse/java-errors.ts";
+import { cannotFollowFindings, commonLeaderOf } from "./rules/replication/cannot-follow.ts";
+import { blockedCommandFindings } from "./rules/status/command-blocked.ts";
 
 /** @param silent who does not hear whom: a leader that does not hear its followers learns too late that it is one */
-export function serviceFindings(about: Case, silent: readonly Finding[]): Finding[] {
+export function synchronizationFindings(about: Facts, silent: readonly Finding[]): Finding[] {
   const { logs, members } = about;
   const { need: votes, guessed } = members.supportOf([]);
   // With weights nobody knows how many servers are enough.
   const need = guessed === "weights" ? 0 : votes;
   return [
     ...logs.flatMap((log) => neverFindings(log, need, silent)),
-    ...followFindings(about),
+    ...cannotFollowFindings(about),
     ...partings(about, need),
     ...logs.flatMap((log) => silentFollowers(log, logs)),
     ...restlessFollowers(logs),
-    ...slowDisks(logs),
+    ...slowDiskFindings(logs),
     ...rarer(about),
-    ...blockedFindings(about),
-    ...unwrittenEpochs(about),
+    ...blockedCommandFindings(about),
+    ...unwrittenEpochFindings(about),
   ];
 }
 
@@ -38,12 +38,14 @@ function neverFindings({ sid, service }: ServerLog, need: number, silent: readon
   const { neverSynchronised: never } = service;
   if (!never) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? deafTo(sid, one.sids, one.peer) : []));
-  const synced = syncedSids(never.reason);
+  const synced = parseSyncedSids(never.reason);
   // Whom it names is synchronised; those that came besides were too slow.
   const late = never.came.filter((one) => one !== sid && !synced?.includes(one));
   const [to] = never.deserters.values();
-  const deserted = to === undefined ? {} : { deserted: { by: ascending(never.deserters.keys()), to } };
-  return [found("error", [sid], [never], { kind: "never-synchronised", synced, need, deaf, late, ...deserted })];
+  const deserted = to === undefined ? {} : { deserted: { by: sortUnique(never.deserters.keys()), to } };
+  return [
+    findingFromLogs("error", [sid], [never], { kind: "never-synchronised", synced, need, deaf, late, ...deserted }),
+  ];
 }
 
 /** Of two that do not hear each other both are among the first. */
@@ -53,18 +55,18 @@ function deafTo(sid: number, sids: readonly number[], peer: number): number[] {
 }
 
 /** Leaders and followers that lost each other, as one finding where each side kept some of the servers. */
-function partings(about: Case, need: number): Finding[] {
+function partings(about: Facts, need: number): Finding[] {
   const { logs, members } = about;
   const lost = logs.flatMap(({ sid, service }) => (service.quorumLost ? [{ sid, ...service.quorumLost }] : []));
   const silent = logs.flatMap(({ sid, service }): Silent[] =>
     service.leaderSilent ? [withLeader({ sid, ...service.leaderSilent }, lost)] : [],
   );
   const parted = lost.flatMap((one) => {
-    const kept = syncedSids(one.reason) ?? [];
+    const kept = parseSyncedSids(one.reason) ?? [];
     const left = silent.filter(({ leader }) => leader === one.sid);
-    const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < nearMs);
+    const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
     // A leader that pauses loses all of them.
-    const isParted = isNamed(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
+    const isParted = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
     return isParted && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
   });
   const apart = new Set<unknown>(parted.flatMap(({ one, left }) => [one, ...left]));
@@ -73,9 +75,9 @@ function partings(about: Case, need: number): Finding[] {
       const others = sidsOf(left);
       const groups = [kept, others];
       const halved = groups.map((group) => members.supportOf(group)).every(lacks);
-      const isLasting = halved && leadershipOf(about).leader === null;
+      const isLasting = halved && determineLeadership(about).leader === null;
       const detail = { kind: "partition", leader: one.sid, groups, halved } as const;
-      return found(isLasting ? "error" : "warning", [...kept, ...others], [one, ...left], detail);
+      return findingFromLogs(isLasting ? "error" : "warning", [...kept, ...others], [one, ...left], detail);
     }),
     ...silentLeaders(
       silent.filter((one) => !apart.has(one)),
@@ -85,8 +87,8 @@ function partings(about: Case, need: number): Finding[] {
     ...lost
       .filter((one) => !apart.has(one))
       .map((one) => {
-        const detail = { kind: "quorum-lost", synced: syncedSids(one.reason), need, late: one.late } as const;
-        return found("warning", [one.sid], [one], detail);
+        const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
+        return findingFromLogs("warning", [one.sid], [one], detail);
       }),
   ];
 }
@@ -106,27 +108,29 @@ interface Silent extends Occurrence {
 }
 
 function isNear({ last }: Occurrence, other: Occurrence): boolean {
-  return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < nearMs;
+  return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
 }
 
 /** Where the log of a follower does not say who led, that of the one that lost its quorum then does. */
 function withLeader(one: Silent, lost: readonly Lost[]): Silent {
-  const [only, ...others] = lost.filter((other) => isNamed(other.sid) && other.sid !== one.sid && isNear(one, other));
+  const [only, ...others] = lost.filter(
+    (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
+  );
   return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
 }
 
 /** With so few ticks for syncLimit servers are lost that are there. */
 const fewTicks = 2;
 
-function silentLeaders(silent: readonly Silent[], lost: readonly Lost[], { configs }: Case): Finding[] {
+function silentLeaders(silent: readonly Silent[], lost: readonly Lost[], { configs }: Facts): Finding[] {
   if (silent.length === 0) return [];
   const sids = silent.map(({ sid }) => sid);
-  const leader = leaderOf(silent);
+  const leader = commonLeaderOf(silent);
   const isObserved = silent.every(({ last }) => /^Exception when observing/.test(last.text));
   const own = lost.filter((one) => one.sid === leader && silent.some((other) => isNear(one, other)));
-  const isAlone = own.some(({ reason }) => syncedSids(reason)?.every((sid) => sid === leader));
+  const isAlone = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
   const ticks = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []).map(({ value }) => Number(value))[0];
-  const finding = found("warning", sids, [...silent, ...(isAlone ? own : [])], {
+  const finding = findingFromLogs("warning", sids, [...silent, ...(isAlone ? own : [])], {
     kind: "leader-silent",
     leader,
     ...(isObserved && { observed: true as const }),
@@ -142,18 +146,18 @@ function silentFollowers(log: ServerLog, logs: readonly ServerLog[]): Finding[] 
   const { sid, service } = log;
   const { followerSilent, quorumLost, neverSynchronised, lost } = service;
   // In a whole log those that end are followed further.
-  const ended = isPiece(log) ? lost.together : new Map<string, Occurrence>();
+  const ended = isFragment(log) ? lost.together : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
   const silent = followerSilent ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
   if (!silent || quorumLost || neverSynchronised) return [];
   const hosts = [...new Set([...lost.silent, ...ended.keys()])];
   const known = hosts.flatMap((host) => service.learnerAt(host) ?? []);
-  const followers = ascending(new Set([...silent.followers, ...known]));
+  const followers = sortUnique(new Set([...silent.followers, ...known]));
   const isDeaf = (follower: number) =>
     logs.some(({ sid: other, service: { leaderSilent } }) => {
       const isSame = other === follower && leaderSilent?.leader === sid;
-      return isSame && Math.abs((leaderSilent.last.ms ?? 0) - (silent.last.ms ?? 0)) < nearMs;
+      return isSame && Math.abs((leaderSilent.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
   // By its own log it may have had all data by then.
   const isWell = (follower: number) => logs.some(({ sid: other, service: own }) => other === follower && own.isDone);
@@ -163,7 +167,7 @@ function silentFollowers(log: ServerLog, logs: readonly ServerLog[]): Finding[] 
   // By its own log it has not come to follow since.
   const isOut = isLoading && logs.some((other) => followers.includes(other.sid) && other.service.failures > 0);
   return [
-    found(isOut ? "error" : "warning", [sid], [silent, ...others], {
+    findingFromLogs(isOut ? "error" : "warning", [sid], [silent, ...others], {
       kind: "follower-silent",
       followers,
       hosts: strange,
@@ -184,37 +188,42 @@ function restlessFollowers(logs: readonly ServerLog[]): Finding[] {
 }
 
 function restlessVisitor({ sid, state, foundMs, until, service: { visits } }: ServerLog): Finding[] {
-  const stays = state !== undefined && state !== "LOOKING" && until - foundMs > nearMs;
+  const stays = state !== undefined && state !== "LOOKING" && until - foundMs > partitionWindowMs;
   if (!visits || visits.seen.count < manyVisits || stays) return [];
-  const reason = /^Exception when /.test(visits.reason) ? "" : messageOf(visits.reason);
-  return [found("error", [visits.leader], [visits.seen], { kind: "follower-returns", follower: sid, reason })];
+  const reason = /^Exception when /.test(visits.reason) ? "" : exceptionMessageOf(visits.reason);
+  return [
+    findingFromLogs("error", [visits.leader], [visits.seen], { kind: "follower-returns", follower: sid, reason }),
+  ];
 }
 
 function restlessByLeader(logs: readonly ServerLog[]): Finding[] {
   const isLogged = (follower: number) => logs.some(({ sid }) => sid === follower);
   return logs.flatMap(({ sid, service }) =>
     [...service.restless].flatMap(([follower, seen]) =>
-      isLogged(follower) ? [] : [found("warning", [sid], [seen], { kind: "follower-returns", follower })],
+      isLogged(follower) ? [] : [findingFromLogs("warning", [sid], [seen], { kind: "follower-returns", follower })],
     ),
   );
 }
 
-function rarer({ tallies }: Case): Finding[] {
+function rarer({ tallies }: Facts): Finding[] {
   const ahead = tallies.of("learner-broken", "peer-exception").filter(({ cause }) => /ahead of the leader/.test(cause));
   const older = tallies.of("old-epoch");
   const plain = (["zxid-rollover", "voter-left"] as const).flatMap((kind) =>
     groupBy(tallies.of(kind), ({ sid }) => String(sid)).map((group) =>
-      found("warning", [group[0].sid], group, { kind }),
+      findingFromLogs("warning", [group[0].sid], group, { kind }),
     ),
   );
   const sidsOf = (all: readonly { sid: number }[]) => all.map(({ sid }) => sid);
   return [
     ...groupBy(ahead, ({ sid }) => String(sid)).map((group) =>
-      found("error", sidsOf(group), group, { kind: "ahead-of-leader", reason: messageOf(group[0].cause) }),
+      findingFromLogs("error", sidsOf(group), group, {
+        kind: "ahead-of-leader",
+        reason: exceptionMessageOf(group[0].cause),
+      }),
     ),
     ...groupBy(older, ({ sid }) => String(sid)).map((group) => {
       const reason = group[0].first.text;
-      return found("error", sidsOf(group), group, {
+      return findingFromLogs("error", sidsOf(group), group, {
         kind: "cannot-follow",
         leader: null,
         address: "",

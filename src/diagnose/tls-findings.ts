@@ -2,47 +2,47 @@
 
 import { sidsOf } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { certificateFindings, isOfCertificates } from "./certificates.ts";
-import { type Case, found } from "./facts/facts.ts";
+import { certificateFindings, isCertificateProblem } from "./certificates.ts";
+import { type Facts, findingFromLogs } from "./facts/facts.ts";
 import type { Finding } from "./model/finding.ts";
-import { messageOf } from "./parse/java-errors.ts";
-import { isOfStore, tlsProblem } from "./parse/tls-errors.ts";
+import { exceptionMessageOf } from "./parse/java-errors.ts";
+import { classifyTlsError, isKeyStoreError } from "./parse/tls-errors.ts";
 
 /** @param findings of connections, those among them that TLS broke */
-export function withTls(findings: Finding[], about: Case): Finding[] {
+export function withTls(findings: Finding[], about: Facts): Finding[] {
   const all = [...findings, ...certificateFindings(about), ...clientStoreFindings(about), ...keylessFindings(about)];
   return all.some(({ kind }) => kind === "tls") ? all : [...all, ...refusedFindings(about)];
 }
 
 /** Stores that are read when the first client comes, not at the start. */
-function clientStoreFindings(about: Case): Finding[] {
+function clientStoreFindings(about: Facts): Finding[] {
   return groupBy(about.tallies.of("client-store"), ({ stream }) => String(stream)).flatMap((group) => {
-    const reason = storeProblem(group[0].cause, group[0].stream, about);
-    return reason === null ? [] : [found("error", sidsOf(group), group, { kind: "key-store", reason })];
+    const reason = describeKeyStoreError(group[0].cause, group[0].stream, about);
+    return reason === null ? [] : [findingFromLogs("error", sidsOf(group), group, { kind: "key-store", reason })];
   });
 }
 
 /** Servers that are to speak TLS with others, and have no key of their own for it. */
-function keylessFindings({ tallies }: Case): Finding[] {
+function keylessFindings({ tallies }: Facts): Finding[] {
   const all = tallies.of("no-key-store");
   const [one] = all;
-  return one ? [found("error", sidsOf(all), all, { kind: "key-store", reason: one.first.text })] : [];
+  return one ? [findingFromLogs("error", sidsOf(all), all, { kind: "key-store", reason: one.first.text })] : [];
 }
 
 /** Connections that others open, and that TLS breaks: who they are the log does not say. */
-function refusedFindings({ tallies, members }: Case): Finding[] {
+function refusedFindings({ tallies, members }: Facts): Finding[] {
   const refused = tallies
     .of("challenge")
-    .filter(({ cause }) => /SSL|[Cc]ertificate/.test(cause) && !isOfCertificates(tlsProblem(cause)));
-  return groupBy(refused, ({ cause }) => tlsProblem(cause)).map((group) => {
+    .filter(({ cause }) => /SSL|[Cc]ertificate/.test(cause) && !isCertificateProblem(classifyTlsError(cause)));
+  return groupBy(refused, ({ cause }) => classifyTlsError(cause)).map((group) => {
     const detail = {
       peer: null,
       peers: [],
       address: "",
-      problem: tlsProblem(group[0].cause),
+      problem: classifyTlsError(group[0].cause),
       certificate: null,
     } as const;
-    return found("error", sidsOf(group), group, { kind: "tls", ...detail, standing: members.standing([]) });
+    return findingFromLogs("error", sidsOf(group), group, { kind: "tls", ...detail, standing: members.standing([]) });
   });
 }
 
@@ -51,9 +51,9 @@ function refusedFindings({ tallies, members }: Case): Finding[] {
  *
  * @param cause the first of them
  */
-export function storeProblem(cause: string, stream: number, { tallies }: Case): string | null {
-  if (!isOfStore(cause)) return null;
+export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
+  if (!isKeyStoreError(cause)) return null;
   const below = tallies.of("caused-by").filter((tally) => tally.stream === stream);
   const reason = below.map(({ args }) => /(?:Key|Trust)ManagerException: (.*)/.exec(args["cause"] ?? "")?.[1]);
-  return messageOf(reason.find((one) => one !== undefined) ?? cause);
+  return exceptionMessageOf(reason.find((one) => one !== undefined) ?? cause);
 }

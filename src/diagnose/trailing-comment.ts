@@ -3,11 +3,11 @@
 /** `10 # ticks`, `10 // ticks`, `10 <- ticks`, and `2181#clients`; a path may have a # of its own. */
 const comment = /(?:(?<!\s)\s+(?:#|\/\/|<-)|#(?<=(?:^|:)\d+#)).*$/s;
 
-export function hasComment(value: string): boolean {
+export function hasTrailingComment(value: string): boolean {
   return comment.test(value);
 }
 
 /** The value as it is meant. */
-export function withoutComment(value: string): string {
+export function stripTrailingComment(value: string): string {
   return value.replace(comment, "");
 }

@@ -7,7 +7,7 @@ const listed = /\bserver\.\d+=/;
  * The text with an empty line for each that a server logged: these are most of a long one, and what stands beside them is not
  * sought there. The others keep their numbers.
  */
-export function unlogged(text: string): string {
+export function blankOutLogLines(text: string): string {
   let rest = "";
   let kept = 0;
   for (let start = 0; start < text.length; ) {

@@ -1,18 +1,18 @@
 /** Whom findings are about, and who is not there by them. */
-import { shutOut } from "./certificates.ts";
+import { serversExcludedByCertificate } from "./certificates.ts";
 import type { Finding } from "./model/finding.ts";
 
 type Kind = Finding["kind"];
 
 /** Servers that do not run, or as nobody whom the others know. */
-export const ended: ReadonlySet<Kind> = new Set<Kind>([
+export const processDownKinds: ReadonlySet<Kind> = new Set<Kind>([
   ...(["not-in-list", "duplicate-sid", "ids-moved", "id-not-read", "myid-missing", "myid-not-number"] as const),
   ...(["invalid-config", "aborted", "database", "disk-failed", "out-of-memory", "key-store"] as const),
   ...(["ended", "stand-alone", "killed", "killed-by-hand"] as const),
 ]);
 
 /** Whom a finding is about, the servers that it names as peers among them. */
-export function namedIn(finding: Finding): readonly number[] {
+export function involvedServers(finding: Finding): readonly number[] {
   switch (finding.kind) {
     case "unreachable":
     case "unresolved":
@@ -39,10 +39,10 @@ export function namedIn(finding: Finding): readonly number[] {
 }
 
 /** Servers that a finding says are not there, or cannot be reached. */
-export function awayIn(finding: Finding): readonly number[] {
+export function absentServers(finding: Finding): readonly number[] {
   if (finding.severity === "note" && finding.kind !== "server-down") return [];
   // One that ended, and served again since, is there.
-  if (ended.has(finding.kind)) return finding.severity === "error" ? finding.sids : [];
+  if (processDownKinds.has(finding.kind)) return finding.severity === "error" ? finding.sids : [];
   switch (finding.kind) {
     case "unreachable":
     case "unresolved":
@@ -50,7 +50,7 @@ export function awayIn(finding: Finding): readonly number[] {
     case "sasl-failed":
       return finding.peers;
     case "tls":
-      return finding.certificate ? shutOut(finding.certificate) : finding.peers;
+      return finding.certificate ? serversExcludedByCertificate(finding.certificate) : finding.peers;
     case "firewalled":
     case "unpublished":
     case "other-address":
@@ -73,8 +73,8 @@ export function awayIn(finding: Finding): readonly number[] {
 }
 
 /** The same, and those that run, and are not heard. */
-export function cutOffIn(finding: Finding): readonly number[] {
+export function cutOffServers(finding: Finding): readonly number[] {
   if (finding.kind === "no-such-host") return finding.ids;
   if (finding.kind === "standstill") return finding.sids;
-  return finding.kind === "wildcard-address" || finding.kind === "one-way" ? finding.peers : awayIn(finding);
+  return finding.kind === "wildcard-address" || finding.kind === "one-way" ? finding.peers : absentServers(finding);
 }

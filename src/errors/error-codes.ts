@@ -1,7 +1,7 @@
-import type { Phrase } from "./message-parts.ts";
+import type { MessagePart } from "./message-parts.ts";
 
 /** What can be unknown. */
-export type Kind =
+export type UnknownNameKind =
   | "command"
   | "field"
   | "finding"
@@ -15,13 +15,13 @@ export type Kind =
   | "term";
 
 /** Sids in ascending order: the ends of a run without gaps, or the first of them, and whether there are more. */
-export type Sids = { from: number; to: number } | { first: readonly number[]; more: boolean };
+export type SidSummary = { from: number; to: number } | { first: readonly number[]; more: boolean };
 
 /**
  * Everything that can be wrong with what the user gave: its kind, and what it tells of. Plain data, in no language and in
  * JSON too; the words are in `problems.ts` of each language. A word of the user comes in the quotes that it needs.
  */
-export type Fault = Readonly<
+export type ErrorCode = Readonly<
   // A file as a whole.
   | ["empty"]
   | ["ownMessage"]
@@ -56,19 +56,19 @@ export type Fault = Readonly<
   | ["isData", which: "snapshot" | "log"]
   | ["notText"]
   | ["tooLong", max: number]
-  | ["refused", reason: Phrase]
+  | ["refused", reason: MessagePart]
   /** Its end cannot be unpacked. */
   | ["brokenArchive"]
-  | ["notWritten", reason: Phrase]
-  | ["cannotWrite", reason: Phrase]
+  | ["notWritten", reason: MessagePart]
+  | ["cannotWrite", reason: MessagePart]
 
   // JSON and YAML.
-  | ["badJson", expected: Phrase, found: Phrase]
+  | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
   | ["deepJson", max: number]
   /** So many are not told one by one. */
   | ["moreProblems", count: string]
-  | ["yamlUnexpected", found: Phrase]
+  | ["yamlUnexpected", found: MessagePart]
   /** Fields of one line, which could only stand so in braces. */
   | ["severalFields"]
   /** Between two fields, or items of a list. */
@@ -97,16 +97,16 @@ export type Fault = Readonly<
   | ["maybeZxids", column: string]
 
   // Fields and values.
-  | ["unknown", kind: Kind, word: string]
-  | ["unknownOf", kind: Kind, word: string, known: readonly string[]]
-  | ["unknownNear", kind: Kind, word: string, words: readonly string[]]
+  | ["unknown", kind: UnknownNameKind, word: string]
+  | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
+  | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
   /** A system that has no protocol of its own here, and the one by which it elects. */
   | ["electsBy", system: string, protocol: string]
   /** It belongs within another one. */
   | ["fieldOf", field: string, owner: string]
   | ["missing"]
-  | ["missingField", expected: Phrase]
-  | ["expected", what: Phrase, found: Phrase]
+  | ["missingField", expected: MessagePart]
+  | ["expected", what: MessagePart, found: MessagePart]
   | ["tooManyItems", max: number, found: number]
   | ["tooManySteps", max: number, found: number]
   | ["noAction", known: readonly string[]]
@@ -124,9 +124,9 @@ export type Fault = Readonly<
   // Servers.
   | ["noRound", round: number, last: number]
   | ["noStep", step: number, of: number]
-  | ["noServer", sid: number, known: Sids]
+  | ["noServer", sid: number, known: SidSummary]
   | ["noOtherZxid"]
-  | ["sidTaken", sid: number, by: Phrase]
+  | ["sidTaken", sid: number, by: MessagePart]
   | ["onlyObservers"]
   | ["observerWith", sid: number, field: "weight" | "group"]
   | ["groupless", sids: readonly number[]]
@@ -145,8 +145,8 @@ export type Fault = Readonly<
 
   // Kafka's partitions.
   | ["partitionTaken", name: string, index: number]
-  | ["notReplica", sid: number, replicas: Sids]
-  | ["noInSync", replicas: Sids]
+  | ["notReplica", sid: number, replicas: SidSummary]
+  | ["noInSync", replicas: SidSummary]
   | ["tooFewBrokers", factor: number, brokers: number]
 
   // Elasticsearch's master.
@@ -178,7 +178,7 @@ export type Fault = Readonly<
   // Steps, and who leads.
   | ["listedTwice", sid: number]
   /** Sids as a text. */
-  | ["startUnclear", found: Phrase]
+  | ["startUnclear", found: MessagePart]
   | ["alreadyUp", sid: number]
   | ["alreadyDown", sid: number]
   | ["alreadyPaused", sid: number]
@@ -193,12 +193,12 @@ export type Fault = Readonly<
   /** With the flags that do it. */
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
-  | ["reachObserver", sid: number, participants: Sids]
+  | ["reachObserver", sid: number, participants: SidSummary]
   | ["momentOfMany", sids: readonly number[]]
   | ["restartDown", sid: number, word?: string]
   | ["leaderObserves", sid: number]
   | ["leaderWeightless", sid: number]
-  | ["leaderStarts", sid: number, by: Phrase]
+  | ["leaderStarts", sid: number, by: MessagePart]
   | ["leaderDown", sid: number]
   /** Something happens to the leader, and nothing says who that is. */
   | ["leaderUnsaid"]
@@ -216,7 +216,7 @@ export type Fault = Readonly<
   // Arguments.
   | ["noServers"]
   | ["flagTwice", first: string, second: string]
-  | ["valueCount", values: number, servers: number, sids: Sids]
+  | ["valueCount", values: number, servers: number, sids: SidSummary]
   | ["noScenario", name: string]
   /** A field that only a written description has. */
   | ["fieldAsOption", option: string, field: string, example: string]

@@ -1,6 +1,6 @@
 /** Masks secrets in the parts of the input that errors quote. */
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
-import { printable } from "./quote.ts";
+import { escapeControlCharacters } from "./quote.ts";
 
 /** Returns a copy of a fault, with or without its place, in which secrets are masked. */
 export function maskFault<T>(fault: T): T {
@@ -35,5 +35,5 @@ function withinQuotes(text: string, change: (content: string) => string): string
     return undefined;
   }
   const changed = change(content);
-  return changed === content ? text : printable(JSON.stringify(changed));
+  return changed === content ? text : escapeControlCharacters(JSON.stringify(changed));
 }

@@ -1,5 +1,5 @@
 /** The parts of what a fault tells of: what was expected, what was found, what the system said. In no language either. */
-export type Phrase = Readonly<
+export type MessagePart = Readonly<
   /** As the user, a parser or the system wrote it. */
   | ["written", text: string]
   /** Of a text, 1-based. */

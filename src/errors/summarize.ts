@@ -1,18 +1,18 @@
-import type { PlacedFault } from "./input-error.ts";
+import type { LocatedError } from "./input-error.ts";
 
 /** So many files with the same problem are told one by one; of more, only the first ones. */
 const mostAlike = 10;
 const firstOnes = 3;
 
 /** Of many files with the same problem the first few, and how many more there are. */
-export function summedUp(faults: readonly PlacedFault[]): readonly PlacedFault[] {
-  const kindOf = ({ file, line, path, fault }: PlacedFault) =>
+export function summarizeErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
+  const kindOf = ({ file, line, path, fault }: LocatedError) =>
     file === undefined || line !== undefined || path !== undefined ? undefined : JSON.stringify(fault);
   const kinds = faults.map(kindOf);
   const counts = new Map<string, number>();
   for (const kind of kinds) if (kind !== undefined) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const told = new Map<string, number>();
-  return faults.flatMap((fault, at): PlacedFault[] => {
+  return faults.flatMap((fault, at): LocatedError[] => {
     const kind = kinds[at];
     const count = kind === undefined ? 0 : (counts.get(kind) ?? 0);
     if (kind === undefined || count <= mostAlike) return [fault];

@@ -1,18 +1,18 @@
 import {
-  type ComparedSystem,
-  comparedNames,
-  comparedSystems,
-  compare as compareSystems,
-  comparisonText,
+  type ComparedProtocol,
+  comparableProtocolNames,
+  compareProtocols as compareSystems,
+  formatComparison,
+  loadComparedProtocols,
   maxRuns,
 } from "../app/run/compare.ts";
 import { InputError } from "../errors/input-error.ts";
-import { placeOfPath } from "../scenario/model/description.ts";
-import { describeCluster } from "../scenario/normalize/serialize.ts";
-import { unknownWord } from "../text/did-you-mean.ts";
-import { formatOf, type TextOptions } from "./options.ts";
-import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
-import { styleOf } from "./style.ts";
+import { pathToLocation } from "../scenario/model/description.ts";
+import { serializeCluster } from "../scenario/normalize/serialize.ts";
+import { unknownNameErrorCode } from "../text/did-you-mean.ts";
+import { type TextOptions, validateFormat } from "./options.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { createStyle } from "./style.ts";
 
 const formats = ["text", "markdown", "csv", "json"] as const;
 
@@ -32,13 +32,13 @@ export interface CompareOptions extends TextOptions, Pick<ScenarioOptions, "set"
  */
 export async function compare(scenario: Scenario, options: CompareOptions = {}): Promise<string> {
   const { protocols, runs } = options;
-  const format = formatOf(options.format ?? "text", formats);
-  const style = styleOf(options);
-  const names = protocols === undefined ? comparedNames : protocolsNamed(protocols);
+  const format = validateFormat(options.format ?? "text", formats);
+  const style = createStyle(options);
+  const names = protocols === undefined ? comparableProtocolNames : protocolsNamed(protocols);
   if (runs !== undefined) checkRuns(runs);
-  const cluster = clusterOf(scenario, options);
-  const description = { data: describeCluster(cluster), faults: [], place: placeOfPath };
-  const systems: ComparedSystem[] = await comparedSystems(
+  const cluster = resolveCluster(scenario, options);
+  const description = { data: serializeCluster(cluster), faults: [], place: pathToLocation };
+  const systems: ComparedProtocol[] = await loadComparedProtocols(
     names,
     cluster,
     description,
@@ -46,16 +46,16 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
     () => {},
   );
   const comparison = compareSystems(systems, cluster, runs);
-  return comparisonText(comparison, systems, format === "text" ? "table" : format, () => style);
+  return formatComparison(comparison, systems, format === "text" ? "table" : format, () => style);
 }
 
 /** A list, or its names with commas between them, as the command line has them. */
 function protocolsNamed(protocols: string | readonly string[]): readonly string[] {
   const names = [protocols].flat().flatMap((name) => String(name).split(","));
-  const unknown = names.filter((name) => !comparedNames.includes(name));
+  const unknown = names.filter((name) => !comparableProtocolNames.includes(name));
   if (names.length === 0) throw new InputError([{ path: "protocols", fault: ["emptyFile"] }]);
   if (unknown.length === 0) return names;
-  const faults = unknown.map((name) => unknownWord("protocol", name, comparedNames));
+  const faults = unknown.map((name) => unknownNameErrorCode("protocol", name, comparableProtocolNames));
   throw new InputError(faults.map((fault) => ({ path: "protocols", fault })));
 }
 

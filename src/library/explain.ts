@@ -1,11 +1,11 @@
-import { argumentsFor } from "../app/input/rerun-arguments.ts";
-import { systemOf } from "../app/protocols/load-protocol.ts";
+import { clusterToArguments } from "../app/input/rerun-arguments.ts";
+import { loadProtocol } from "../app/protocols/load-protocol.ts";
 import type { Source } from "../app/run/explain.ts";
-import { explain as explainSource, tablesOf } from "../app/run/explain.ts";
-import { formatOf, type TextOptions } from "./options.ts";
-import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { createTables, explain as explainSource } from "../app/run/explain.ts";
+import { type TextOptions, validateFormat } from "./options.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { type Run, run } from "./simulate.ts";
-import { styleOf } from "./style.ts";
+import { createStyle } from "./style.ts";
 
 const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
 const explainFormats = ["text", "markdown", "json", "document"] as const;
@@ -43,10 +43,10 @@ export type Subject = Scenario | Run;
  * @throws InputError for what is wrong with the scenario or the options
  */
 export async function table(subject: Subject, options: TableOptions = {}): Promise<string> {
-  const format = formatOf(options.format ?? "text", tableFormats);
-  const style = styleOf(options);
+  const format = validateFormat(options.format ?? "text", tableFormats);
+  const style = createStyle(options);
   const { header, events, result } = isRun(subject) ? subject : await run(subject, options);
-  const system = await systemOf(header.protocol);
+  const system = await loadProtocol(header.protocol);
   const { rounds, server, step } = options;
   const wanted = {
     format: format === "text" ? ("table" as const) : format,
@@ -55,7 +55,7 @@ export async function table(subject: Subject, options: TableOptions = {}): Promi
     full: flag(options.full),
     phases: flag(options.phases),
   };
-  const tables = await tablesOf(system, wanted, () => style);
+  const tables = await createTables(system, wanted, () => style);
   for (const line of [header, ...events]) tables.add(line);
   return tables.add(result) ?? "";
 }
@@ -67,8 +67,8 @@ export async function table(subject: Subject, options: TableOptions = {}): Promi
  * @throws InputError for what is wrong with the scenario or the options
  */
 export async function explain(subject: Subject, options: ExplainOptions = {}): Promise<string> {
-  const format = formatOf(options.format ?? "text", explainFormats);
-  const style = styleOf(options);
+  const format = validateFormat(options.format ?? "text", explainFormats);
+  const style = createStyle(options);
   const { whyNot, whatIf, server, round, step } = options;
   const wanted = {
     ...{ format, whyNot, whatIf, step },
@@ -80,14 +80,14 @@ export async function explain(subject: Subject, options: ExplainOptions = {}): P
   };
   const { text } = await explainSource(sourceOf(subject, options), wanted, {
     style: () => style,
-    argumentsFor,
+    argumentsFor: clusterToArguments,
     runsAgain: () => {},
   });
   return text;
 }
 
 function sourceOf(subject: Subject, options: ScenarioOptions): Source {
-  if (!isRun(subject)) return { kind: "cluster", cluster: clusterOf(subject, options) };
+  if (!isRun(subject)) return { kind: "cluster", cluster: resolveCluster(subject, options) };
   const { header, events, result } = subject;
   const lines = [header, ...events, result].map((line, at) => ({ line, place: at + 1 }));
   return { kind: "trace", name: "trace", protocol: header.protocol, lines: inOne(lines) };

@@ -1,14 +1,14 @@
 import { diagnose as diagnoseFiles } from "../app/diagnose/diagnose.ts";
 import { traceElections } from "../app/logs/elections.ts";
 import { openLogs } from "../app/logs/open-logs.ts";
-import { diagnosisText } from "../diagnose/report/format.ts";
+import { formatDiagnosis } from "../diagnose/report/format.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Zone } from "../logs/time/zone.ts";
 import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
-import { formatOf, type TextOptions } from "./options.ts";
+import { type TextOptions, validateFormat } from "./options.ts";
 import type { Run } from "./simulate.ts";
 import { type Files, isStream, openFile } from "./sources.ts";
-import { styleOf } from "./style.ts";
+import { createStyle } from "./style.ts";
 
 /** The options of `zk-elect trace`. */
 export interface TraceLogsOptions {
@@ -65,8 +65,8 @@ export interface DiagnoseOptions extends TextOptions {
  */
 export async function diagnose(files: Files, options: DiagnoseOptions = {}): Promise<string> {
   const { zone = 0 } = options;
-  const format = formatOf(options.format ?? "text", diagnoseFormats);
-  const style = styleOf(options);
+  const format = validateFormat(options.format ?? "text", diagnoseFormats);
+  const style = createStyle(options);
   checkFiles(files);
   const notes = { warn: () => {}, skew: () => {} };
   const { diagnosis } = await diagnoseFiles(
@@ -78,7 +78,7 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
       hasStream: Object.values(files).some(isStream),
     },
   );
-  return diagnosisText(diagnosis, format, () => style);
+  return formatDiagnosis(diagnosis, format, () => style);
 }
 
 /** @throws InputError when there is none */

@@ -3,7 +3,7 @@
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../locales/languages.ts";
 import { isMapping } from "../scenario/schema/builders.ts";
-import { unknownWord } from "../text/did-you-mean.ts";
+import { unknownNameErrorCode } from "../text/did-you-mean.ts";
 
 /** How text is to look. */
 export interface TextOptions {
@@ -16,9 +16,9 @@ export interface TextOptions {
 }
 
 /** @throws InputError for a format that is none of these */
-export function formatOf<T extends string>(format: T, known: readonly T[]): T {
+export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
   if (known.includes(format)) return format;
-  throw new InputError([{ path: "format", fault: unknownWord("format", String(format), known) }]);
+  throw new InputError([{ path: "format", fault: unknownNameErrorCode("format", String(format), known) }]);
 }
 
 /** As `--set`, one or several; or as an object, `{ "raft.preVote": true }` or `{ raft: { preVote: true } }`. */
@@ -29,7 +29,7 @@ export type Settings = string | readonly string[] | { readonly [name: string]: u
  *
  * @throws InputError for what is neither
  */
-export function settingsOf(set: Settings): readonly string[] {
+export function normalizeSettings(set: Settings): readonly string[] {
   if (typeof set === "string") return [set];
   if (isMapping(set)) return settingsIn(set, "");
   if (Array.isArray(set)) return set.map(String);

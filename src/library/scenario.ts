@@ -1,15 +1,15 @@
 /** What a program can name a cluster by. */
-import { normalize, noScenario, withSettings } from "../app/protocols/scenarios.ts";
+import { applySettings, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
 import { InputError } from "../errors/input-error.ts";
-import { withProtocol } from "../scenario/flags/set-option.ts";
-import { inOneForm } from "../scenario/importers/aliases/canonicalize.ts";
+import { applyProtocol } from "../scenario/flags/set-option.ts";
+import { canonicalize } from "../scenario/importers/aliases/canonicalize.ts";
 import { builtinDescription } from "../scenario/importers/builtins.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
-import { type Description, placeOfPath } from "../scenario/model/description.ts";
-import { describeCluster } from "../scenario/normalize/serialize.ts";
+import { type Description, pathToLocation } from "../scenario/model/description.ts";
+import { serializeCluster } from "../scenario/normalize/serialize.ts";
 import { isMapping } from "../scenario/schema/builders.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
-import { type Settings, settingsOf } from "./options.ts";
+import { normalizeSettings, type Settings } from "./options.ts";
 
 /** A zxid: 64 bits as one number, or `"0x100000008"`, or `"1:8"` for epoch and counter. */
 export type ZxidText = number | bigint | string;
@@ -84,24 +84,24 @@ export interface ScenarioOptions {
  *
  * @throws InputError with every problem and its path
  */
-export function clusterOf(scenario: Scenario, { protocol, set = [] }: ScenarioOptions = {}): Cluster {
-  const settings = settingsOf(set);
+export function resolveCluster(scenario: Scenario, { protocol, set = [] }: ScenarioOptions = {}): Cluster {
+  const settings = normalizeSettings(set);
   const isChanged = protocol !== undefined || settings.length > 0;
   if (isCluster(scenario) && !isChanged) return scenario;
   const base = typeof scenario === "string" ? described(scenario) : plain(scenario);
-  return normalize(withSettings(protocol === undefined ? base : withProtocol(base, protocol), settings));
+  return normalize(applySettings(protocol === undefined ? base : applyProtocol(base, protocol), settings));
 }
 
 function described(name: string): Description {
   const found = builtinDescription(name);
   if (found) return found;
-  throw new InputError([{ fault: noScenario(name) }]);
+  throw new InputError([{ fault: unknownScenarioErrorCode(name) }]);
 }
 
 function plain(scenario: ClusterDescription | Cluster): Description {
-  if (isCluster(scenario)) return { data: describeCluster(scenario), faults: [], place: placeOfPath };
+  if (isCluster(scenario)) return { data: serializeCluster(scenario), faults: [], place: pathToLocation };
   if (isValueTooDeep(scenario)) throw new InputError([{ fault: ["deepJson", maxDepth] }]);
-  return inOneForm({ data: defined(scenario, mostNested), faults: [], place: placeOfPath });
+  return canonicalize({ data: defined(scenario, mostNested), faults: [], place: pathToLocation });
 }
 
 /** Descriptions are not nested so deeply. */

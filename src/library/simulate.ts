@@ -1,12 +1,12 @@
-import { systemOf } from "../app/protocols/load-protocol.ts";
+import { loadProtocol } from "../app/protocols/load-protocol.ts";
 import type { RunEvent } from "../app/protocols/run-event.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
-import { underProtocol } from "../scenario/normalize/protocol-options.ts";
+import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
 import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";
-import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /**
  * Runs a scenario's steps under ZooKeeper's election.
@@ -20,7 +20,7 @@ import { clusterOf, type Scenario, type ScenarioOptions } from "./scenario.ts";
  * @throws RangeError for a scenario of another protocol, which must be loaded first: `run` does
  */
 export function simulate(scenario: Scenario, emit?: (event: TraceEvent) => void): ResultEvent {
-  const cluster = clusterOf(scenario);
+  const cluster = resolveCluster(scenario);
   if (cluster.protocol !== undefined) {
     throw new RangeError(`simulate() runs ZooKeeper's election; await run() runs a scenario of ${cluster.protocol}`);
   }
@@ -40,8 +40,8 @@ export interface Run<Event = AnyEvent, Result = AnyResult> {
  * @throws InputError for what is wrong with the scenario or the options
  */
 export async function run(scenario: Scenario, options: ScenarioOptions = {}): Promise<Run<RunEvent>> {
-  const cluster = clusterOf(scenario, options);
-  const system = await systemOf(cluster.protocol);
+  const cluster = resolveCluster(scenario, options);
+  const system = await loadProtocol(cluster.protocol);
   const events: RunEvent[] = [];
   const result = system.simulate(cluster, (event) => events.push(event as RunEvent), { keepsEvents: true });
   return { header: traceHeader(cluster), events, result };
@@ -61,6 +61,6 @@ export async function simulateProtocol(
   cluster: Cluster,
   emit?: (event: ProtocolEvent | OwnEvent) => void,
 ): Promise<ProtocolResult> {
-  const system = await systemOf(name);
-  return system.simulate(underProtocol(clusterOf(cluster), name), emit) as ProtocolResult;
+  const system = await loadProtocol(name);
+  return system.simulate(switchProtocol(resolveCluster(cluster), name), emit) as ProtocolResult;
 }

@@ -1,10 +1,10 @@
 /** Opens the files that a caller of the library passes in memory, as the command opens files on disk. */
-import { beginsGzip, readableBytes, unpackingWith } from "../archives/sniff.ts";
-import { isTooMuch } from "../archives/unpack-limit.ts";
+import { formatUnpackCommand, looksLikeGzip, rejectUnreadableFormats } from "../archives/sniff.ts";
+import { exceedsSizeLimit } from "../archives/unpack-limit.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { LogWarning } from "../logs/model/record.ts";
 import type { LogSource } from "../logs/read/read-log.ts";
-import { withHead } from "../text/encoding.ts";
+import { withMinFirstChunk } from "../text/encoding.ts";
 
 type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 
@@ -13,7 +13,7 @@ export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<
 
 /** Opens one of the files. Reading it throws an InputError if there is no such file, or if it is not text or gzipped text. */
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
-  return { file, chunks: readableBytes(file, bytesOf(file, files, warn)) };
+  return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
 }
 
 /** Returns whether the content is a stream, which can be read only once. */
@@ -23,9 +23,9 @@ export function isStream(content: Content): content is AsyncIterable<Uint8Array>
 
 async function* bytesOf(file: string, files: Files, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
   if (!Object.hasOwn(files, file)) throw new InputError([{ file, fault: ["refused", ["ENOENT"]] }]);
-  const chunks = withHead(chunksOf(files[file] ?? ""), 2);
+  const chunks = withMinFirstChunk(chunksOf(files[file] ?? ""), 2);
   for await (const first of chunks) {
-    if (beginsGzip(first)) yield* gunzip(file, first, chunks, warn);
+    if (looksLikeGzip(first)) yield* gunzip(file, first, chunks, warn);
     else {
       yield first;
       yield* chunks;
@@ -67,12 +67,12 @@ async function* gunzip(
   try {
     for await (const piece of readable) {
       unpacked += piece.length;
-      if (isTooMuch(unpacked, packed)) break;
+      if (exceedsSizeLimit(unpacked, packed)) break;
       yield piece;
     }
   } catch {
     warn({ file, kind: "broken-archive", args: [] });
   }
-  if (isTooMuch(unpacked, packed))
-    throw new InputError([{ file, fault: ["unpacksToMore", unpackingWith("gzip -dk", file)] }]);
+  if (exceedsSizeLimit(unpacked, packed))
+    throw new InputError([{ file, fault: ["unpacksToMore", formatUnpackCommand("gzip -dk", file)] }]);
 }

@@ -1,13 +1,13 @@
 import { plainStyle } from "../app/run/plain-style.ts";
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote.ts";
-import { languageCalled, languages } from "../locales/languages.ts";
+import { languages, parseLanguageName } from "../locales/languages.ts";
 import type { Style } from "../render/style.ts";
 import type { TextOptions } from "./options.ts";
 
 /** @throws InputError for a language that there is not */
-export function styleOf({ language, width, ascii }: TextOptions): Style {
-  const spoken = language === undefined ? undefined : languageCalled(String(language));
+export function createStyle({ language, width, ascii }: TextOptions): Style {
+  const spoken = language === undefined ? undefined : parseLanguageName(String(language));
   if (language !== undefined && !spoken) {
     throw new InputError([{ path: "language", fault: ["unknownOf", "language", quote(String(language)), languages] }]);
   }

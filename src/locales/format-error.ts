@@ -1,8 +1,8 @@
-import type { Fault } from "../errors/error-codes.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
 import { en } from "./en/errors.ts";
-import { type Problems, textOf } from "./shared/error-catalog.ts";
+import { type ErrorMessages, formatByCode } from "./shared/error-catalog.ts";
 
 /** What is wrong as one sentence; in English for those who do not ask for a language. */
-export function worded(fault: Fault, problems: Problems = en): string {
-  return textOf(problems, fault);
+export function formatErrorCode(fault: ErrorCode, problems: ErrorMessages = en): string {
+  return formatByCode(problems, fault);
 }

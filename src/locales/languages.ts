@@ -15,7 +15,7 @@ interface Line<Code> {
   /** What `--lang` and POSIX locales call it, these without what follows a dot or an @. The last line that fits counts. */
   readonly called: RegExp;
   /** Absent: its texts are those that it falls back to, in its script. */
-  readonly texts?: Spoken<en.Texts>;
+  readonly texts?: Spoken<en.SharedMessages>;
   readonly fallback?: Code;
   readonly script?: "traditional";
 }
@@ -36,19 +36,19 @@ function lines<Code extends string>(all: Readonly<Record<Code, Line<NoInfer<Code
 }
 
 /** The language that is called so: `zh` and `zh_CN` are zh-CN. */
-export function languageCalled(name: string): Language | undefined {
+export function parseLanguageName(name: string): Language | undefined {
   return languages.findLast((language) => languageLines[language].called.test(name));
 }
 
 /** The language of a POSIX locale, such as `zh_TW.UTF-8`; English for one that is not known. */
-export function languageOf(locale: string): Language {
+export function languageOfLocale(locale: string): Language {
   const [name = ""] = locale.split(/[.@]/);
   const [withoutRegion = ""] = name.split(/[-_]/);
-  return languageCalled(name) ?? languageCalled(withoutRegion) ?? "en";
+  return parseLanguageName(name) ?? parseLanguageName(withoutRegion) ?? "en";
 }
 
 /** The texts that all protocols share. */
-export function textsOf(language: Language): en.Texts {
+export function sharedMessagesOf(language: Language): en.SharedMessages {
   return speak(language, (code) => languageLines[code].texts, en);
 }
 
@@ -57,7 +57,7 @@ export function textsOf(language: Language): en.Texts {
  *
  * @param words by language: a module each, and English at least
  */
-export function spoken<Texts>(
+export function createMessageLookup<Texts>(
   words: { readonly en: Spoken<Texts> } & { readonly [Code in Language]?: Spoken<Texts> },
 ): (language: Language) => Texts {
   return (language) => speak(language, (code) => words[code], words.en);

@@ -13,7 +13,7 @@ interface Described {
 }
 
 /** The description with these changes, in their order. What it expected no longer holds. */
-export function changedDescription(description: unknown, changes: readonly Change[]): unknown {
+export function applyPageChanges(description: unknown, changes: readonly Change[]): unknown {
   if (changes.length === 0) return description;
   const { expect: _, ...cluster } = description as Described & { readonly expect?: unknown };
   const servers =

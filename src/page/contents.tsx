@@ -1,10 +1,10 @@
-import type { PageWords } from "../render/film/page-data.ts";
+import type { PageMessages } from "../render/film/page-data.ts";
 
 interface Props {
   readonly title: string;
   /** Where each begins: the scene's number, from 0. */
   readonly steps: readonly { readonly label: string; readonly number: number }[];
-  readonly words: PageWords;
+  readonly words: PageMessages;
   readonly onOpen: (scene: number) => void;
 }
 

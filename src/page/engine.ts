@@ -1,14 +1,14 @@
 /** ZooKeeper's election for the page: the program's own simulation and film, without what a page does not need. */
 
-import { setWording } from "../errors/default-messages.ts";
+import { setErrorFormatter } from "../errors/default-messages.ts";
 import { en as board } from "../locales/en/board.ts";
-import { worded } from "../locales/format-error.ts";
+import { formatErrorCode } from "../locales/format-error.ts";
 import { zhCN as traditionalBoard } from "../locales/zh-CN/board.ts" with { script: "traditional" };
 import { zhCN as simplifiedBoard } from "../locales/zh-CN/board.ts";
 import type { Engine } from "../render/film/page-data.ts";
 import { titleOf } from "../render/headings.ts";
-import { signsOf } from "../render/style.ts";
-import { placeOfPath } from "../scenario/model/description.ts";
+import { symbolsFor } from "../render/style.ts";
+import { pathToLocation } from "../scenario/model/description.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
 import { traceHeader } from "../simulation/header.ts";
 import { encodeLine } from "../trace/format/encode.ts";
@@ -18,9 +18,9 @@ import { en as film } from "../zookeeper/locales/en/animation.ts";
 import { zhCN as traditionalFilm } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
 import { zhCN as simplifiedFilm } from "../zookeeper/locales/zh-CN/animation.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
-import { filmOfElection } from "../zookeeper/views/animation/election-animation.ts";
+import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
 
-setWording(worded);
+setErrorFormatter(formatErrorCode);
 
 const words = {
   en: { words: board, film },
@@ -43,7 +43,7 @@ const engine: Engine = {
     return Object.fromEntries(
       Object.entries(words).map(([language, own]) => [
         language,
-        filmOfElection(view, { ...own, signs: signsOf(false), title: titleOf(header, language) }),
+        buildElectionAnimation(view, { ...own, signs: symbolsFor(false), title: titleOf(header, language) }),
       ]),
     );
   },
@@ -55,7 +55,7 @@ const engine: Engine = {
 };
 
 function run(description: unknown, emit: (event: AnyEvent) => void) {
-  const cluster = normalize({ data: description, faults: [], place: placeOfPath }, {});
+  const cluster = normalize({ data: description, faults: [], place: pathToLocation }, {});
   const result = simulate(cluster, emit);
   return { header: traceHeader(cluster), result };
 }

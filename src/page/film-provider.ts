@@ -1,6 +1,6 @@
 import type { Film } from "../render/film/film.ts";
 import type { Engine, PageData } from "../render/film/page-data.ts";
-import { type Change, changedDescription } from "./changes.ts";
+import { applyPageChanges, type Change } from "./changes.ts";
 
 declare global {
   var zkElectEngine: Engine | undefined;
@@ -12,7 +12,7 @@ export interface Films {
 }
 
 /** The films that came with the page; of a changed cluster, or another one, those of a new run. */
-export class Projector {
+export class FilmProvider {
   readonly #data: PageData;
   #last: PageData["films"];
 
@@ -23,7 +23,7 @@ export class Projector {
 
   /** What is shown, for the program's other commands. */
   traceOf(description: unknown, changes: readonly Change[]): string {
-    return globalThis.zkElectEngine?.trace(changedDescription(description, changes)) ?? "";
+    return globalThis.zkElectEngine?.trace(applyPageChanges(description, changes)) ?? "";
   }
 
   /** Where no election can be run, the films of before, and why. */
@@ -32,7 +32,7 @@ export class Projector {
     if (!engine || (changes.length === 0 && !this.#data.scenarios))
       return { films: this.#data.films, error: undefined };
     try {
-      this.#last = engine.films(changedDescription(description, changes));
+      this.#last = engine.films(applyPageChanges(description, changes));
       return { films: this.#last, error: undefined };
     } catch (error) {
       return { films: this.#last, error: error instanceof Error ? error.message : String(error) };

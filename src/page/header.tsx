@@ -1,10 +1,10 @@
 /** What is shown, and in which language. */
-import type { PageData, PageWords } from "../render/film/page-data.ts";
+import type { PageData, PageMessages } from "../render/film/page-data.ts";
 
 interface Props {
   readonly data: PageData;
   readonly language: string;
-  readonly words: PageWords;
+  readonly words: PageMessages;
   readonly title: string;
   /** A scenario's name, or the number of a lesson, from 1. */
   readonly shown: string | number | undefined;

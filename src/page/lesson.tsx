@@ -1,10 +1,10 @@
 /** What a lesson says before its election plays, and what it asks afterwards. */
 import { useState } from "preact/hooks";
-import type { PageLesson, PageQuestion, PageWords } from "../render/film/page-data.ts";
+import type { PageLesson, PageMessages, PageQuestion } from "../render/film/page-data.ts";
 
 interface Props {
   readonly lesson: PageLesson;
-  readonly words: PageWords;
+  readonly words: PageMessages;
 }
 
 export function LessonText({ lesson: { heading, lines }, words, onNext }: Props & { readonly onNext: () => void }) {

@@ -4,15 +4,15 @@ import type { PageData } from "../render/film/page-data.ts";
 import { sceneToSvg } from "../render/film/stage.ts";
 import type { Change } from "./changes.ts";
 import { Contents } from "./contents.tsx";
-import { Projector } from "./film-provider.ts";
+import { FilmProvider } from "./film-provider.ts";
 import { Header } from "./header.tsx";
 import { LessonText, Questions } from "./lesson.tsx";
-import { questionBefore } from "./question.ts";
-import { fileName, saveText } from "./save.ts";
+import { createSceneQuestion } from "./question.ts";
+import { saveText, toSafeFileName } from "./save.ts";
 import { savePng } from "./save-png.ts";
-import { Lens } from "./server-details.tsx";
+import { ServerDetails } from "./server-details.tsx";
 import { useSize } from "./size.ts";
-import { Trial } from "./what-if-panel.tsx";
+import { WhatIfPanel } from "./what-if-panel.tsx";
 
 /** How long a scene stays when it plays by itself: as long as its caption takes to read, in ms. */
 function readingMs({ caption }: Film["scenes"][number]): number {
@@ -49,7 +49,7 @@ export function Page({ data }: { readonly data: PageData }) {
   const lesson = typeof shown === "number" ? (data.lessons?.[language] ?? [])[shown - 1] : undefined;
   const scenario = lesson?.shows ?? shown;
   const description = data.scenarios?.find(({ name }) => name === scenario)?.description ?? data.description;
-  const projector = useMemo(() => new Projector(data), [data]);
+  const projector = useMemo(() => new FilmProvider(data), [data]);
   const { films, error } = useMemo(() => projector.filmsOf(description, changes), [description, changes]);
   const film = films[language] ?? films["en"] ?? Object.values(films)[0];
   const words = data.words[language] ?? data.words["en"];
@@ -65,7 +65,7 @@ export function Page({ data }: { readonly data: PageData }) {
   const move = (by: number) => setAt((now) => Math.max(0, Math.min(last, Math.min(now, last) + by)));
 
   const next =
-    isAsking && film && scene && words ? questionBefore(film, scene, film.scenes[index + 1], words) : undefined;
+    isAsking && film && scene && words ? createSceneQuestion(film, scene, film.scenes[index + 1], words) : undefined;
   const question = askedAt === index ? next : undefined;
   const isRead = lesson !== undefined && part === "text";
   /** First asks, then shows; a lesson has questions behind its last scene. */
@@ -201,15 +201,15 @@ export function Page({ data }: { readonly data: PageData }) {
             }}
           />
           <aside>
-            <Lens film={film} scene={scene} chosen={chosen} words={words} onChoose={setChosen} />
+            <ServerDetails film={film} scene={scene} chosen={chosen} words={words} onChoose={setChosen} />
             {globalThis.zkElectEngine && (
-              <Trial
+              <WhatIfPanel
                 words={words}
                 name={chosen === undefined ? undefined : film.columns[chosen]}
                 names={film.columns}
                 changes={changes}
                 error={error}
-                onSave={() => saveText(`${fileName(film.title)}.ndjson`, projector.traceOf(description, changes))}
+                onSave={() => saveText(`${toSafeFileName(film.title)}.ndjson`, projector.traceOf(description, changes))}
                 onChange={(next) => {
                   setChanges(next);
                   setAt(Number.MAX_SAFE_INTEGER);

@@ -1,5 +1,5 @@
 import type { Film, Scene } from "../render/film/film.ts";
-import type { PageWords } from "../render/film/page-data.ts";
+import type { PageMessages } from "../render/film/page-data.ts";
 
 /** What a reader is asked before a scene is shown; the scene itself has the answer, and says why. */
 export interface Question {
@@ -12,11 +12,11 @@ export interface Question {
 const mostChoices = 5;
 
 /** Undefined where the next scene answers nothing that can be guessed. */
-export function questionBefore(
+export function createSceneQuestion(
   film: Film,
   scene: Scene,
   next: Scene | undefined,
-  words: PageWords,
+  words: PageMessages,
 ): Question | undefined {
   const { message } = next ?? {};
   const [about = -1] = message?.to ?? [];

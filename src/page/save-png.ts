@@ -1,6 +1,6 @@
 /** The scene that is shown as a PNG, twice as large as on the page, with its caption above. */
 import { colours } from "../render/picture/colours.ts";
-import { fileName, saveAs } from "./save.ts";
+import { saveAs, toSafeFileName } from "./save.ts";
 
 export function savePng(title: string, caption: string): void {
   const picture = document.querySelector<SVGSVGElement>(".stage svg");
@@ -28,7 +28,7 @@ export function savePng(title: string, caption: string): void {
     context.font = "700 20px system-ui, sans-serif";
     context.fillText(caption, 12, 34, width - 24);
     context.drawImage(image, 0, 60);
-    saveAs(`${fileName(title)}.png`, canvas.toDataURL("image/png"));
+    saveAs(`${toSafeFileName(title)}.png`, canvas.toDataURL("image/png"));
   };
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(new XMLSerializer().serializeToString(copy))}`;
 }

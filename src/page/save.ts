@@ -13,6 +13,6 @@ export function saveText(name: string, text: string): void {
 }
 
 /** A title without what file systems do not take. */
-export function fileName(title: string): string {
+export function toSafeFileName(title: string): string {
   return title.replace(/[^\p{L}\p{N}]+/gu, "-");
 }

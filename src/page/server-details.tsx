@@ -1,16 +1,16 @@
 /** What the scene is about, or the server that the reader has chosen: two votes compared, field by field. */
 import type { Film, Scene } from "../render/film/film.ts";
-import type { PageWords } from "../render/film/page-data.ts";
+import type { PageMessages } from "../render/film/page-data.ts";
 
 interface Props {
   readonly film: Film;
   readonly scene: Scene;
   readonly chosen: number | undefined;
-  readonly words: PageWords;
+  readonly words: PageMessages;
   readonly onChoose: (column: number | undefined) => void;
 }
 
-export function Lens({ film, scene, chosen, words, onChoose }: Props) {
+export function ServerDetails({ film, scene, chosen, words, onChoose }: Props) {
   const about = chosen ?? scene.message?.to[0];
   const name = about === undefined ? undefined : film.columns[about];
   const isAbout = chosen === undefined || scene.message === undefined || scene.message.to.includes(chosen);

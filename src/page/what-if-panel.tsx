@@ -1,9 +1,9 @@
 /** The buttons with which a reader changes the cluster; the election then runs again. */
-import type { PageWords } from "../render/film/page-data.ts";
+import type { PageMessages } from "../render/film/page-data.ts";
 import type { Change } from "./changes.ts";
 
 interface Props {
-  readonly words: PageWords;
+  readonly words: PageMessages;
   /** The chosen server, as the film names it. */
   readonly name: string | undefined;
   /** All servers, as the film names them. */
@@ -16,7 +16,7 @@ interface Props {
 
 const actions = ["fail", "restart", "pause", "resume"] as const;
 
-export function Trial({ words, name, names, changes, error, onChange, onSave }: Props) {
+export function WhatIfPanel({ words, name, names, changes, error, onChange, onSave }: Props) {
   const sid = sidOf(name);
   const add = (change: Change) => onChange([...changes, change]);
   const isCut = changes.findLast(({ kind }) => kind === "cut" || kind === "heal")?.kind === "cut";

@@ -13,7 +13,7 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /** A line for each row, where the row begins, with tabs between cells; undefined for a text without such a table. */
-export function tablesOfPage(text: string): string | undefined {
+export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;
   const lines: string[] = [];
   let [read, line] = [0, 0];

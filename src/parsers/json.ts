@@ -3,8 +3,8 @@
  * given twice, nor keep an integer that a double cannot hold.
  */
 
-import type { Fault } from "../errors/error-codes.ts";
-import type { Phrase } from "../errors/message-parts.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
+import type { MessagePart } from "../errors/message-parts.ts";
 import { quote } from "../errors/quote.ts";
 import type { Path } from "../scenario/model/description.ts";
 import { maxDepth } from "../text/json-depth.ts";
@@ -15,7 +15,7 @@ interface Span {
   key?: number;
 }
 
-export interface JsonText {
+export interface ParsedJson {
   /** Integers beyond 2^53 are bigints. Objects have no prototype, so that `__proto__` is a field like others. */
   data: unknown;
   /** Offset of a value, or of the field name `key` in it, or of the nearest thing around them. */
@@ -27,10 +27,10 @@ export interface JsonText {
 
 /** The text is not JSON: what is wrong, at which offset. */
 export class JsonSyntaxError extends Error {
-  readonly fault: Fault;
+  readonly fault: ErrorCode;
   readonly offset: number;
 
-  constructor(fault: Fault, offset: number) {
+  constructor(fault: ErrorCode, offset: number) {
     super();
     this.fault = fault;
     this.offset = offset;
@@ -45,7 +45,7 @@ const wordToken = /true|false|null/y;
 const anyToken = /"[^"\n]*"?|[\w.+-]+|\S|$/uy;
 
 /** @throws {JsonSyntaxError} */
-export function readJson(text: string): JsonText {
+export function readJson(text: string): ParsedJson {
   const reader = new Reader(text);
   const data = reader.document();
   const { spans, repeated, bigints } = reader;
@@ -69,8 +69,8 @@ function spanKey(path: Path): string {
 /** Recursive descent; one object a text, `at` is where it has come to. */
 class Reader {
   readonly spans = new Map<string, Span>();
-  readonly repeated: JsonText["repeated"] = [];
-  readonly bigints: JsonText["bigints"] = [];
+  readonly repeated: ParsedJson["repeated"] = [];
+  readonly bigints: ParsedJson["bigints"] = [];
   private readonly text: string;
   private at = 0;
 
@@ -186,7 +186,7 @@ class Reader {
     return found;
   }
 
-  private fail(expected: Phrase): never {
+  private fail(expected: MessagePart): never {
     const offset = this.at;
     const found = this.match(anyToken)?.replace(/^"|"$/g, "");
     throw new JsonSyntaxError(["badJson", expected, found ? ["written", quote(found)] : ["end"]], offset);

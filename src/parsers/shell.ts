@@ -7,7 +7,7 @@ const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
 /** These lines, for each turn of the loop that they are in, with what is set above them. */
-export function turnsOf(lines: readonly string[], from: number, to: number): string[][] {
+export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const own = lines.slice(from, to + 1);
   if (!own.some((line) => line.includes("$"))) return [own];
   const above = lines.slice(0, from);
@@ -18,7 +18,7 @@ export function turnsOf(lines: readonly string[], from: number, to: number): str
   const ended = above.findLastIndex((line) => /^\s*done\b|; *done\b/.test(line));
   const around = [...above.slice(ended + 1), own[0] ?? ""].map((line) => loop.exec(line));
   const [, name = "", list = ""] = around.findLast((found) => found !== null) ?? [];
-  const items = name === "" ? [] : itemsOf(list.trim());
+  const items = name === "" ? [] : expandLoopItems(list.trim());
   const turns = items.length === 0 ? [set] : items.map((item) => [...set, [name, item] as [string, string]]);
   return turns.map((values) => own.map((line) => filled(line.replace(/; *done\b.*$/, ""), values)));
 }
@@ -37,7 +37,7 @@ function filled(line: string, values: readonly (readonly [string, string])[]): s
 }
 
 /** `1 2 3`, `zk1 zk2`, `{1..5}`, `zk{1..3}`, `zk{1,2}`, `$(seq 0 4)`; nothing where only the shell knows them. */
-export function itemsOf(written: string): string[] {
+export function expandLoopItems(written: string): string[] {
   const [, from = "1", to] = /^[`$(\s]*seq (?:(\d+) )?(\d+)[`)\s]*$/.exec(written) ?? [];
   const items = to === undefined ? written.split(/\s+/).flatMap(expanded) : range(Number(from), Number(to)).map(String);
   return items.every((item) => /^[\w.-]+$/.test(item)) ? items.slice(0, mostItems) : [];

@@ -36,7 +36,7 @@ export interface Row {
 }
 
 /** What a text says in other words than a table, as the row that a table would have. */
-export function rowAt(text: string, at: number, cells: readonly string[]): Row {
+export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
   const place = positionAt(text, at);
   return { cells: cells.map((cell) => ({ text: cell, ...place })), line: place.line, isSeparated: true };
 }
@@ -47,7 +47,7 @@ const drawing = /^[\s|+:=\-\u2500-\u257f]*$/;
 /** The names of columns in a wiki of Jira or Confluence: `||sid||zxid||`. */
 const doubled = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
 
-export function rowOf(written: string, number: number, { pattern, isFrame }: Separator): Row {
+export function parseRow(written: string, number: number, { pattern, isFrame }: Separator): Row {
   if (drawing.test(written)) return { cells: [], line: number, isSeparated: false };
   const line = doubled.test(written) ? written.replaceAll("||", " |") : written;
   const cells: Cell[] = [];

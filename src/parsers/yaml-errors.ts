@@ -1,13 +1,13 @@
 /** What people get wrong in YAML, in their terms: the parser speaks of its grammar, often several times of one slip. */
 import type { YAMLError } from "yaml";
-import type { Fault } from "../errors/error-codes.ts";
-import { printable, quote } from "../errors/quote.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
+import { escapeControlCharacters, quote } from "../errors/quote.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
 /** What is wrong, at an offset of the text. */
-export interface Slip {
+export interface YamlProblem {
   readonly offset: number;
-  readonly fault: Fault;
+  readonly fault: ErrorCode;
 }
 
 /** Fields that hold words, in which every sign is one. */
@@ -19,7 +19,7 @@ const plainSigns: Readonly<Record<string, string>> = {
 const fullWidth = new RegExp(`[${Object.keys(plainSigns).join("")}]`);
 
 /** Signs of a Chinese keyboard, or a colon without a blank behind it: YAML takes both for parts of words. */
-export function slipIn(text: string, fields: ReadonlySet<string>): Slip | undefined {
+export function findPunctuationTypo(text: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   let offset = 0;
   for (const line of text.split("\n")) {
     const slip = slipInLine(line.replace(/(?:^|\s)#.*$/, ""), fields);
@@ -29,7 +29,7 @@ export function slipIn(text: string, fields: ReadonlySet<string>): Slip | undefi
   return undefined;
 }
 
-function slipInLine(line: string, fields: ReadonlySet<string>): Slip | undefined {
+function slipInLine(line: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   const [dash] = /^\s*-(?=[{[\w"'])/.exec(line) ?? [];
   if (
     dash !== undefined &&
@@ -58,7 +58,7 @@ function slipInLine(line: string, fields: ReadonlySet<string>): Slip | undefined
 }
 
 /** What the parser has found wrong first. */
-export function slipOf(error: YAMLError, text: string): Slip {
+export function translateYamlError(error: YAMLError, text: string): YamlProblem {
   const [from, to] = error.pos;
   const offset = Math.min(from, to, text.length);
   const begin = text.lastIndexOf("\n", offset - 1) + 1;
@@ -74,7 +74,7 @@ export function slipOf(error: YAMLError, text: string): Slip {
       return { offset, fault: ["yamlTab"] };
     case "BAD_ALIAS":
     case "BAD_SCALAR_START":
-      return { offset, fault: ["yamlSign", printable(text[offset] ?? "")] };
+      return { offset, fault: ["yamlSign", escapeControlCharacters(text[offset] ?? "")] };
     case "BLOCK_IN_FLOW":
       return { offset: nextField(text, offset), fault: ["yamlComma"] };
     case "MULTILINE_IMPLICIT_KEY":
@@ -99,12 +99,12 @@ export function slipOf(error: YAMLError, text: string): Slip {
 }
 
 /** A line in which a field was expected. */
-function noField(offset: number, line: string): Slip {
+function noField(offset: number, line: string): YamlProblem {
   return { offset, fault: ["expected", ["field", "leader: 3"], ["written", quote(line.trim())]] };
 }
 
 /** An alias whose anchor is nowhere, which the parser finds when the text has been read: most likely a text. */
-export function aliasSlip(text: string, name: string): Slip {
+export function unknownAliasProblem(text: string, name: string): YamlProblem {
   return { offset: Math.max(text.indexOf(`*${name}`), 0), fault: ["yamlSign", "*"] };
 }
 

@@ -3,12 +3,12 @@ import type { Document } from "yaml";
 import { quote } from "../errors/quote.ts";
 import type { Path } from "../scenario/model/description.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
-import { aliasSlip, type Slip, slipOf } from "./yaml-errors.ts";
+import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 
-export interface YamlText {
+export interface ParsedYaml {
   /** Undefined when there are errors. Integers beyond 2^53 are bigints. */
   data: unknown;
-  errors: readonly Slip[];
+  errors: readonly YamlProblem[];
   /** Whether the text does not follow the grammar of YAML: it may not be meant as such. */
   isBroken?: true;
   /** Offset of a value, or of the field name `key` in it, or of the nearest thing around them. */
@@ -20,7 +20,7 @@ type Yaml = typeof import("./yaml-parser.ts");
 /** An alias that stands for aliases for aliases can make gigabytes out of a line. */
 export const maxAliases = 1000;
 
-export async function readYaml(text: string): Promise<YamlText> {
+export async function readYaml(text: string): Promise<ParsedYaml> {
   const deep = tooDeep(text);
   if (deep !== undefined) return failed({ offset: deep, fault: ["deepYaml", maxDepth] });
   const yaml = await import("./yaml-parser.ts");
@@ -34,7 +34,7 @@ export async function readYaml(text: string): Promise<YamlText> {
     logLevel: "error",
   });
   const [first] = document.errors;
-  const slips = first ? [slipOf(first, text)] : repeatedFields(yaml, document.contents);
+  const slips = first ? [translateYamlError(first, text)] : repeatedFields(yaml, document.contents);
   if (slips.length > 0) return { ...failed(...slips), isBroken: true };
   try {
     const data = plain(document.toJS({ maxAliasCount: maxAliases }));
@@ -43,17 +43,17 @@ export async function readYaml(text: string): Promise<YamlText> {
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {
     const [, name] = /^Unresolved alias .*: (.*)$/s.exec((error as Error).message) ?? [];
-    if (name !== undefined) return failed(aliasSlip(text, name));
+    if (name !== undefined) return failed(unknownAliasProblem(text, name));
     return failed({ offset: 0, fault: error instanceof AliasInItself ? ["aliasInItself"] : ["aliasesForTooMuch"] });
   }
 }
 
-function failed(...errors: Slip[]): YamlText {
+function failed(...errors: YamlProblem[]): ParsedYaml {
   return { data: undefined, errors, offset: () => 0 };
 }
 
 /** Every field that is given twice in an object; `<<` may be. */
-function repeatedFields(yaml: Yaml, node: unknown): Slip[] {
+function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   if (yaml.isSeq(node)) return node.items.flatMap((item) => repeatedFields(yaml, item));
   if (!yaml.isMap(node)) return [];
   const names = new Set<string>();

@@ -1,5 +1,5 @@
 import type { Board } from "./board/board.ts";
-import type { JoinHeads } from "./board/columns.ts";
+import type { HeaderJoiner } from "./board/columns.ts";
 
 /** What became of a vote, for colour: it won, it lost or changed nothing, it agrees. */
 export type Tone = "won" | "lost" | "agreed";
@@ -49,4 +49,4 @@ export type Block =
   | { readonly kind: "command"; readonly text: string }
   | { readonly kind: "table"; readonly table: Table }
   /** `join`: how the head of a column is written that several servers share. */
-  | { readonly kind: "board"; readonly board: Board; readonly join: JoinHeads };
+  | { readonly kind: "board"; readonly board: Board; readonly join: HeaderJoiner };

@@ -1,5 +1,5 @@
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
-import { inFull, type JoinHeads, shareColumns } from "./board/columns.ts";
+import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./board/columns.ts";
 
 /** A page has room for so many servers side by side. */
 const widest = 12;
@@ -9,9 +9,9 @@ const widest = 12;
  *
  * @param asText makes text of what Markdown would take as markup
  */
-export function boardToMarkdown(board: Board, join: JoinHeads, asText: (text: string) => string): string {
+export function boardToMarkdown(board: Board, join: HeaderJoiner, asText: (text: string) => string): string {
   const { columns, counts, rows } =
-    board.columns.length > widest ? shareColumns(inFull(board), join, false) : inFull(board);
+    board.columns.length > widest ? mergeEqualColumns(dropShortOnlyRows(board), join, false) : dropShortOnlyRows(board);
   const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
   const rowText = ({ label, within, cells, count }: BoardRow) => {

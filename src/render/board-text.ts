@@ -1,6 +1,12 @@
 import { maxOf } from "../trace/cluster/extremes.ts";
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
-import { inFull, type JoinHeads, shareColumns, shortened, slice } from "./board/columns.ts";
+import {
+  dropShortOnlyRows,
+  type HeaderJoiner,
+  mergeEqualColumns,
+  shortenCells,
+  sliceColumns,
+} from "./board/columns.ts";
 import type { Style } from "./style.ts";
 import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./width.ts";
 
@@ -27,31 +33,35 @@ interface Candidate {
  * cells are written shorter, those with the same story share a column, and at last there are several boards below each
  * other.
  */
-export function boardToText(board: Board, join: JoinHeads, style: TextStyle): string[] {
-  const whole = inFull(board);
+export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
+  const whole = dropShortOnlyRows(board);
   const { short, shortest } = board.legends ?? {};
   // Who shares a column shows that it votes for itself, and no numbers: these have rows of their own.
-  const neighbours = shareColumns(board, join, true);
-  const alike = shareColumns(board, join, false);
-  const shared = shareColumns(whole, join, false);
+  const neighbours = mergeEqualColumns(board, join, true);
+  const alike = mergeEqualColumns(board, join, false);
+  const shared = mergeEqualColumns(whole, join, false);
   const candidates: Candidate[] = [
     ...nearer(whole),
-    ...nearer(shortened(whole, "tight")),
-    ...nearer(shortened(board, "short"), short),
+    ...nearer(shortenCells(whole, "tight")),
+    ...nearer(shortenCells(board, "short"), short),
     { board: neighbours, gap: margin },
-    { board: shortened(neighbours, "short"), gap: margin, legend: short },
+    { board: shortenCells(neighbours, "short"), gap: margin, legend: short },
     { board: alike, gap: margin },
-    { board: shortened(alike, "short"), gap: margin, legend: short },
-    ...nearer(shortened(board, "shortest"), shortest),
+    { board: shortenCells(alike, "short"), gap: margin, legend: short },
+    ...nearer(shortenCells(board, "shortest"), shortest),
     { board: shared, gap: margin },
-    { board: shortened(shared, "short"), gap: margin, legend: short },
+    { board: shortenCells(shared, "short"), gap: margin, legend: short },
   ];
   const fitting = candidates.find((candidate) => leastWidth(candidate) <= style.width);
   if (fitting) return lines(fitting, style);
   const wide = candidates.at(-1)?.board ?? board;
   // The heading of a shared column lists its servers, and can be wider than the whole line.
   const maxHeadWidth = Math.max(narrowestLabel, style.width - leastLabelWidth(wide) - margin - countWidth(wide));
-  const part = (from: number, to: number): Candidate => ({ board: slice(wide, from, to), gap: margin, maxHeadWidth });
+  const part = (from: number, to: number): Candidate => ({
+    board: sliceColumns(wide, from, to),
+    gap: margin,
+    maxHeadWidth,
+  });
   const parts: string[][] = [];
   for (let from = 0; from < wide.columns.length; ) {
     let to = from + 1;

@@ -1,7 +1,7 @@
 type Value = string | number | boolean | null | undefined;
 
 /** The values of a line, each in the quotes that it needs. */
-export function csvLine(values: readonly Value[]): string {
+export function formatCsvLine(values: readonly Value[]): string {
   return values.map(field).join(",");
 }
 

@@ -3,7 +3,7 @@ import type { WholeTrace } from "../trace/view/trace-view.ts";
 import type { Block } from "./blocks.ts";
 
 /** Below a whole story that does not end as its description expects: whom that wants as the leader. */
-export function unmetBlocks(
+export function buildFailedExpectationBlocks(
   { header, result }: Pick<WholeTrace, "header" | "result">,
   expected: (leader: number | null) => string,
 ): Block[] {

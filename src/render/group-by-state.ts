@@ -1,8 +1,8 @@
-import type { ByState } from "../locales/en/tables.ts";
+import type { ServersByState } from "../locales/en/tables.ts";
 import type { ServerState } from "../trace/format/events.ts";
 
 /** Sids by state, leaders first. */
-export function byState(states: ReadonlyMap<number, ServerState>): ByState {
+export function groupByState(states: ReadonlyMap<number, ServerState>): ServersByState {
   const order: readonly ServerState[] = ["LEADING", "FOLLOWING", "OBSERVING", "LOOKING", "DOWN"];
   const sidsIn = (state: ServerState) => [...states].filter(([, is]) => is === state).map(([sid]) => sid);
   return order

@@ -1,9 +1,9 @@
 import type { ChalkInstance } from "chalk";
-import type { Messages } from "../locales/index.ts";
+import type { TableMessages } from "../locales/index.ts";
 
 /** How a text is to look; everything that depends on where it goes comes in here. */
 export interface Style {
-  readonly messages: Messages;
+  readonly messages: TableMessages;
   /** Columns to use. */
   readonly width: number;
   /** Nothing but ASCII, apart from what the user's own texts hold. */
@@ -12,7 +12,7 @@ export interface Style {
 }
 
 /** Signs for which plain ASCII has only a stand-in. */
-export interface Signs {
+export interface Symbols {
   readonly arrow: string;
   readonly check: string;
   readonly dot: string;
@@ -24,7 +24,7 @@ export interface Signs {
   readonly electionEpoch: string;
 }
 
-export function signsOf(ascii: boolean): Signs {
+export function symbolsFor(ascii: boolean): Symbols {
   return ascii
     ? { arrow: "->", check: "+", dot: "-", to: "-", bar: "#", electionEpoch: "n.round in logs" }
     : { arrow: "→", check: "✔", dot: "·", to: "–", bar: "█", electionEpoch: "n.round in logs; 选举轮次" };
@@ -49,6 +49,6 @@ const asciiBox = {
 };
 
 /** Border characters for cli-table3; its own are box drawing. */
-export function boxOf(ascii: boolean): Record<string, string> {
+export function borderCharactersFor(ascii: boolean): Record<string, string> {
   return ascii ? asciiBox : {};
 }

@@ -1,8 +1,8 @@
 import CliTable from "cli-table3";
 import type { Block, Cell, CellLine, Table } from "./blocks.ts";
 import { boardToText } from "./board-text.ts";
-import { boxOf, type Style } from "./style.ts";
-import { leastWidth, widthOf, wrap, wrapCell } from "./width.ts";
+import { borderCharactersFor, type Style } from "./style.ts";
+import { minCellWidth, widthOf, wrap, wrapCell } from "./width.ts";
 
 /** Blocks as text for a terminal or a pipe, no wider than the style's width where words allow. */
 export function blocksToText(blocks: readonly Block[], style: Style): string {
@@ -108,7 +108,7 @@ function tableText(whole: Table, style: TableStyle): string {
   const cliTable = new CliTable({
     head: heads.map((lines) => lines.map((text) => style.chalk.dim(text)).join("\n")),
     style: { head: [], border: [], "padding-left": 1, "padding-right": 1 },
-    chars: boxOf(style.ascii),
+    chars: borderCharactersFor(style.ascii),
   });
   const item = flexible === undefined ? 0 : itemWidth(table, flexible);
   for (const row of table.rows) {
@@ -137,7 +137,7 @@ function squeeze(widths: number[], table: Table, short: boolean, width: number):
 /** Width of the longest word of a column. */
 function leastOf({ head, rows }: Table, column: number, short: boolean): number {
   const texts = rows.flatMap((row) => (row[column] ?? []).map((line) => textOf(line, short)));
-  return Math.max(leastWidth(head[column] ?? ""), ...texts.map(leastWidth));
+  return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
 }
 
 /** The table with two of its columns joined, if it would not fit otherwise. */

@@ -57,7 +57,7 @@ export function wrapCell(text: string, width: number): string[] {
 }
 
 /** Width of the longest part that `wrapCell` leaves whole. */
-export function leastWidth(text: string): number {
+export function minCellWidth(text: string): number {
   return Math.max(0, ...wrapCell(text, 1).map(widthOf));
 }
 

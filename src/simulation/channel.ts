@@ -4,18 +4,18 @@ import type { Network } from "../scenario/model/cluster.ts";
 const retransmissionMs = 200;
 
 /** What happens to messages on their way. */
-export type Conditions = Pick<Network, "latency" | "loss">;
+export type ChannelConditions = Pick<Network, "latency" | "loss">;
 
 /**
  * One direction of a connection: how long a message takes, and whether it gets lost. What arrives does so in the order in
  * which it was sent.
  */
 export class Channel {
-  readonly #conditions: Conditions;
+  readonly #conditions: ChannelConditions;
   readonly #random: () => number;
   #lastDue = 0;
 
-  constructor(conditions: Conditions, random: () => number) {
+  constructor(conditions: ChannelConditions, random: () => number) {
     this.#conditions = conditions;
     this.#random = random;
   }
@@ -65,18 +65,18 @@ export class Channel {
 }
 
 /** What the channel from a process to another is like, where single ones are not as all others. */
-export type ConditionsOf<Process> = (from: Process, to: Process) => Conditions;
+export type ChannelConditionsLookup<Process> = (from: Process, to: Process) => ChannelConditions;
 
 /** The channels between the processes of a simulation, each made when it is first used. */
 export class Channels<Process> {
-  readonly #conditionsOf: ConditionsOf<Process>;
+  readonly #conditionsOf: ChannelConditionsLookup<Process>;
   readonly #random: () => number;
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
   /** Where nothing is drawn, nothing can overtake, and one channel does for all. */
   readonly #only: Channel | undefined;
 
   /** @param conditionsOf absent: all are alike */
-  constructor(conditions: Conditions, random: () => number, conditionsOf?: ConditionsOf<Process>) {
+  constructor(conditions: ChannelConditions, random: () => number, conditionsOf?: ChannelConditionsLookup<Process>) {
     this.#conditionsOf = conditionsOf ?? (() => conditions);
     this.#random = random;
     const only = new Channel(conditions, random);

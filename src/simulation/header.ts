@@ -1,10 +1,10 @@
 import type { Cluster } from "../scenario/model/cluster.ts";
-import { describeCluster, tellingServer } from "../scenario/normalize/serialize.ts";
+import { omitServerDefaults, serializeCluster } from "../scenario/normalize/serialize.ts";
 import type { Header } from "../trace/format/events.ts";
 
 /** The first line of a simulation's trace; its cluster is a description that gives the same simulation again. */
 export function traceHeader(cluster: Cluster): Header {
-  const { servers, title, committed, ...description } = describeCluster(cluster);
+  const { servers, title, committed, ...description } = serializeCluster(cluster);
   return {
     type: "trace",
     version: 1,
@@ -13,7 +13,7 @@ export function traceHeader(cluster: Cluster): Header {
     cluster: {
       ...(title !== undefined && { title: typeof title === "string" ? title : { ...title } }),
       ...description,
-      servers: cluster.servers.map(tellingServer),
+      servers: cluster.servers.map(omitServerDefaults),
       ...(cluster.committed !== undefined && { committed: cluster.committed }),
     },
   };

@@ -1,12 +1,12 @@
 import type { Cluster, LinkEnds, Network, SlowLink } from "../scenario/model/cluster.ts";
-import type { Conditions } from "./channel.ts";
+import type { ChannelConditions } from "./channel.ts";
 
 /** Who is at an end of a link: a server by its sid, or what else takes part. */
 type End = number | string;
 
 /** One direction of a link. */
 interface Link {
-  readonly conditions: Conditions;
+  readonly conditions: ChannelConditions;
   /** Whether anything ever gets over it. */
   readonly carries: boolean;
 }
@@ -48,7 +48,7 @@ export class Links {
     return this.#link(from, to).carries;
   }
 
-  conditions(from: End, to: End): Conditions {
+  conditions(from: End, to: End): ChannelConditions {
     return this.#link(from, to).conditions;
   }
 

@@ -5,7 +5,7 @@
  * @param seed 0 to 2^32-1
  * @param onDraw called whenever a number is taken: without that, chance plays no part
  */
-export function randomNumbers(seed: number, onDraw?: () => void): () => number {
+export function createSeededRandom(seed: number, onDraw?: () => void): () => number {
   let state = seed >>> 0;
   return () => {
     onDraw?.();

@@ -1,12 +1,12 @@
 /** What a mistyped word was probably meant to be. */
-import type { Fault, Kind } from "../errors/error-codes.ts";
+import type { ErrorCode, UnknownNameKind } from "../errors/error-codes.ts";
 import { quote } from "../errors/quote.ts";
 
 /**
  * The known word nearest to `word`, when it is near enough to be a slip: at most one edit in three letters
  * (an insertion, a deletion, a substitution or two neighbours swapped), case aside. The first of equals wins.
  */
-export function nearest(word: string, known: readonly string[]): string | undefined {
+export function findClosestWord(word: string, known: readonly string[]): string | undefined {
   const typed = word.slice(0, 100).toLowerCase();
   let best: string | undefined;
   let fewest = Math.max(1, Math.floor(typed.length / 3)) + 1;
@@ -60,16 +60,16 @@ const shortNames: Readonly<Record<string, string>> = {
 };
 
 /** The protocol of that name, or by which the system of that name elects. */
-export function protocolCalled(word: string): string {
+export function resolveProtocolAlias(word: string): string {
   const name = word.trim().toLowerCase();
   return electsBy[name] ?? shortNames[name] ?? word;
 }
 
 /** `unknown field "zxidd"; did you mean zxid?`, or the known words when none is near. */
-export function unknownWord(kind: Kind, word: string, known: readonly string[]): Fault {
+export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
   const protocol = kind === "protocol" ? electsBy[word.toLowerCase()] : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
-  const near = known.find((name) => isSynonym(word, name)) ?? nearest(word, known);
+  const near = known.find((name) => isSynonym(word, name)) ?? findClosestWord(word, known);
   const meant = near === undefined ? partly(word, known) : [near];
   return meant.length > 0 ? ["unknownNear", kind, quote(word), meant] : ["unknownOf", kind, quote(word), known];
 }

@@ -10,14 +10,14 @@ const headLength = 4096;
  *
  * @param pieces each is used before the next is asked for
  */
-export async function* textOf(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+export async function* decodeStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const strict = new TextDecoder("utf-8", { fatal: true });
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
   /** The end of the last piece, which may be half a character. */
   let open: Uint8Array = new Uint8Array(0);
-  for await (const piece of withHead(pieces, 2)) {
-    const wide = isFirst ? wideEncodingOf(piece) : undefined;
+  for await (const piece of withMinFirstChunk(pieces, 2)) {
+    const wide = isFirst ? detectUtf16(piece) : undefined;
     if (wide) decoder = new TextDecoder(wide);
     isFirst = false;
     if (!decoder) {
@@ -29,7 +29,7 @@ export async function* textOf(pieces: AsyncIterable<Uint8Array>): AsyncGenerator
         continue;
       } catch {
         const bytes = joined(open, piece);
-        decoder = new TextDecoder(narrowEncodingOf(bytes) ?? "utf-8");
+        decoder = new TextDecoder(detectChineseEncoding(bytes) ?? "utf-8");
         yield decoder.decode(bytes, { stream: true });
         continue;
       }
@@ -41,14 +41,14 @@ export async function* textOf(pieces: AsyncIterable<Uint8Array>): AsyncGenerator
 }
 
 /** The text of a part of a file, as `textOf` gives it. */
-export function decoded(bytes: Uint8Array): string {
-  const text = new TextDecoder(wideEncodingOf(bytes) ?? "utf-8").decode(bytes);
-  const narrow = text.includes("\ufffd") ? narrowEncodingOf(bytes) : undefined;
+export function decodeBytes(bytes: Uint8Array): string {
+  const text = new TextDecoder(detectUtf16(bytes) ?? "utf-8").decode(bytes);
+  const narrow = text.includes("\ufffd") ? detectChineseEncoding(bytes) : undefined;
   return narrow ? new TextDecoder(narrow).decode(bytes) : text;
 }
 
 /** UTF-16 by its byte order mark, or by zeros in every other place; undefined for anything else. */
-export function wideEncodingOf(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
+export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
   const head = bytes.subarray(0, headLength - (headLength % 2));
@@ -63,7 +63,7 @@ export function wideEncodingOf(bytes: Uint8Array): "utf-16le" | "utf-16be" | und
 }
 
 /** GBK or Big5, by which of them has common characters where bytes are no ASCII; undefined where neither has. */
-export function narrowEncodingOf(bytes: Uint8Array): "gb18030" | "big5" | undefined {
+export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | undefined {
   let [pairs, gbk, big5] = [0, 0, 0];
   for (let at = 0; at + 1 < bytes.length && pairs < headLength; at++) {
     const [lead = 0, trail = 0] = [bytes[at], bytes[at + 1]];
@@ -95,7 +95,7 @@ function halfFrom(bytes: Uint8Array): number {
  * The same bytes, the first piece having at least so many of them unless there are not so many in all, or an empty piece says that
  * nothing more comes for now.
  */
-export async function* withHead(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
+export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);
   for await (const chunk of chunks) {
     if (!head) {
@@ -120,7 +120,7 @@ function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
 }
 
 /** Whether there are lines, and few bytes that no text has. */
-export function hasText(piece: Uint8Array): boolean {
+export function looksLikeText(piece: Uint8Array): boolean {
   if (!piece.includes(10)) return false;
   const some = piece.subarray(-4096);
   const others = some.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));

@@ -1,7 +1,7 @@
 /** What comes along when a text is copied from a page, a mail or a chat, and is no part of it. */
 
 /** Blanks that are not those of YAML and JSON, as web pages, wikis and Chinese keyboards write them. */
-export const otherBlanks = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
+export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
 
 /** The marks with which mails and issues quote a line. */
 const quoted = /^[^\S\n]*(?:>[^\S\n]?)+/gm;
@@ -25,16 +25,16 @@ const prompt = /^(?:[\w.-]+@[\w.-]+[^\n$%]*)?[$%❯➜](?:[^\S\n][^\n]*)?$/;
  * the prompt above it, line ends of old systems, and other blanks at the beginning of a line. It is as long as before, and has
  * the same lines, so that places in it stay what they are.
  */
-export function withoutMargins(text: string): string {
+export function stripPasteArtifacts(text: string): string {
   const plain = withoutFronts(text.replace(/\r(?!\n)/g, "\n"));
   const isQuoted = /\S/.test(plain) && !/^[^\S\n]*[^\s>]/m.test(plain);
   return withoutFence(isQuoted ? plain.replace(quoted, blanked) : plain).replace(/^\s+/gm, (blanks) =>
-    blanks.replace(otherBlanks, " "),
+    blanks.replace(unicodeSpaces, " "),
   );
 }
 
 /** Whether the beginning of a text may have any of that, where a JSON value is expected. */
-export function hasMargins(begin: string): boolean {
+export function mayHavePasteArtifacts(begin: string): boolean {
   const isMac = begin.includes("\r") && !begin.includes("\n");
   return (
     isMac ||
@@ -67,7 +67,7 @@ function withoutFronts(coloured: string): string {
  * The JSON objects of a text that has one a line, without what stands before and behind them, such as the name of a file, a time
  * or the tags of a web page; any other text as it is. It is as long as before.
  */
-export function jsonLines(text: string): string {
+export function extractJsonLines(text: string): string {
   if (!otherFront.test(text)) return text;
   return eachLine(text, (line) => {
     const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];

@@ -1,15 +1,15 @@
-import { withoutColours } from "../errors/quote.ts";
+import { stripColours } from "../errors/quote.ts";
 
 /**
  * A text from a file or a trace, fit for a terminal: control characters (and with them escape sequences, and the
  * invisible ones that reorder text) are dropped, line breaks become spaces.
  */
-export function clean(text: string): string {
-  return withoutControls(text.replace(/\s+/g, " "));
+export function sanitize(text: string): string {
+  return stripControlCharacters(text.replace(/\s+/g, " "));
 }
 
 /** The same, but what is blank stays as it is, where it sets a text apart. */
-export function withoutControls(text: string): string {
+export function stripControlCharacters(text: string): string {
   // Joiners make one sign of several.
-  return withoutColours(text).replace(/(?![\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
+  return stripColours(text).replace(/(?![\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
 }

@@ -4,7 +4,7 @@
 const prompt = /^(?:\[?[\w.-]+@[\w.-]+[^#$]{0,80}|[\w.~/-]{1,60} ?(?=\$ ))?[#$](?: |(?=\S)|$)(.*)$/;
 
 /** The command in a line, "" at a prompt where nothing is typed; undefined where there is no prompt. */
-export function typedIn(line: string): string | undefined {
+export function parsePromptCommand(line: string): string | undefined {
   return prompt.exec(line)?.[1]?.trim();
 }
 
@@ -12,7 +12,7 @@ export function typedIn(line: string): string | undefined {
 const looks = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
 /** Whether a line is what the shell answers to somebody who looked at a file. */
-export function isAnswerTo(before: string | undefined, line: string): boolean {
-  const [, command] = looks.exec(typedIn(before ?? "") ?? "") ?? [];
+export function isShellErrorReply(before: string | undefined, line: string): boolean {
+  const [, command] = looks.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);
 }

@@ -1,8 +1,8 @@
 /** The command that runs a scenario with changes, to copy into a shell. */
 
 /** A command of this program with its arguments, as a shell takes it. */
-export function shellCommand(words: readonly string[]): string {
-  return ["zk-elect", ...words.map(shellWord)].join(" ");
+export function formatShellCommand(words: readonly string[]): string {
+  return ["zk-elect", ...words.map(shellQuote)].join(" ");
 }
 
 /**
@@ -10,15 +10,15 @@ export function shellCommand(words: readonly string[]): string {
  * which is then handed over through a pipe
  * @param changes as `--what-if` takes them
  */
-export function explainCommand(input: readonly string[] | string, changes: string): string {
+export function formatWhatIfCommand(input: readonly string[] | string, changes: string): string {
   const piped = typeof input === "string";
-  const words = piped ? ["-"] : input.map(shellWord);
+  const words = piped ? ["-"] : input.map(shellQuote);
   const command = ["zk-elect explain", ...words, `--what-if "${changes}"`].join(" ");
-  return piped ? `printf %s ${shellWord(input)} | ${command}` : command;
+  return piped ? `printf %s ${shellQuote(input)} | ${command}` : command;
 }
 
 /** An argument as a POSIX shell takes it; control characters in the notation that bash, zsh and ksh share. */
-export function shellWord(text: string): string {
+export function shellQuote(text: string): string {
   if (/^[\w@%+=:,./-]+$/.test(text)) return text;
   if (!/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
   const escaped = text.replace(/[\\'\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (char) => {

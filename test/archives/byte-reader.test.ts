@@ -1,14 +1,14 @@
 /** How much is read of an archive to reach what lies in it. */
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { Bytes, Passes } from "../../src/archives/byte-reader.ts";
-import type { Raw } from "../../src/archives/byte-source.ts";
-import { unpacked } from "../../src/archives/decompress.ts";
-import { tarMembers } from "../../src/archives/tar-headers.ts";
+import { RestartableReader, SequentialReader } from "../../src/archives/byte-reader.ts";
+import type { ByteSource } from "../../src/archives/byte-source.ts";
+import { decompress } from "../../src/archives/decompress.ts";
+import { readTarMembers } from "../../src/archives/tar-headers.ts";
 import { tarOf } from "./build-archive.ts";
 
 /** A file that counts what is read of it, in pieces that are used again as those of real ones are. */
-function counted(bytes: Uint8Array): Raw & { read: number } {
+function counted(bytes: Uint8Array): ByteSource & { read: number } {
   const raw = {
     read: 0,
     length: bytes.length,
@@ -32,9 +32,9 @@ const many = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `${at}\n`).j
 test("of a tar archive only headers and beginnings are read", async () => {
   const raw = counted(tarOf({ "1.log": many, "2.log": many, "3.log": "the end" }));
   const heads: string[] = [];
-  const bytes = new Bytes(raw);
+  const bytes = new SequentialReader(raw);
   const beginnings = async (_: Uint8Array, length: number) => Buffer.from(await bytes.take(Math.min(length, 100)));
-  for await (const { taken } of tarMembers(bytes, beginnings)) heads.push(taken.toString());
+  for await (const { taken } of readTarMembers(bytes, beginnings)) heads.push(taken.toString());
   expect(heads).toEqual([many.toString("latin1", 0, 100), many.toString("latin1", 0, 100), "the end"]);
   expect(raw.read).toBeLessThan(50_000);
 });
@@ -44,7 +44,7 @@ describe("parts of what is packed as a whole", () => {
   const size = many.length / 10;
   const read = async (order: readonly number[]) => {
     const raw = counted(packed);
-    const passes = new Passes(raw, unpacked);
+    const passes = new RestartableReader(raw, decompress);
     for (const part of order) {
       const pieces: Uint8Array[] = [];
       for await (const piece of passes.part(part * size, (part + 1) * size)) pieces.push(new Uint8Array(piece));
@@ -64,7 +64,7 @@ describe("parts of what is packed as a whole", () => {
   });
 
   test("can be read side by side", async () => {
-    const passes = new Passes(counted(packed), unpacked);
+    const passes = new RestartableReader(counted(packed), decompress);
     const texts = [6, 2, 4].map(async (part) => {
       let text = "";
       for await (const piece of passes.part(part * size, (part + 1) * size)) text += Buffer.from(piece);

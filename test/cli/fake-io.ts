@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
-import type { OutputFile, World as Surroundings } from "../../src/app/files/io.ts";
-import type { Raw } from "../../src/archives/byte-source.ts";
+import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io.ts";
+import type { ByteSource } from "../../src/archives/byte-source.ts";
 import { main } from "../../src/cli/main.ts";
-import { nodeIo } from "../../src/cli/node/io.ts";
+import { createNodeIo } from "../../src/cli/node/io.ts";
 
 /** What stands around the program in a test; what is left out is empty, and no terminal. */
 interface World {
@@ -47,7 +47,7 @@ export async function runIn(
   stdin: string | Uint8Array = "",
 ): Promise<Omit<Ran, "files">> {
   const ran: Ran = { code: -1, out: "", err: "", files: {} };
-  const { read, readBytes, raw, beginning, list, realPath, find, create } = nodeIo();
+  const { read, readBytes, raw, beginning, list, realPath, find, create } = createNodeIo();
   const inMemory = fakeIo({ stdin }, ran);
   const io = {
     ...inMemory,
@@ -117,7 +117,7 @@ export function fakeIo(world: World = {}, ran: Ran = { code: -1, out: "", err: "
   };
 }
 
-function rawText(text: string | Error | undefined): Raw {
+function rawText(text: string | Error | undefined): ByteSource {
   const bytes = Buffer.from(String(text ?? ""));
   return {
     length: bytes.length,

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { builtin } from "../../src/app/protocols/scenarios.ts";
-import { type ComparedSystem, comparedNames, comparedSystems } from "../../src/app/run/compare.ts";
+import { type ComparedProtocol, comparableProtocolNames, loadComparedProtocols } from "../../src/app/run/compare.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
@@ -13,10 +13,10 @@ import { property, runs } from "../property-runs.ts";
 const scenarios = builtinScenarios().map(({ name }) => name);
 
 /** Undefined where the protocol has no use for the cluster. */
-async function onCluster(protocol: string, cluster: Cluster, scenario: string): Promise<ComparedSystem | undefined> {
+async function onCluster(protocol: string, cluster: Cluster, scenario: string): Promise<ComparedProtocol | undefined> {
   try {
     const description = builtinDescription(scenario) as Description;
-    const [found] = await comparedSystems([protocol], cluster, description, new Set(), () => {});
+    const [found] = await loadComparedProtocols([protocol], cluster, description, new Set(), () => {});
     return found;
   } catch (error) {
     if (error instanceof InputError) return undefined;
@@ -25,14 +25,14 @@ async function onCluster(protocol: string, cluster: Cluster, scenario: string): 
 }
 
 /** Whether they came through ZooKeeper is told by messages, which repeated runs leave out. */
-function measured({ run }: ReturnType<ComparedSystem["run"]>): object {
+function measured({ run }: ReturnType<ComparedProtocol["run"]>): object {
   const { service: _, ...others } = run;
   return others;
 }
 
 const latency = fc.constantFrom({ min: 1, max: 1 }, { min: 1, max: 20 }, { min: 5, max: 40 }, { min: 100, max: 160 });
 
-test.each(comparedNames.filter((name) => name !== "zookeeper"))("of %s", property, async (protocol) => {
+test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))("of %s", property, async (protocol) => {
   let ran = 0;
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...scenarios), fc.nat(2 ** 30), latency, async (name, seed, latency) => {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { Difference } from "../../src/compare/difference.ts";
-import { differencesOf } from "../../src/compare/find-differences.ts";
+import { findDifferences } from "../../src/compare/find-differences.ts";
 import type { Row } from "../../src/compare/row.ts";
 import { compareMessagesOf } from "../../src/locales/index.ts";
 import { languages } from "../../src/locales/languages.ts";
-import { differenceText } from "../../src/render/compare/blocks.ts";
+import { formatDifference } from "../../src/render/compare/blocks.ts";
 import { row } from "./rows.ts";
 
 const cluster = {
@@ -13,7 +13,9 @@ const cluster = {
 
 /** The sentences; what the tables show has none. */
 function told(...rows: Row[]): string[] {
-  const texts = differencesOf(rows, cluster).map((difference) => differenceText(difference, compareMessagesOf("en")));
+  const texts = findDifferences(rows, cluster).map((difference) =>
+    formatDifference(difference, compareMessagesOf("en")),
+  );
   return texts.filter((text) => text !== "");
 }
 
@@ -25,7 +27,7 @@ describe("the differences that are told", () => {
   test("not what the tables show: who leads, for how long nobody did, who could have been elected", () => {
     const rows = [row("zookeeper"), row("raft", { leader: 1, withoutLeaderMs: 150, eligible: [1, 2] })];
     expect(told(...rows)).toEqual([]);
-    expect(differencesOf(rows, cluster)).toEqual([
+    expect(findDifferences(rows, cluster)).toEqual([
       {
         kind: "leaders",
         groups: [
@@ -41,7 +43,7 @@ describe("the differences that are told", () => {
       },
       { kind: "choice", one: [{ protocols: ["zookeeper"], is: 2 }], several: [{ protocols: ["raft"], is: [1, 2] }] },
     ]);
-    expect(differencesOf([row("zookeeper"), row("raft")], cluster)).toEqual([{ kind: "same", leader: 2 }]);
+    expect(findDifferences([row("zookeeper"), row("raft")], cluster)).toEqual([{ kind: "same", leader: 2 }]);
   });
 
   test("who has no majority, and who needs none of these servers", () => {
@@ -69,7 +71,7 @@ describe("the differences that are told", () => {
     expect(told(...rows, row("znode-race", { ...waiting, withoutLeaderMs: 6003 }))[0]).toMatch(
       /^curator and znode-race wait /,
     );
-    expect(differencesOf(rows, cluster)[1]).toEqual({
+    expect(findDifferences(rows, cluster)[1]).toEqual({
       kind: "sessions",
       waiting: { protocols: ["curator"], is: [6001, 6001] },
       shorter: { protocols: ["zookeeper"], is: [200, 200] },
@@ -86,10 +88,10 @@ describe("the differences that are told", () => {
       row("znode-race", { withoutLeaderMs: 12 }),
     ];
     const steps = [{ partition: [[1, 2], [3, 4], [5]] }];
-    const found = (...more: object[]) => differencesOf(rows, { ...cluster, steps: [...steps, ...more] });
+    const found = (...more: object[]) => findDifferences(rows, { ...cluster, steps: [...steps, ...more] });
     const split = found()[1];
     expect(split).toMatchObject({ kind: "nobody", split: true, believing: [{ protocols: ["raft"], is: [5] }] });
-    expect(split && differenceText(split, compareMessagesOf("en"))).toBe(
+    expect(split && formatDifference(split, compareMessagesOf("en"))).toBe(
       "No leader under zookeeper and raft: no side of the split network has a majority.",
     );
     expect(found()[2]).toMatchObject({ kind: "times", shortest: { is: 4 }, longest: { is: 12 }, all: false });
@@ -99,7 +101,7 @@ describe("the differences that are told", () => {
   test("but of a cold start in several steps no times, which are those of the steps", () => {
     const started = (...sids: number[]) => ({ ...cluster, leader: null, steps: sids.map((sid) => ({ start: [sid] })) });
     const rows = [row("zookeeper"), row("raft", { withoutLeaderMs: 150 })];
-    const kinds = (sids: number[]) => differencesOf(rows, started(...sids)).map(({ kind }) => kind);
+    const kinds = (sids: number[]) => findDifferences(rows, started(...sids)).map(({ kind }) => kind);
     expect(kinds([1])).toEqual(["same", "times"]);
     expect(kinds([1, 2, 3])).toEqual(["same"]);
   });
@@ -109,7 +111,7 @@ describe("the differences that are told", () => {
       row("raft", { withoutLeaderMs: 0, withoutServiceUntil: 3 }),
       row("curator", { withoutLeaderMs: 150 }),
     ];
-    const kinds = (...all: Row[]) => differencesOf(all, cluster).map(({ kind }) => kind);
+    const kinds = (...all: Row[]) => findDifferences(all, cluster).map(({ kind }) => kind);
     expect(kinds(...rows)).toEqual(["same", "times"]);
     expect(kinds(...rows, row("zookeeper", { withoutLeaderMs: 402, withoutServiceUntil: 3 }))).toEqual(["same"]);
   });
@@ -155,7 +157,7 @@ describe("the differences that are told", () => {
   });
 
   test("no herd where those in line have as many watches, and no choice where there was none to make", () => {
-    const kinds = (...rows: Row[]) => differencesOf(rows, cluster).map(({ kind }) => kind);
+    const kinds = (...rows: Row[]) => findDifferences(rows, cluster).map(({ kind }) => kind);
     expect(kinds(row("curator", { watches: 5 }), row("znode-race", { watches: 2 }))).toEqual(["same"]);
     expect(kinds(row("znode-race", { watches: 4 }), row("kafka-controller", { watches: 2 }))).toEqual(["same"]);
     expect(kinds(row("zookeeper"), row("raft", { eligible: null }))).toEqual(["same"]);
@@ -176,7 +178,9 @@ describe("the differences that are told", () => {
     // Nor is it told that 2 alone could have been elected.
     const several = row("znode-race", { eligible: [1, 2] });
     const kinds = (eligible: number[]) =>
-      differencesOf([row("raft", { eligible, runs: { ...runs, leaders } }), several], cluster).map(({ kind }) => kind);
+      findDifferences([row("raft", { eligible, runs: { ...runs, leaders } }), several], cluster).map(
+        ({ kind }) => kind,
+      );
     expect(kinds([2])).toEqual(["same", "chance"]);
   });
 
@@ -187,7 +191,7 @@ describe("the differences that are told", () => {
       row("curator", { eligible: [1, 2], watches: 1, service: true, waitedForSession: true }),
       row("znode-race", { watches: 4, service: true, waitedForSession: true }),
     ];
-    expect(differencesOf(rows, cluster)).toHaveLength(6);
+    expect(findDifferences(rows, cluster)).toHaveLength(6);
   });
 });
 
@@ -257,9 +261,9 @@ const samples: { [K in Difference["kind"]]: Extract<Difference, { kind: K }> } =
 
 describe.each(Object.values(samples))("a difference of kind $kind", (difference) => {
   test.each(languages)("has its names and numbers in %s", (language) => {
-    const text = differenceText(difference, compareMessagesOf(language));
+    const text = formatDifference(difference, compareMessagesOf(language));
     expect(text).not.toMatch(/undefined|NaN|\[object/);
-    expect(facts(text)).toEqual(facts(differenceText(difference, compareMessagesOf("en"))));
+    expect(facts(text)).toEqual(facts(formatDifference(difference, compareMessagesOf("en"))));
     if (language.startsWith("zh")) expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
 });

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { type Ended, Measuring } from "../../src/compare/measure.ts";
+import { RunMeter, type RunResult } from "../../src/compare/measure.ts";
 import type { AnyEvent } from "../../src/trace/format/protocol-events.ts";
 
-const ended: Ended = { leader: 2, t: 9000, servers: [] };
+const ended: RunResult = { leader: 2, t: 9000, servers: [] };
 const account = { eligible: [2], watches: null, attempts: null, write: "none" } as const;
 
 function waited(...events: object[]): boolean {
-  const measuring = new Measuring(1);
+  const measuring = new RunMeter(1);
   for (const event of events) measuring.add(event as AnyEvent);
   return measuring.finish(ended, account).waitedForSession;
 }
@@ -36,7 +36,7 @@ test("so is another that crashed, when it was next in line, and its end lets one
 
 test("who could have been elected is not asked where the office was never vacant", () => {
   const eligible = (...events: object[]) => {
-    const measuring = new Measuring(1);
+    const measuring = new RunMeter(1);
     for (const event of events) measuring.add(event as AnyEvent);
     const { eligible, lostLeader } = measuring.finish(ended, account);
     return { eligible, lostLeader };
@@ -50,7 +50,7 @@ test("a leader that is paused, or cut off, keeps its office until another is ele
   const step = (action: object) => ({ type: "step", t: 0, index: 0, action }) as unknown as AnyEvent;
   const elected = { type: "state", t: 60, sid: 2, from: "LOOKING", to: "LEADING", reason: "elected" } as AnyEvent;
   const eligible = (...events: (AnyEvent | number[])[]) => {
-    const measuring = new Measuring(1);
+    const measuring = new RunMeter(1);
     for (const event of events) Array.isArray(event) ? measuring.vacant(event) : measuring.add(event);
     return measuring.finish(ended, account).eligible;
   };
@@ -69,7 +69,7 @@ test("a message alone does not lengthen the time with two leaders: none is told 
   const follows = { type: "state", t: 100, sid: 3, from: "LOOKING", to: "FOLLOWING", reason: "leader" };
   const settled = { type: "settled", t: 500, leader: 2 };
   const two = (...events: object[]) => {
-    const measuring = new Measuring(1);
+    const measuring = new RunMeter(1);
     for (const event of events) measuring.add(event as AnyEvent);
     return measuring.finish({ ...ended, t: 500 }, account).twoLeadersMs;
   };

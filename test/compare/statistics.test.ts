@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../src/compare/row.ts";
-import { buckets, Gathering, median } from "../../src/compare/statistics.ts";
+import { buildHistogram, median, RunStatistics } from "../../src/compare/statistics.ts";
 
 describe("the median", () => {
   test.each([
@@ -60,12 +60,12 @@ describe("buckets", () => {
       ],
     ],
   ])("of %j", (values, expected) => {
-    expect(buckets(values).map(({ fromMs, toMs, runs }) => [fromMs, toMs, runs])).toEqual(expected);
+    expect(buildHistogram(values).map(({ fromMs, toMs, runs }) => [fromMs, toMs, runs])).toEqual(expected);
   });
 
   test("are at most ten, whatever the values, and hold every one", () => {
     for (let most = 0; most < 3000; most += 7) {
-      const found = buckets([most >> 2, most]);
+      const found = buildHistogram([most >> 2, most]);
       expect(found.length).toBeLessThanOrEqual(10);
       expect(found.reduce((sum, { runs }) => sum + runs, 0)).toBe(2);
     }
@@ -93,7 +93,7 @@ describe("many runs", () => {
   };
 
   test("are summed up by their middle, their worst, and who led how often", () => {
-    const gathering = new Gathering();
+    const gathering = new RunStatistics();
     gathering.add(run);
     gathering.add({ ...run, leader: 1, messages: 30, withoutLeaderMs: 300, attempts: { count: 4, unit: "term" } });
     gathering.add({ ...run, leader: 1, messages: 20, withoutLeaderMs: 210, twoLeadersMs: 7 });
@@ -112,7 +112,7 @@ describe("many runs", () => {
 
   test("in which two lead until a later step are worse than any time, and those to the end worse still", () => {
     const two = (...of: [number | null, Run["twoLeadersUntil"]][]) => {
-      const gathering = new Gathering();
+      const gathering = new RunStatistics();
       for (const [twoLeadersMs, twoLeadersUntil] of of) gathering.add({ ...run, twoLeadersMs, twoLeadersUntil });
       const { median, worst } = gathering.finish(true);
       return [median.twoLeadersMs, median.twoLeadersUntil, worst.twoLeadersMs, worst.twoLeadersUntil];
@@ -125,7 +125,7 @@ describe("many runs", () => {
 
   test("without service until a later step are worse than any time, and those to the end worse still", () => {
     const service = (...of: [number | null, number | null][]) => {
-      const gathering = new Gathering();
+      const gathering = new RunStatistics();
       for (const [withoutServiceMs, withoutServiceUntil] of of)
         gathering.add({ ...run, withoutServiceMs, withoutServiceUntil });
       const { median, worst } = gathering.finish(true);
@@ -136,7 +136,7 @@ describe("many runs", () => {
   });
 
   test("say what became of writes, where chance decides that", () => {
-    const gathering = new Gathering();
+    const gathering = new RunStatistics();
     for (const write of ["lost", "kept", "kept"] as const) gathering.add({ ...run, write });
     expect(gathering.finish(true).writes).toEqual([
       { write: "kept", runs: 2 },
@@ -145,7 +145,7 @@ describe("many runs", () => {
   });
 
   test("that end without a leader are worse than any time, and stand apart", () => {
-    const gathering = new Gathering();
+    const gathering = new RunStatistics();
     const none = { ...run, leader: null, leading: [], withoutLeaderMs: null, attempts: null };
     for (const each of [run, none, none]) gathering.add(each);
     const { median, worst, leaders, histogram } = gathering.finish(true);

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
-import { Measuring } from "../../src/compare/measure.ts";
+import { RunMeter } from "../../src/compare/measure.ts";
 import { readDescription } from "../../src/scenario/importers/read-description.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import { underProtocol } from "../../src/scenario/normalize/protocol-options.ts";
+import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
 import { ZooKeeperSummary } from "../../src/zookeeper/service/summary.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
 function measured(cluster: Cluster) {
   const account = new ZooKeeperSummary(traceHeader(cluster));
-  const measuring = new Measuring(cluster.leader);
+  const measuring = new RunMeter(cluster.leader);
   const result = simulate(cluster, (event) => {
     account.add(event);
     measuring.add(event);
@@ -21,7 +21,7 @@ function measured(cluster: Cluster) {
 function named(name: string) {
   const cluster = builtin(name);
   if (!cluster) throw new Error(name);
-  return measured(underProtocol(cluster, "zookeeper"));
+  return measured(switchProtocol(cluster, "zookeeper"));
 }
 
 test("a leader's loss, with the numbers of the tables: 2 rounds, 202 ms", () => {

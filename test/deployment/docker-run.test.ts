@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { dockerRunsIn } from "../../src/deployment/docker-run.ts";
+import { parseDockerRunCommands } from "../../src/deployment/docker-run.ts";
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181";
 
 const shown = (text: string) =>
-  dockerRunsIn(text).map(({ name, myid, version, settings }) => ({
+  parseDockerRunCommands(text).map(({ name, myid, version, settings }) => ({
     name,
     myid,
     version,
@@ -31,4 +31,4 @@ test.each([
   "for i in $(cat ids); do docker run -e ZOO_MY_ID=$i zookeeper; done",
   "docker run -e ZOO_MY_ID=1",
   "I used docker run, and it did not work",
-])("%s says nothing of an ensemble", (text) => expect(dockerRunsIn(text)).toEqual([]));
+])("%s says nothing of an ensemble", (text) => expect(parseDockerRunCommands(text)).toEqual([]));

@@ -1,13 +1,13 @@
 import { afterAll, expect, test } from "vitest";
-import { setWording } from "../../src/errors/default-messages.ts";
+import { setErrorFormatter } from "../../src/errors/default-messages.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import { TraceError } from "../../src/errors/trace-error.ts";
-import { worded } from "../../src/locales/format-error.ts";
+import { formatErrorCode } from "../../src/locales/format-error.ts";
 
-afterAll(() => setWording(worded));
+afterAll(() => setErrorFormatter(formatErrorCode));
 
 test("an error says where, and in the words that are handed in", () => {
-  setWording(([kind, ...data]) => `${kind}! ${data.join()}`);
+  setErrorFormatter(([kind, ...data]) => `${kind}! ${data.join()}`);
   const error = new InputError([
     { file: "a.yaml", line: 2, column: 9, path: "leader", fault: ["leaderDown", 3] },
     { fault: ["noServers"] },

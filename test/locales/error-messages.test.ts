@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { Fault, Kind } from "../../src/errors/error-codes.ts";
-import type { Phrase } from "../../src/errors/message-parts.ts";
+import type { ErrorCode, UnknownNameKind } from "../../src/errors/error-codes.ts";
+import type { MessagePart } from "../../src/errors/message-parts.ts";
 import { en } from "../../src/locales/en/errors.ts";
 import { phrases } from "../../src/locales/en/message-parts.ts";
-import { worded } from "../../src/locales/format-error.ts";
-import { problemsOf } from "../../src/locales/index.ts";
+import { formatErrorCode } from "../../src/locales/format-error.ts";
+import { errorMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
-import { type Phrases, textOf } from "../../src/locales/shared/error-catalog.ts";
+import { formatByCode, type MessagePartCatalog } from "../../src/locales/shared/error-catalog.ts";
 import { phrasesZhCN as phrasesZhTW } from "../../src/locales/zh-CN/message-parts.ts" with { script: "traditional" };
 import { phrasesZhCN } from "../../src/locales/zh-CN/message-parts.ts";
 
@@ -16,9 +16,9 @@ import { phrasesZhCN } from "../../src/locales/zh-CN/message-parts.ts";
 type Samples<Union extends readonly [string, ...unknown[]]> = { readonly [Each in Union as Each[0]]: Each };
 
 const word = '"fial"';
-const kinds: Kind[] = ["command", "field", "format", "language", "option", "protocol", "step"];
+const kinds: UnknownNameKind[] = ["command", "field", "format", "language", "option", "protocol", "step"];
 
-const problems: Samples<Fault> = {
+const problems: Samples<ErrorCode> = {
   empty: ["empty"],
   notUtf8: ["notUtf8"],
   ownMessage: ["ownMessage"],
@@ -208,7 +208,7 @@ const problems: Samples<Fault> = {
   internalError: ["internalError", "boom"],
 };
 
-const parts: Samples<Phrase> = {
+const parts: Samples<MessagePart> = {
   written: ["written", word],
   nothing: ["nothing"],
   emptyList: ["emptyList"],
@@ -296,31 +296,31 @@ function facts(text: string): string[] {
   return (text.match(/"[^"]*"|0x[0-9a-f]+|\d+|--\w+|zk-elect \w+|[a-z]+[A-Z]\w+|servers\[\d+\]|`\w+`/g) ?? []).sort();
 }
 
-describe.each<[Language, Phrases]>([
+describe.each<[Language, MessagePartCatalog]>([
   ["zh-CN", phrasesZhCN],
   ["zh-TW", phrasesZhTW],
 ])("in %s", (language, translated) => {
   test.each(Object.entries(problems))("the problem %s", (_, fault) => {
-    const text = worded(fault, problemsOf(language));
+    const text = formatErrorCode(fault, errorMessagesOf(language));
     expect(text).toMatch(/\p{Script=Han}/u);
     expect(text).not.toMatch(/undefined|\[object|NaN/);
-    expect(text).not.toBe(worded(fault));
-    expect(facts(text)).toEqual(facts(worded(fault)));
+    expect(text).not.toBe(formatErrorCode(fault));
+    expect(facts(text)).toEqual(facts(formatErrorCode(fault)));
     // What Chinese ends or parts its clauses with is Chinese, too.
     expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
 
   // What the user wrote has no language.
   test.each(Object.entries(parts).filter(([key]) => key !== "written"))("the part %s", (key, part) => {
-    const text = textOf(translated, part);
+    const text = formatByCode(translated, part);
     expect(text).toMatch(/\p{Script=Han}/u);
     expect(text).not.toMatch(/undefined|\[object|NaN/);
-    if (key !== "fieldName") expect(facts(text)).toEqual(facts(textOf(phrases, part)));
+    if (key !== "fieldName") expect(facts(text)).toEqual(facts(formatByCode(phrases, part)));
     expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
 
   test("names every kind of word that can be unknown", () => {
-    const texts = kinds.map((kind) => worded(["unknown", kind, word], problemsOf(language)));
+    const texts = kinds.map((kind) => formatErrorCode(["unknown", kind, word], errorMessagesOf(language)));
     for (const text of texts) expect(text).toMatch(/^\p{Script=Han}{4} "fial"$/u);
     expect(new Set(texts).size).toBe(kinds.length);
   });
@@ -328,8 +328,9 @@ describe.each<[Language, Phrases]>([
   test("keeps to its characters", () => {
     const column = language === "zh-CN" ? 1 : 0;
     const foreign = new RegExp(`[${characters.map((pair) => pair[column]).join("")}]`, "u");
-    for (const fault of Object.values(problems)) expect(worded(fault, problemsOf(language))).not.toMatch(foreign);
-    for (const part of Object.values(parts)) expect(textOf(translated, part)).not.toMatch(foreign);
+    for (const fault of Object.values(problems))
+      expect(formatErrorCode(fault, errorMessagesOf(language))).not.toMatch(foreign);
+    for (const part of Object.values(parts)) expect(formatByCode(translated, part)).not.toMatch(foreign);
   });
 });
 
@@ -344,7 +345,7 @@ describe("sids", () => {
       { first: [1, 2], more: false },
       { first: [1, 3], more: true },
     ];
-    expect(known.map((sids) => worded(["noServer", 9, sids], problemsOf(language)))).toEqual(texts);
+    expect(known.map((sids) => formatErrorCode(["noServer", 9, sids], errorMessagesOf(language)))).toEqual(texts);
   });
 });
 

@@ -8,14 +8,14 @@ test("English lists end with a word, and long runs of servers are ranges", () =>
   expect(english.servers([1, 2, 3, 4, 7])).toBe("S1 to S4 and S7");
   expect(english.shortServers([1, 2, 3, 4, 7])).toBe("S1-S4 and S7");
   expect(english.anyServer([1, 2, 4])).toBe("S1, S2 or S4");
-  expect(english.inOrder([3, 1, 2])).toBe("S3, S1, S2");
+  expect(english.serversInOrder([3, 1, 2])).toBe("S3, S1, S2");
 });
 
 test("English words agree with their number", () => {
   expect([0, 1, 2].map((count) => english.plural(count, "vote"))).toEqual(["0 votes", "1 vote", "2 votes"]);
   expect(english.plural(2, "watch", "watches")).toBe("2 watches");
-  expect([[3], [3, 4]].map((sids) => english.form(sids, "joins", "join"))).toEqual(["joins", "join"]);
-  expect([3, 12].map(english.inWords)).toEqual(["three", "12"]);
+  expect([[3], [3, 4]].map((sids) => english.pluralForm(sids, "joins", "join"))).toEqual(["joins", "join"]);
+  expect([3, 12].map(english.spellOutCount)).toEqual(["three", "12"]);
 });
 
 test("times are in seconds from a second on", () => {
@@ -25,8 +25,8 @@ test("times are in seconds from a second on", () => {
 
 test("Chinese lists have their own comma, and a blank sets off Latin letters", () => {
   expect(chinese.servers([2, 1, 4])).toBe("S1、S2、S4");
-  expect(chinese.inOrder([3, 1, 2])).toBe("S3、S1、S2");
-  expect(["Leader", "控制器"].map(chinese.before)).toEqual(["Leader ", "控制器"]);
-  expect(["Leader", "控制器"].map(chinese.after)).toEqual([" Leader", "控制器"]);
-  expect(["Leader", "控制器"].map(chinese.amid)).toEqual([" Leader ", "控制器"]);
+  expect(chinese.serversInOrder([3, 1, 2])).toBe("S3、S1、S2");
+  expect(["Leader", "控制器"].map(chinese.padBeforeChinese)).toEqual(["Leader ", "控制器"]);
+  expect(["Leader", "控制器"].map(chinese.padAfterChinese)).toEqual([" Leader", "控制器"]);
+  expect(["Leader", "控制器"].map(chinese.padWithinChinese)).toEqual([" Leader ", "控制器"]);
 });

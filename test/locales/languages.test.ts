@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { messagesOf } from "../../src/locales/index.ts";
-import { languageOf, languages, spoken } from "../../src/locales/languages.ts";
-import { serverRuns } from "../../src/locales/shared/lists.ts";
+import { tableMessagesOf } from "../../src/locales/index.ts";
+import { createMessageLookup, languageOfLocale, languages } from "../../src/locales/languages.ts";
+import { formatServerRanges } from "../../src/locales/shared/lists.ts";
 
 test.each([
   ["", "en"],
@@ -17,25 +17,29 @@ test.each([
   ["zh-Hant", "zh-TW"],
   ["zh_Hans_CN", "zh-CN"],
 ])("the locale %j is %s", (locale, language) => {
-  expect(languageOf(locale)).toBe(language);
+  expect(languageOfLocale(locale)).toBe(language);
 });
 
 test("every language says which it is", () => {
-  for (const language of languages) expect(messagesOf(language).language).toBe(language);
+  for (const language of languages) expect(tableMessagesOf(language).language).toBe(language);
 });
 
 test("who has no words in a language speaks what that falls back to", () => {
   const en = { texts: "English" };
   const zhCN = { texts: "简体", traditional: "繁體" };
-  expect(languages.map(spoken({ en }))).toEqual(languages.map(() => "English"));
-  expect((["en", "zh-CN", "zh-TW"] as const).map(spoken({ en, "zh-CN": zhCN }))).toEqual(["English", "简体", "繁體"]);
-  expect(spoken({ en, "zh-CN": { texts: "简体" } })("zh-TW")).toBe("简体");
+  expect(languages.map(createMessageLookup({ en }))).toEqual(languages.map(() => "English"));
+  expect((["en", "zh-CN", "zh-TW"] as const).map(createMessageLookup({ en, "zh-CN": zhCN }))).toEqual([
+    "English",
+    "简体",
+    "繁體",
+  ]);
+  expect(createMessageLookup({ en, "zh-CN": { texts: "简体" } })("zh-TW")).toBe("简体");
 });
 
 test("long runs of servers are written as ranges", () => {
-  expect(serverRuns([3, 1, 2], "-")).toEqual(["S1", "S2", "S3"]);
-  expect(serverRuns([1, 2, 3, 4, 5, 6, 9, 11, 12], "-")).toEqual(["S1-S6", "S9", "S11", "S12"]);
-  expect(serverRuns([], "-")).toEqual([]);
+  expect(formatServerRanges([3, 1, 2], "-")).toEqual(["S1", "S2", "S3"]);
+  expect(formatServerRanges([1, 2, 3, 4, 5, 6, 9, 11, 12], "-")).toEqual(["S1-S6", "S9", "S11", "S12"]);
+  expect(formatServerRanges([], "-")).toEqual([]);
 });
 
 test.each([
@@ -61,7 +65,7 @@ test.each([
 ])("a step that writes %j says so in every language", (write, ...texts) => {
   expect(
     (["en", "zh-CN", "zh-TW"] as const).map((language) =>
-      messagesOf(language)
+      tableMessagesOf(language)
         .step(2, 3, { write })
         .replace(/^.*?[:：] ?/, ""),
     ),

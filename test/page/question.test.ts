@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
-import { pageWordsOf } from "../../src/locales/index.ts";
-import { questionBefore } from "../../src/page/question.ts";
+import { pageMessagesOf } from "../../src/locales/index.ts";
+import { createSceneQuestion } from "../../src/page/question.ts";
 import type { PageData } from "../../src/render/film/page-data.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import { run } from "../cli/fake-io.ts";
 
 test("what is asked before a scene is answered by it, and can be guessed wrong", async () => {
   let count = 0;
-  const words = pageWordsOf("en");
+  const words = pageMessagesOf("en");
   for (const { name } of builtinScenarios().filter(({ protocol }) => protocol === "zookeeper")) {
     const { out } = await run(["simulate", name, "-f", "html"]);
     const [, json = "{}"] = /id="data">(.*?)<\/script>/s.exec(out) ?? [];
     const film = (JSON.parse(json) as PageData).films?.["en"];
     film?.scenes.forEach((scene, at) => {
       const next = film.scenes[at + 1];
-      const question = questionBefore(film, scene, next, words);
+      const question = createSceneQuestion(film, scene, next, words);
       if (!question || !next) return;
       count++;
       const about = next.message?.to[0] ?? -1;

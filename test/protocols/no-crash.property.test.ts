@@ -1,8 +1,8 @@
 /** No valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { comparedNames } from "../../src/app/run/compare.ts";
-import { actionJson } from "../../src/scenario/normalize/serialize.ts";
+import { comparableProtocolNames } from "../../src/app/run/compare.ts";
+import { serializeStep } from "../../src/scenario/normalize/serialize.ts";
 import { run } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";
 import { type Condition, possibleSteps } from "../scenario/arbitrary.ts";
@@ -49,7 +49,7 @@ function scenarios(size: fc.Arbitrary<number>, maxSteps: number): fc.Arbitrary<s
         network,
         steps: [
           hasLeader ? { fail: [firstSid] } : { start: sids },
-          ...possibleSteps(conditions, steps).map(actionJson),
+          ...possibleSteps(conditions, steps).map(serializeStep),
         ],
       });
     });
@@ -75,7 +75,7 @@ const small = scenarios(fc.integer({ min: 1, max: 12 }), 5);
 const medium = scenarios(fc.integer({ min: 13, max: 60 }), 3);
 const large = scenarios(fc.constantFrom(101, 125, 151, 201, 301), 1);
 
-for (const protocol of comparedNames) {
+for (const protocol of comparableProtocolNames) {
   const sizes = [
     { name: "1 to 12", scenario: small, choices: commands, count: 20 },
     { name: "13 to 60", scenario: medium, choices: commands, count: 5 },

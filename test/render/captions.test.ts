@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import { captionsOf } from "../../src/render/film/captions.ts";
+import { splitIntoCaptions } from "../../src/render/film/captions.ts";
 
 const words = (count: number, sign: string) => `${Array(count).fill("word").join(" ")}${sign}`;
 
 test("a note of 25 words is one caption, a longer one is broken behind its sentences", () => {
   const short = `${words(12, ".")} ${words(13, ".")}`;
-  expect(captionsOf(short)).toEqual([short]);
+  expect(splitIntoCaptions(short)).toEqual([short]);
   const [one, two, three] = [words(12, "."), words(12, "."), words(5, ".")] as const;
-  expect(captionsOf(`${one} ${two} ${three}`)).toEqual([`${one} ${two}`, three]);
-  expect(captionsOf(`${words(20, ":")} ${words(20, ".")}`)).toEqual([words(20, ":"), words(20, ".")]);
+  expect(splitIntoCaptions(`${one} ${two} ${three}`)).toEqual([`${one} ${two}`, three]);
+  expect(splitIntoCaptions(`${words(20, ":")} ${words(20, ".")}`)).toEqual([words(20, ":"), words(20, ".")]);
 });
 
 test("Chinese is counted in characters", () => {
   const [one, two] = [`${"字".repeat(30)}。`, `${"字".repeat(11)}。`] as const;
-  expect(captionsOf(one + two)).toEqual([one, two]);
-  expect(captionsOf(`S1 3.8.4 ${two}${two}`)).toHaveLength(1);
+  expect(splitIntoCaptions(one + two)).toEqual([one, two]);
+  expect(splitIntoCaptions(`S1 3.8.4 ${two}${two}`)).toHaveLength(1);
 });

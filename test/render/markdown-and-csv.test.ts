@@ -1,23 +1,27 @@
 import { expect, test } from "vitest";
 import { readScenario } from "../../src/app/protocols/scenarios.ts";
-import { messagesOf } from "../../src/locales/index.ts";
+import { tableMessagesOf } from "../../src/locales/index.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
-import { signsOf } from "../../src/render/style.ts";
+import { symbolsFor } from "../../src/render/style.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { storyToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
-import { storyBlocks } from "../../src/zookeeper/views/message-tables/sections.ts";
+import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
+import { renderMessageTables } from "../../src/zookeeper/views/message-tables/sections.ts";
 import { storyOf, storyOfText } from "./round-fixtures.ts";
 
 test("what a title holds is text in Markdown, not markup", async () => {
   const story = await storyOfText('title: "<b>*a*</b> | `b` [c](d) & # _e_"\nservers: 1');
-  const [title] = blocksToMarkdown(storyBlocks(story, {}, messagesOf("en"), signsOf(false))).split("\n");
+  const [title] = blocksToMarkdown(renderMessageTables(story, {}, tableMessagesOf("en"), symbolsFor(false))).split(
+    "\n",
+  );
   expect(title).toBe("## &lt;b&gt;\\*a\\*&lt;/b&gt; \\| \\`b\\` \\[c\\](d) &amp; \\# \\_e\\_");
 });
 
 test("every line of a Markdown table has as many cells as its head", async () => {
   const story = await storyOfText("{ servers: 5, leader: 5, steps: [{ fail: [5] }] }");
-  const tables = blocksToMarkdown(storyBlocks(story, {}, messagesOf("en"), signsOf(false))).match(/(^\|.*\n)+/gm) ?? [];
+  const tables =
+    blocksToMarkdown(renderMessageTables(story, {}, tableMessagesOf("en"), symbolsFor(false))).match(/(^\|.*\n)+/gm) ??
+    [];
   expect(tables).toHaveLength(3);
   for (const table of tables) {
     const cells = table
@@ -32,7 +36,7 @@ test("CSV has a line for every notification between servers that were looking, a
   const cluster = await readScenario("servers: 12", "test.yaml");
   const events: TraceEvent[] = [];
   simulate(cluster, (event) => events.push(event));
-  const rows = storyToCsv(storyOf(cluster, false), {})
+  const rows = roundLogToCsv(storyOf(cluster, false), {})
     .split("\r\n")
     .map((line) => line.split(","));
   const count = (kind: string) => rows.filter(([, , , , , event]) => event === kind).length;

@@ -3,21 +3,21 @@
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
-import { builtin, optionsOf, readScenario } from "../../src/app/protocols/scenarios.ts";
+import { builtin, readScenario, resolveProtocolOptions } from "../../src/app/protocols/scenarios.ts";
 import { InputError } from "../../src/errors/input-error.ts";
-import type { Messages } from "../../src/locales/index.ts";
-import { compareMessagesOf, messagesOf, protocolMessagesOf } from "../../src/locales/index.ts";
+import type { TableMessages } from "../../src/locales/index.ts";
+import { compareMessagesOf, protocolMessagesOf, tableMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
-import type { Loaded } from "../../src/protocols/api/protocol-module.ts";
+import type { ProtocolModule } from "../../src/protocols/api/protocol-module.ts";
 import type { Block } from "../../src/render/blocks.ts";
-import { comparisonBlocks } from "../../src/render/compare/blocks.ts";
-import { protocolBlocks } from "../../src/render/protocol/tables.ts";
-import { signsOf } from "../../src/render/style.ts";
+import { buildComparisonBlocks } from "../../src/render/compare/blocks.ts";
+import { buildProtocolTableBlocks } from "../../src/render/protocol/tables.ts";
+import { symbolsFor } from "../../src/render/style.ts";
 import { blocksToText } from "../../src/render/text.ts";
 import { widthOf } from "../../src/render/width.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import { underProtocol } from "../../src/scenario/normalize/protocol-options.ts";
+import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { runProtocol } from "../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/protocol-events.ts";
@@ -46,13 +46,13 @@ describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal
     const shown = builtinScenarios().filter((one, at) => at % 2 === turn || builtin(one.name)?.protocol === name);
     for (const scenario of shown) {
       const cluster = builtin(scenario.name);
-      if (loaded && cluster) check(scenario.name, loaded, underProtocol(cluster, name));
+      if (loaded && cluster) check(scenario.name, loaded, switchProtocol(cluster, name));
     }
   });
 
   test("for fifty servers", property, async () => {
     const loaded = await protocols[name]?.load();
-    if (loaded) check("fifty servers", loaded, underProtocol(await readScenario(large, "large.yaml"), name));
+    if (loaded) check("fifty servers", loaded, switchProtocol(await readScenario(large, "large.yaml"), name));
   });
 });
 
@@ -74,13 +74,13 @@ test.each(languages)("the tables of a comparison are no wider than a terminal, i
     Object.entries(protocols).map(async ([name, one]) => ({ name, ...(await one.load()) })),
   );
   const decides = new Map(loaded.map(({ name, presenter }) => [name, presenter.decides(language)]));
-  const messages = messagesOf(language);
-  const words = { tables: messages, compare: compareMessagesOf(language), decides, signs: signsOf(false) };
-  const blocks = comparisonBlocks({ header, rows, differences: [], count: 1, seeds: [1, 1] }, words);
+  const messages = tableMessagesOf(language);
+  const words = { tables: messages, compare: compareMessagesOf(language), decides, signs: symbolsFor(false) };
+  const blocks = buildComparisonBlocks({ header, rows, differences: [], count: 1, seeds: [1, 1] }, words);
   expect(linesOf(blocks, messages).filter((line) => widthOf(line) > width)).toEqual([]);
 });
 
-function check(of: string, loaded: Loaded, cluster: Cluster): void {
+function check(of: string, loaded: ProtocolModule, cluster: Cluster): void {
   const trace = traceOf(loaded, cluster);
   if (!trace) return;
   for (const language of languages) {
@@ -90,10 +90,12 @@ function check(of: string, loaded: Loaded, cluster: Cluster): void {
 }
 
 /** undefined: the protocol has no use for the cluster. */
-function traceOf({ protocol }: Loaded, cluster: Cluster): ProtocolTrace | undefined {
+function traceOf({ protocol }: ProtocolModule, cluster: Cluster): ProtocolTrace | undefined {
   const events: ProtocolEvent[] = [];
   try {
-    const result = runProtocol(protocol, cluster, optionsOf(cluster), (event) => events.push(event as ProtocolEvent));
+    const result = runProtocol(protocol, cluster, resolveProtocolOptions(cluster), (event) =>
+      events.push(event as ProtocolEvent),
+    );
     return { header: traceHeader(cluster), events, result };
   } catch (error) {
     if (error instanceof InputError) return undefined;
@@ -101,15 +103,20 @@ function traceOf({ protocol }: Loaded, cluster: Cluster): ProtocolTrace | undefi
   }
 }
 
-function tablesOf(trace: ProtocolTrace, { presenter }: Loaded, language: Language): string[] {
-  const messages = messagesOf(language);
-  const signs = signsOf(false);
+function tablesOf(trace: ProtocolTrace, { presenter }: ProtocolModule, language: Language): string[] {
+  const messages = tableMessagesOf(language);
+  const signs = symbolsFor(false);
   const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
   const words = protocolMessagesOf(language);
-  const blocks = protocolBlocks(trace, tell, { messages, words, signs, office: presenter.leaderTitle(language) });
+  const blocks = buildProtocolTableBlocks(trace, tell, {
+    messages,
+    words,
+    signs,
+    office: presenter.leaderTitle(language),
+  });
   return linesOf(blocks, messages);
 }
 
-function linesOf(blocks: readonly Block[], messages: Messages): string[] {
+function linesOf(blocks: readonly Block[], messages: TableMessages): string[] {
   return blocksToText(blocks, { messages, width, ascii: false, chalk: new Chalk({ level: 0 }) }).split("\n");
 }

@@ -1,27 +1,27 @@
 import { Chalk } from "chalk";
 import { builtin, readScenario } from "../../src/app/protocols/scenarios.ts";
-import { messagesOf } from "../../src/locales/index.ts";
+import { tableMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
-import { type Style, signsOf } from "../../src/render/style.ts";
+import { type Style, symbolsFor } from "../../src/render/style.ts";
 import { blocksToText } from "../../src/render/text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
-import { StoryBuilder } from "../../src/zookeeper/rounds/builder.ts";
-import type { Story } from "../../src/zookeeper/rounds/model.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/builder.ts";
+import type { RoundLog } from "../../src/zookeeper/rounds/model.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { type Selection, storyBlocks } from "../../src/zookeeper/views/message-tables/sections.ts";
+import { type RoundSelection, renderMessageTables } from "../../src/zookeeper/views/message-tables/sections.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 
-export function storyOf(cluster: Cluster, condenses = true): Story {
-  const builder = new StoryBuilder(traceHeader(cluster), condenses);
+export function storyOf(cluster: Cluster, condenses = true): RoundLog {
+  const builder = new RoundLogBuilder(traceHeader(cluster), condenses);
   return builder.finish(simulate(cluster, (event) => builder.add(event)));
 }
 
-export async function storyOfText(yaml: string): Promise<Story> {
+export async function storyOfText(yaml: string): Promise<RoundLog> {
   return storyOf(await readScenario(yaml, "test.yaml"));
 }
 
-export function builtinStories(): [string, Story][] {
+export function builtinStories(): [string, RoundLog][] {
   return zookeeperScenarios.map(({ name }) => {
     const cluster = builtin(name);
     if (!cluster) throw new Error(`no scenario ${name}`);
@@ -34,11 +34,11 @@ interface Options {
   ascii?: boolean;
   color?: 0 | 1;
   language?: Language;
-  selection?: Selection;
+  selection?: RoundSelection;
 }
 
-export function textOf(story: Story, options: Options = {}): string {
+export function textOf(story: RoundLog, options: Options = {}): string {
   const { width = 80, ascii = false, color = 0, language = "en", selection = {} } = options;
-  const style: Style = { messages: messagesOf(language), width, ascii, chalk: new Chalk({ level: color }) };
-  return blocksToText(storyBlocks(story, selection, style.messages, signsOf(ascii)), style);
+  const style: Style = { messages: tableMessagesOf(language), width, ascii, chalk: new Chalk({ level: color }) };
+  return blocksToText(renderMessageTables(story, selection, style.messages, symbolsFor(ascii)), style);
 }

@@ -1,14 +1,14 @@
 /** The tables of discovery, synchronization and broadcast, held against traces written by hand. */
 import { describe, expect, test } from "vitest";
-import { messagesOf } from "../../src/locales/index.ts";
+import { tableMessagesOf } from "../../src/locales/index.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
-import { signsOf } from "../../src/render/style.ts";
+import { symbolsFor } from "../../src/render/style.ts";
 import { widthOf } from "../../src/render/width.ts";
 import type { Header, ServerState, TraceEvent } from "../../src/trace/format/events.ts";
-import { StoryBuilder } from "../../src/zookeeper/rounds/builder.ts";
-import type { Story } from "../../src/zookeeper/rounds/model.ts";
-import { storyToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
-import { storyBlocks } from "../../src/zookeeper/views/message-tables/sections.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/builder.ts";
+import type { RoundLog } from "../../src/zookeeper/rounds/model.ts";
+import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
+import { renderMessageTables } from "../../src/zookeeper/views/message-tables/sections.ts";
 import {
   accepts,
   commit,
@@ -26,8 +26,8 @@ import {
 } from "../trace/zab-events.ts";
 import { builtinStories, textOf } from "./round-fixtures.ts";
 
-function told(head: Header, states: Record<number, ServerState>, ...events: TraceEvent[]): Story {
-  const builder = new StoryBuilder(head, true);
+function told(head: Header, states: Record<number, ServerState>, ...events: TraceEvent[]): RoundLog {
+  const builder = new RoundLogBuilder(head, true);
   for (const event of events) builder.add(event);
   return builder.finish(result(events.at(-1)?.t ?? 0, 2, states));
 }
@@ -127,7 +127,7 @@ describe("discovery", () => {
     );
 
   test("shows why a follower is refused: its epoch, else its zxid, is higher", () => {
-    const text = (story: Story) => textOf(story, { selection: phases });
+    const text = (story: RoundLog) => textOf(story, { selection: phases });
     expect(text(refused(2, "1:8"))).toContain(
       "│ S1       │ 1:8       │ 1             │ 2            │ refused, epoch 2 > 1 │",
     );
@@ -373,7 +373,7 @@ test("servers of a large ensemble for which the same is said share a row", () =>
 });
 
 test("Markdown has the same tables", () => {
-  const text = blocksToMarkdown(storyBlocks(deposed(), phases, messagesOf("en"), signsOf(false)));
+  const text = blocksToMarkdown(renderMessageTables(deposed(), phases, tableMessagesOf("en"), symbolsFor(false)));
   expect(text).toContain(
     [
       "**Synchronization** leader S2, epoch 2",
@@ -386,7 +386,7 @@ test("Markdown has the same tables", () => {
 });
 
 test("CSV has a line for each event, and more columns only then", () => {
-  const csv = storyToCsv(deposed(), phases).split("\r\n");
+  const csv = roundLogToCsv(deposed(), phases).split("\r\n");
   expect(csv[0]).toBe(
     "section,t,electionEpoch,round,server,event,from,leader,zxid,peerEpoch,state,outcome,by,supporters,quorum,epoch,was,mode,why,had,drops,gets,count",
   );
@@ -395,7 +395,7 @@ test("CSV has a line for each event, and more columns only then", () => {
   expect(csv).toContain(
     "3,218,,,3,synchronization,,2,0x100000008,,,,,,,2,,TRUNC,ahead,0x10000000a,0x100000009-0x10000000a,,",
   );
-  const plain = storyToCsv(deposed(), {});
+  const plain = roundLogToCsv(deposed(), {});
   expect(plain.split("\r\n")[0]).not.toContain("mode");
   expect(plain).not.toContain("propose");
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
-import { flagsFor } from "../../src/scenario/flags/from-cluster.ts";
+import { flagsFromCluster } from "../../src/scenario/flags/from-cluster.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtins.ts";
 import { readDescription } from "../../src/scenario/importers/read-description.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
@@ -329,7 +329,7 @@ test("whatever flags make a cluster, those that are suggested for it make the sa
   await fc.assert(
     fc.asyncProperty(flags, async (some) => {
       const cluster = await withFlags({ servers: "5", ...some });
-      expect(await withFlags(flagsFor(cluster) ?? {})).toEqual(cluster);
+      expect(await withFlags(flagsFromCluster(cluster) ?? {})).toEqual(cluster);
     }),
     { numRuns: 200 },
   );

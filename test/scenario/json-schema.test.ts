@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { descriptionParts } from "../../src/app/protocols/registry.ts";
+import { protocolExtensions } from "../../src/app/protocols/registry.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
-import { describeCluster } from "../../src/scenario/normalize/serialize.ts";
+import { serializeCluster } from "../../src/scenario/normalize/serialize.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { cluster } from "./arbitrary.ts";
 import { problemsOf } from "./helpers.ts";
 import { accepts } from "./json-schema-check.ts";
 
-const schema = (await clusterJsonSchema(descriptionParts)) as Record<string, unknown>;
+const schema = (await clusterJsonSchema(protocolExtensions)) as Record<string, unknown>;
 
 describe("JSON Schema of the description", () => {
   test("says which draft it is, and what each field means", () => {
@@ -39,7 +39,7 @@ describe("JSON Schema of the description", () => {
   });
 
   test("accepts every description of a cluster", () => {
-    fc.assert(fc.property(cluster, (any) => accepts(schema, JSON.parse(JSON.stringify(describeCluster(any))))));
+    fc.assert(fc.property(cluster, (any) => accepts(schema, JSON.parse(JSON.stringify(serializeCluster(any))))));
   });
 
   /** Descriptions that are right, or wrong in one field. */

@@ -1,15 +1,15 @@
 /** What descriptions may say to protocols is what the reader is told of them: here to one that the program lacks. */
 import { describe, expect, test } from "vitest";
 import * as program from "../../src/app/protocols/scenarios.ts";
-import { protocolSettings, withSettings } from "../../src/scenario/flags/set-option.ts";
+import { applySettings, findProtocolSettings } from "../../src/scenario/flags/set-option.ts";
 import { readDescription } from "../../src/scenario/importers/read-description.ts";
-import type { DescriptionParts } from "../../src/scenario/model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../../src/scenario/model/protocol-extension.ts";
 import { normalize } from "../../src/scenario/normalize/normalize.ts";
-import { optionsOf } from "../../src/scenario/normalize/protocol-options.ts";
-import { describeCluster } from "../../src/scenario/normalize/serialize.ts";
-import { list, sid } from "../../src/scenario/schema/builders.ts";
+import { resolveProtocolOptions } from "../../src/scenario/normalize/protocol-options.ts";
+import { serializeCluster } from "../../src/scenario/normalize/serialize.ts";
+import { listSchema, sid } from "../../src/scenario/schema/builders.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
-import { ignoredIn } from "../../src/scenario/warnings/ignored-fields.ts";
+import { findIgnoredFields } from "../../src/scenario/warnings/ignored-fields.ts";
 import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
 import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
 import { runProtocol } from "../../src/simulation/actors/run-protocol.ts";
@@ -27,17 +27,17 @@ const description = {
   fakeProtocol: { quiet: 5 },
 };
 const text = JSON.stringify(description);
-const read = async (data: object, parts: DescriptionParts) =>
+const read = async (data: object, parts: ProtocolExtensions) =>
   normalize(await readDescription(JSON.stringify(data), "c.json"), parts);
-const problems = (data: object, parts: DescriptionParts) => failure(() => read(data, parts));
+const problems = (data: object, parts: ProtocolExtensions) => failure(() => read(data, parts));
 
 describe("a protocol that the program lacks", () => {
   test("is described, and simulated so, by handing in its part", async () => {
     const cluster = await read(description, fakeAlone);
     expect(cluster).toMatchObject({ protocol: "fakeProtocol", parts: { fakeProtocol: { quiet: 5 } } });
     expect(cluster.steps[0]).toEqual({ action: { kind: "command", name: "lead", argument: 2 } });
-    expect(await read(describeCluster(cluster), fakeAlone)).toEqual(cluster);
-    const options = optionsOf(cluster, fakeAlone);
+    expect(await read(serializeCluster(cluster), fakeAlone)).toEqual(cluster);
+    const options = resolveProtocolOptions(cluster, fakeAlone);
     expect(options).toEqual({ quiet: 5 });
     expect(runProtocol(protocol, cluster, options as { quiet: number }).leader).toBe(2);
   });
@@ -61,15 +61,15 @@ describe("a protocol that the program lacks", () => {
 
   test("can be set, changed, and told what it ignores", async () => {
     const base = await readDescription(text, "c.json");
-    expect(withSettings(base, ["fakeProtocol.quiet=7"], fakeAlone).data).toMatchObject({ fakeProtocol: { quiet: 7 } });
-    expect(protocolSettings(["fakeProtocol.quiet=7", "timing.tickTime=1"], fakeAlone)).toEqual([
+    expect(applySettings(base, ["fakeProtocol.quiet=7"], fakeAlone).data).toMatchObject({ fakeProtocol: { quiet: 7 } });
+    expect(findProtocolSettings(["fakeProtocol.quiet=7", "timing.tickTime=1"], fakeAlone)).toEqual([
       { protocol: "fakeProtocol", name: "fakeProtocol.quiet" },
     ]);
-    expect(await failure(() => withSettings(base, ["raft.preVote=true"], fakeAlone))).toEqual([
+    expect(await failure(() => applySettings(base, ["raft.preVote=true"], fakeAlone))).toEqual([
       '--set raft.preVote: unknown field "raft"; known: fakeProtocol, timing, release',
     ]);
-    expect(ignoredIn(description, "fakeProtocol", fakeAlone)).toEqual(["epoch"]);
-    expect(ignoredIn(description, "zookeeper", fakeAlone)).toEqual(["lead"]);
+    expect(findIgnoredFields(description, "fakeProtocol", fakeAlone)).toEqual(["epoch"]);
+    expect(findIgnoredFields(description, "zookeeper", fakeAlone)).toEqual(["lead"]);
     const cluster = applyChanges(await read(description, fakeAlone), parseChanges("3.zxid=9"), fakeAlone);
     expect(cluster).toMatchObject({ parts: { fakeProtocol: { quiet: 5 } }, servers: [{}, {}, { sid: 3, zxid: 9n }] });
   });
@@ -83,7 +83,7 @@ describe("a protocol that the program lacks", () => {
 });
 
 test("servers that a command stops are down for the steps that follow", async () => {
-  const sids = list(sid, ["sidList", "[3]"], 10);
+  const sids = listSchema(sid, ["sidList", "[3]"], 10);
   const commands = { hush: { argument: sids, stopsServers: true }, greet: { argument: sids } } as const;
   const parts = { fakeProtocol: { ...fakeAlone.fakeProtocol, commands } };
   const after = (command: object, next: object) =>

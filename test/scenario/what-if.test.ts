@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { applyChanges, builtin } from "../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { type Change, formatChanges, numberFields } from "../../src/scenario/model/what-if-change.ts";
-import { actionJson } from "../../src/scenario/normalize/serialize.ts";
+import { serializeStep } from "../../src/scenario/normalize/serialize.ts";
 import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
 import { property, runs } from "../property-runs.ts";
 import { cluster as anyCluster } from "./arbitrary.ts";
@@ -18,7 +18,7 @@ function scenario(name: string): Cluster {
 }
 
 const changed = (name: string, text: string) => applyChanges(scenario(name), parseChanges(text));
-const stepsOf = (cluster: Cluster) => cluster.steps.map(actionJson);
+const stepsOf = (cluster: Cluster) => cluster.steps.map(serializeStep);
 
 test.each([
   ["4.zxid=9", "4.zxid=9"],

@@ -1,6 +1,6 @@
 /** A wait that would exceed a limit is refused after a small sample of it, not when the limit is reached. */
 import { describe, expect, test } from "vitest";
-import { systemOf } from "../../src/app/protocols/load-protocol.ts";
+import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
 import { normalize } from "../../src/app/protocols/scenarios.ts";
 import { readDescription } from "../../src/scenario/importers/read-description.ts";
 import { WaitForecast } from "../../src/simulation/wait-forecast.ts";
@@ -17,7 +17,7 @@ function scenario(up: number, wait: number, more: object = {}): string {
 /** Runs a scenario that must be refused. Returns the fault and the number of events emitted before it. */
 async function refusal(text: string, keepsEvents: boolean) {
   const cluster = normalize(await readDescription(text, "scenario.json"));
-  const system = await systemOf(cluster.protocol);
+  const system = await loadProtocol(cluster.protocol);
   let events = 0;
   try {
     system.simulate(cluster, () => events++, { keepsEvents });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { nearest, unknownWord } from "../../src/text/did-you-mean.ts";
+import { findClosestWord, unknownNameErrorCode } from "../../src/text/did-you-mean.ts";
 
 const known = ["start", "fail", "restart", "pause", "resume", "partition", "heal", "write", "wait"];
 
@@ -15,7 +15,7 @@ test.each([
   ["x", undefined],
   ["", undefined],
 ])("%s is probably %s", (word, meant) => {
-  expect(nearest(word, known)).toBe(meant);
+  expect(findClosestWord(word, known)).toBe(meant);
 });
 
 test.each([
@@ -25,23 +25,28 @@ test.each([
   ["art", ["start", "restart", "partition"]],
   ["strat", ["start"]],
 ])("%s is part of one that is known, or nearly one: %j", (word, meant) => {
-  expect(unknownWord("step", word, known)).toEqual(["unknownNear", "step", `"${word}"`, meant]);
+  expect(unknownNameErrorCode("step", word, known)).toEqual(["unknownNear", "step", `"${word}"`, meant]);
 });
 
 test.each(["", "r", "explode"])("%j is part of none, or says too little", (word) => {
-  expect(unknownWord("step", word, known)).toEqual(["unknownOf", "step", `"${word}"`, known]);
+  expect(unknownNameErrorCode("step", word, known)).toEqual(["unknownOf", "step", `"${word}"`, known]);
 });
 
 test("what others call it", () => {
-  expect(unknownWord("step", "Crash", known)).toEqual(["unknownNear", "step", '"Crash"', ["fail"]]);
+  expect(unknownNameErrorCode("step", "Crash", known)).toEqual(["unknownNear", "step", '"Crash"', ["fail"]]);
   // Nearer to another word, which it does not mean.
-  expect(unknownWord("option", "stop", ["step", "fail"])).toEqual(["unknownNear", "option", '"stop"', ["fail"]]);
-  expect(unknownWord("step", "nodes", known)).toEqual(["unknownOf", "step", '"nodes"', known]);
+  expect(unknownNameErrorCode("option", "stop", ["step", "fail"])).toEqual([
+    "unknownNear",
+    "option",
+    '"stop"',
+    ["fail"],
+  ]);
+  expect(unknownNameErrorCode("step", "nodes", known)).toEqual(["unknownOf", "step", '"nodes"', known]);
 });
 
 test("a system that elects by the protocol of another name", () => {
-  expect(unknownWord("protocol", "KRaft", ["zookeeper", "raft"])).toEqual(["electsBy", '"KRaft"', "raft"]);
-  expect(unknownWord("protocol", "es", ["elasticsearch", "raft"])).toEqual([
+  expect(unknownNameErrorCode("protocol", "KRaft", ["zookeeper", "raft"])).toEqual(["electsBy", '"KRaft"', "raft"]);
+  expect(unknownNameErrorCode("protocol", "es", ["elasticsearch", "raft"])).toEqual([
     "unknownNear",
     "protocol",
     '"es"',
@@ -51,23 +56,25 @@ test("a system that elects by the protocol of another name", () => {
 
 test("what many have in common is no suggestion", () => {
   const all = ["kafka-a", "kafka-b", "kafka-c", "kafka-d"];
-  expect(unknownWord("step", "kafka", all)).toEqual(["unknownOf", "step", '"kafka"', all]);
+  expect(unknownNameErrorCode("step", "kafka", all)).toEqual(["unknownOf", "step", '"kafka"', all]);
 });
 
 test("a scenario's name that was cut short", () => {
-  expect(nearest("five-server-restar", ["five-server-cold-start", "five-server-restart"])).toBe("five-server-restart");
+  expect(findClosestWord("five-server-restar", ["five-server-cold-start", "five-server-restart"])).toBe(
+    "five-server-restart",
+  );
 });
 
 test("a known word is its own nearest, and one slip away is found when it is long enough", () => {
   fc.assert(
     fc.property(fc.constantFrom(...known), fc.nat(), (word, position) => {
-      expect(nearest(word, known)).toBe(word);
+      expect(findClosestWord(word, known)).toBe(word);
       const at = position % word.length;
-      expect(known).toContain(nearest(`${word.slice(0, at)}${word.slice(at + 1)}`, known));
+      expect(known).toContain(findClosestWord(`${word.slice(0, at)}${word.slice(at + 1)}`, known));
     }),
   );
 });
 
 test("a very long word costs little", () => {
-  expect(nearest("x".repeat(1_000_000), known)).toBeUndefined();
+  expect(findClosestWord("x".repeat(1_000_000), known)).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { textOf } from "../../src/text/encoding.ts";
+import { decodeStream } from "../../src/text/encoding.ts";
 
 async function decoded(bytes: Uint8Array, piece: number): Promise<string> {
   async function* pieces() {
@@ -12,7 +12,7 @@ async function decoded(bytes: Uint8Array, piece: number): Promise<string> {
     }
   }
   let text = "";
-  for await (const part of textOf(pieces())) text += part;
+  for await (const part of decodeStream(pieces())) text += part;
   return text;
 }
 

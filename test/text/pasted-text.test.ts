@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { withoutMargins } from "../../src/text/pasted-text.ts";
+import { stripPasteArtifacts } from "../../src/text/pasted-text.ts";
 import { run } from "../cli/fake-io.ts";
 
 const eachLine = (text: string, change: (line: string) => string) =>
@@ -59,7 +59,7 @@ describe.each(Object.entries(copies))("%s", (_, copy) => {
 
 test("what stands outside a block and is no sentence is read, too", () => {
   const text = "servers: 3\n```\nleader: 1\n```\n";
-  expect(withoutMargins(text)).toBe("servers: 3\n   \nleader: 1\n   \n");
+  expect(stripPasteArtifacts(text)).toBe("servers: 3\n   \nleader: 1\n   \n");
 });
 
 test("places stay what they are, and nothing is taken away twice", () => {
@@ -86,7 +86,7 @@ test("places stay what they are, and nothing is taken away twice", () => {
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 20 }), (pieces) => {
       const text = pieces.join("");
-      const plain = withoutMargins(text);
+      const plain = stripPasteArtifacts(text);
       expect(plain.length).toBe(text.length);
       expect(plain.replace(/\s/g, "").length).toBeLessThanOrEqual(text.replace(/\s/g, "").length);
     }),

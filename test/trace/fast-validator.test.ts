@@ -7,7 +7,7 @@ import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import { encodeLine } from "../../src/trace/format/encode.ts";
 import { type LineSchema, lineSchemas } from "../../src/trace/format/schema.ts";
 import { zookeeperSchemas } from "../../src/trace/format/zookeeper-schemas.ts";
-import { quickCheck } from "../../src/trace/read/fast-validator.ts";
+import { createFastValidator } from "../../src/trace/read/fast-validator.ts";
 import { run } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";
 import { complaint, linesOf, read, restart } from "./helpers.ts";
@@ -102,7 +102,7 @@ function plain(value: unknown): unknown {
 }
 
 const schemas = lineSchemas(zookeeperSchemas);
-const checks = new Map([...schemas].map(([type, schema]) => [type, quickCheck(schema)]));
+const checks = new Map([...schemas].map(([type, schema]) => [type, createFastValidator(schema)]));
 let accepted = 0;
 let refused = 0;
 
@@ -175,7 +175,7 @@ const byProtocol = new Map(scenarios.map(({ name, protocol = "" }) => [protocol,
 test.each([...byProtocol])("every event in a trace of %s is taken", async (protocol, scenario) => {
   const known = await eventSchemas(protocol);
   if (!("own" in known)) throw new Error(`no ${protocol}`);
-  const own = new Map([...lineSchemas(known.own)].map(([type, schema]) => [type, quickCheck(schema)]));
+  const own = new Map([...lineSchemas(known.own)].map(([type, schema]) => [type, createFastValidator(schema)]));
   const { out } = await run(["simulate", scenario, "--json"]);
   const events = out.trimEnd().split("\n").slice(1, -1);
   expect(events.length).toBeGreaterThan(10);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../src/simulation/header.ts";
-import { statesBefore } from "../../src/trace/cluster/initial-states.ts";
+import { initialServerStates } from "../../src/trace/cluster/initial-states.ts";
 import type { TraceCluster, TraceEvent } from "../../src/trace/format/events.ts";
 import { type Outage, OutageTracker } from "../../src/trace/trackers/outages.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
@@ -11,7 +11,7 @@ import { linesOf } from "./helpers.ts";
 import { naiveOutages } from "./naive-outages.ts";
 
 function followed(cluster: TraceCluster, events: readonly TraceEvent[]): OutageTracker {
-  const tracker = new OutageTracker(cluster, statesBefore(cluster));
+  const tracker = new OutageTracker(cluster, initialServerStates(cluster));
   for (const event of events) tracker.add(event);
   tracker.finish();
   return tracker;

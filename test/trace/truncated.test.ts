@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { TraceError } from "../../src/errors/trace-error.ts";
 import { toJson } from "../../src/trace/format/encode.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
-import { type PlacedLine, readTraceInBatches } from "../../src/trace/read/read-trace.ts";
+import { type NumberedTraceLine, readTraceInBatches } from "../../src/trace/read/read-trace.ts";
 import { property, runs } from "../property-runs.ts";
 import { linesOf, ndjson, restart } from "./helpers.ts";
 
@@ -12,10 +12,10 @@ const lines = await linesOf(restart);
 const text = ndjson(lines);
 const written = text.trimEnd().split("\n");
 const headerEnd = text.indexOf("\n");
-const placed = lines.map((line, index): PlacedLine => ({ line, place: index + 1 }));
+const placed = lines.map((line, index): NumberedTraceLine => ({ line, place: index + 1 }));
 
 interface Read {
-  lines: PlacedLine[];
+  lines: NumberedTraceLine[];
   error: TraceError | undefined;
 }
 

@@ -1,54 +1,54 @@
-import { isServerLog, linesOfClients, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
-import { otherFault, toldApart } from "../../diagnose/input/classify-files.ts";
-import { Diagnoser } from "../../diagnose/input/collector.ts";
+import { isServerLog, keepClientLines, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
+import { classifyFiles, unrelatedFileErrorCode } from "../../diagnose/input/classify-files.ts";
+import { Collector } from "../../diagnose/input/collector.ts";
 import type { Assumed, Diagnosis } from "../../diagnose/model/diagnosis.ts";
 import type { Finding } from "../../diagnose/model/finding.ts";
-import { nearestOf } from "../../diagnose/parse/ensemble-names.ts";
-import { together } from "../../diagnose/report/combine-ensembles.ts";
-import type { Fault } from "../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { findClosestGroup } from "../../diagnose/parse/ensemble-names.ts";
+import { combineEnsembles } from "../../diagnose/report/combine-ensembles.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFault } from "../../errors/mask-errors.ts";
-import { notingPorts } from "../../logs/messages/define-message.ts";
+import { withClientPortCheck } from "../../logs/messages/define-message.ts";
 import { electionPatterns } from "../../logs/messages/election.ts";
 import { failurePatterns } from "../../logs/messages/index.ts";
 import type { LogRecord, LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { isBefore, type Moment } from "../../logs/time/time-argument.ts";
+import { isBefore, type TimeArgument } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { Tally } from "../../zookeeper/replay/tally.ts";
+import { ReplayTally } from "../../zookeeper/replay/tally.ts";
 import { readElections } from "../logs/elections.ts";
 import { openEnsembles } from "../logs/open-logs.ts";
 
 /** A diagnosis, and the files that had nothing to do with it. */
-export interface Diagnosed {
+export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
   /** Files that are neither logs nor configurations. */
-  readonly others: readonly PlacedFault[];
+  readonly others: readonly LocatedError[];
   /** What could not be read. */
-  readonly faults: readonly PlacedFault[];
+  readonly faults: readonly LocatedError[];
 }
 
 /** What of the logs is to be told. */
-export interface DiagnosisChoice {
+export interface DiagnosisFilter {
   /** Kinds of findings that are not told, and do not count. */
   readonly ignored?: ReadonlySet<string> | undefined;
   /** What was over by then is not told either. */
-  readonly since?: Moment | undefined;
+  readonly since?: TimeArgument | undefined;
   /** As if the logs ended there. */
-  readonly until?: Moment | undefined;
+  readonly until?: TimeArgument | undefined;
   /** Files that nobody named, and that may be of no use: such are passed over beside others. */
   readonly guessed?: ReadonlySet<string> | undefined;
   /** Whether some that should be there were lost, as with the end of an archive. */
   readonly isCut?: boolean | undefined;
   /** Problems with paths that the caller could not turn into files. */
-  readonly absent?: readonly PlacedFault[] | undefined;
+  readonly absent?: readonly LocatedError[] | undefined;
   /** Whether a file can be read only once, like standard input. */
   readonly hasStream?: boolean | undefined;
 }
 
 /** What reading has to say before the diagnosis is there. */
-export interface DiagnosisNotes {
+export interface DiagnosisListener {
   warn(warning: LogWarning): void;
   /** By how many ms a server's clock is ahead of the first one's. */
   skew(sid: number, ms: number, first: number): void;
@@ -66,12 +66,12 @@ export async function diagnose(
   files: readonly string[],
   open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
   zone: Zone,
-  notes: DiagnosisNotes,
-  choice: DiagnosisChoice = {},
-): Promise<Diagnosed> {
+  notes: DiagnosisListener,
+  choice: DiagnosisFilter = {},
+): Promise<DiagnosisResult> {
   const { diagnosis, others, faults } = await diagnoseFiles(files, open, zone, notes, choice);
   const refused = [...(choice.absent ?? []), ...faults];
-  if (isEmpty(diagnosis)) {
+  if (hasNoDiagnosableInput(diagnosis)) {
     const reasons = [...refused, ...others];
     throw new InputError(reasons.length > 0 ? reasons : files.map((file) => ({ file, fault: ["notLog"] })));
   }
@@ -82,9 +82,9 @@ async function diagnoseFiles(
   files: readonly string[],
   open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
   zone: Zone,
-  notes: DiagnosisNotes,
-  { ignored = new Set(), since, until, guessed = new Set(), isCut = false, hasStream = false }: DiagnosisChoice,
-): Promise<Diagnosed> {
+  notes: DiagnosisListener,
+  { ignored = new Set(), since, until, guessed = new Set(), isCut = false, hasStream = false }: DiagnosisFilter,
+): Promise<DiagnosisResult> {
   const assumed = new Map<string, Assumed[]>();
   const silent = new Set<string>();
   const excerpts = new Set<string>();
@@ -101,17 +101,17 @@ async function diagnoseFiles(
     else if (!isFound(warning)) notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
-  const { sources, besides, pods, ofUse, faults, data, misnamed } = await toldApart(files, opened, guessed);
-  const others: PlacedFault[] = [...misnamed];
-  const diagnosers: Diagnoser[] = [];
-  const patterns = [...electionPatterns, ...failurePatterns].map(notingPorts);
+  const { sources, besides, pods, ofUse, faults, data, misnamed } = await classifyFiles(files, opened, guessed);
+  const others: LocatedError[] = [...misnamed];
+  const diagnosers: Collector[] = [];
+  const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
   const ensembles = await openEnsembles(
     sources.map(({ source }) => source),
     zone,
     (at, groups, among) => {
-      const diagnoser = new Diagnoser();
+      const diagnoser = new Collector();
       diagnosers[at] = diagnoser;
-      for (const { file, add } of besides) if ((nearestOf(file, groups) ?? at) === at) add(diagnoser);
+      for (const { file, add } of besides) if ((findClosestGroup(file, groups) ?? at) === at) add(diagnoser);
       if (among) diagnoser.given.keepConfigsOf(among);
       return { members: diagnoser.given.configured, timing: {} };
     },
@@ -124,10 +124,10 @@ async function diagnoseFiles(
   const chosen = new Chosen((ms) => !isOver({ ms }) && !isLater(ms));
   const diagnoses: Diagnosis[] = [];
   for (const [at, logs] of ensembles.entries()) {
-    const diagnoser = diagnosers[at] as Diagnoser;
+    const diagnoser = diagnosers[at] as Collector;
     const { skew } = logs.known;
     const own = new Set(logs.known.files);
-    const tally = new Tally(({ start, end }) => !(end && isOver(end)) && !isLater(start.ms));
+    const tally = new ReplayTally(({ start, end }) => !(end && isOver(end)) && !isLater(start.ms));
     await readElections(logs, tally, ({ record, claimant }) => {
       const shown = byOneClock(record, skew);
       chosen.add(shown);
@@ -141,14 +141,14 @@ async function diagnoseFiles(
       if (!silent.has(file)) {
         if (until !== undefined) continue;
         await diagnoser.addTail(file, tail, zone, cut.has(file));
-        const beside = readClientLog(file, linesOfClients(tail.text), tail.isWhole);
+        const beside = readClientLog(file, keepClientLines(tail.text), tail.isWhole);
         if (beside && beside.trouble !== "none") diagnoser.addClient(beside);
         continue;
       }
       const client = readClientLog(file, tail.text, tail.isWhole);
       if (isServerLog(tail.text)) diagnoser.addQuiet(file, tail);
       else if (client) diagnoser.addClient(client);
-      else if (!ofUse.has(file)) others.push({ file, fault: await otherFault(file, tail) });
+      else if (!ofUse.has(file)) others.push({ file, fault: await unrelatedFileErrorCode(file, tail) });
     }
     chosen.end(diagnoser.endMs);
     diagnoses.push(diagnoser.diagnose(tally.elections, isTold));
@@ -162,9 +162,9 @@ async function diagnoseFiles(
       diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
     );
     const each = (await Promise.all(again)).map(({ diagnosis }) => diagnosis);
-    return { diagnosis: together(each, groups), others, faults };
+    return { diagnosis: combineEnsembles(each, groups), others, faults };
   }
-  const diagnosis = together(
+  const diagnosis = combineEnsembles(
     diagnoses,
     ensembles.map(({ known }) => known.files),
   );
@@ -175,9 +175,9 @@ async function diagnoseFiles(
       faults,
     };
   // What stood beside a log that is not there is no use after all.
-  const idle = others.length === 0 && isEmpty(diagnosis) ? new Set(besides.map(({ file }) => file)) : [];
+  const idle = others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(besides.map(({ file }) => file)) : [];
   const unfilled = new Map(besides.map(({ file, add }) => [file, add.unfilled]));
-  const faultOf = (file: string): Fault => {
+  const faultOf = (file: string): ErrorCode => {
     const name = unfilled.get(file);
     return name === undefined ? ["notLog"] : ["unfilledVariable", name];
   };
@@ -189,7 +189,7 @@ async function diagnoseFiles(
 }
 
 /** Configurations alone are judged by themselves; where more was given, and not understood, that may say otherwise. */
-function withUnread(diagnosis: Diagnosis, others: readonly PlacedFault[]): Diagnosis {
+function withUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
   const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
   if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0 || files.length === 0) return diagnosis;
@@ -197,13 +197,15 @@ function withUnread(diagnosis: Diagnosis, others: readonly PlacedFault[]): Diagn
 }
 
 /** Whether nothing was found that could be judged. */
-function isEmpty({ looked: { logs, configs, myids, answers, dataFiles } }: Pick<Diagnosis, "looked">): boolean {
+function hasNoDiagnosableInput({
+  looked: { logs, configs, myids, answers, dataFiles },
+}: Pick<Diagnosis, "looked">): boolean {
   return logs + configs + myids + answers + dataFiles === 0;
 }
 
 /** Whether there is nothing but so many snapshots and transaction logs: epochs beside them would be a whole folder. */
 function isDataAlone({ looked }: Diagnosis, count: number): boolean {
-  return looked.dataFiles === count && isEmpty({ looked: { ...looked, dataFiles: 0 } });
+  return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
 /** The files of each ensemble, where a diagnosis was not decided because they are of several; standard input is read once. */
@@ -213,7 +215,7 @@ function groupsIn([first, ...more]: readonly Diagnosis[], files: readonly string
   const groups = verdict.kind === "undecided" && verdict.doubt.why === "mixed" ? verdict.doubt.groups : undefined;
   const placeOf = (file: string) => groups?.findIndex((group) => group.includes(file)) ?? -1;
   return groups?.map((_, at) =>
-    files.filter((file) => (placeOf(file) < 0 ? (nearestOf(file, groups) ?? at) : placeOf(file)) === at),
+    files.filter((file) => (placeOf(file) < 0 ? (findClosestGroup(file, groups) ?? at) : placeOf(file)) === at),
   );
 }
 

@@ -1,10 +1,10 @@
 /** What lies beside an archive that nobody named, and is in it, too: who packs logs or saves a configuration leaves them where they are. */
 
-import type { Contents } from "../../archives/archive.ts";
+import type { Archive } from "../../archives/archive.ts";
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/config/zoo-cfg.ts";
-import { sidOfName } from "../../logs/identity/id-from-name.ts";
-import { filesBelow, isLog, isSampleName } from "./find-logs.ts";
+import { sidFromName } from "../../logs/identity/id-from-name.ts";
+import { findFilesRecursively, isLog, isSampleName } from "./find-logs.ts";
 import type { Io } from "./io.ts";
 
 /** What tells a log from most others, in UTF-16 units: a time, and what it says first. */
@@ -16,7 +16,7 @@ interface Log {
 }
 
 /** The files that are not in archives. */
-export class Beside {
+export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
@@ -33,7 +33,7 @@ export class Beside {
         this.#logs.push({ path, begin: begin.slice(0, fewUnits) });
         this.#servers.add(serverOf(begin));
       } else if (isConfig(path, beginning)) {
-        const sid = sidOfName(path, false);
+        const sid = sidFromName(path, false);
         this.#configs.set(sid, [...(this.#configs.get(sid) ?? []), beginning()]);
       }
     }
@@ -44,7 +44,7 @@ export class Beside {
    *
    * @returns of configurations in `older` those that say something else
    */
-  repeatedIn(file: string, contents: Contents): { readonly copies: string[]; readonly older: string[] } {
+  repeatedIn(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];
     const older: string[] = [];
     let hasOthers = false;
@@ -58,7 +58,7 @@ export class Beside {
       } else if (isConfig(path, beginning)) configs.push(path);
     }
     for (const path of hasOthers ? [] : configs) {
-      const texts = this.#configs.get(sidOfName(`${file}/${path}`, false));
+      const texts = this.#configs.get(sidFromName(`${file}/${path}`, false));
       if (texts) (texts.includes(contents.beginning(path)) ? copies : older).push(path);
     }
     return { copies, older };
@@ -75,7 +75,7 @@ export class Beside {
 
 function filesOf(name: string, io: Io): string[] {
   try {
-    return name === "-" ? [] : io.find(name) === "directory" ? filesBelow(name, io, () => true) : [name];
+    return name === "-" ? [] : io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
   } catch {
     // That it cannot be looked at is told when it is read.
     return [];

@@ -1,5 +1,5 @@
-import { hasText } from "../../text/encoding.ts";
-import { NoText } from "./io.ts";
+import { looksLikeText } from "../../text/encoding.ts";
+import { NotTextError } from "./io.ts";
 
 /** So much is read before something is given up that may never end, in bytes: a log can begin with zeros where its file was cut. */
 export const patience = 64 << 20;
@@ -9,13 +9,13 @@ export const patience = 64 << 20;
  *
  * @throws {NoText} where no text comes
  */
-export async function* untilHopeless(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* guardAgainstBinary(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let read = 0;
   let isText = false;
   for await (const piece of pieces) {
-    isText ||= hasText(piece);
+    isText ||= looksLikeText(piece);
     read += piece.length;
-    if (!isText && read > patience) throw new NoText();
+    if (!isText && read > patience) throw new NotTextError();
     yield piece;
   }
 }

@@ -1,14 +1,14 @@
 /** Files whose names tell nothing, as `kubectl logs zk-0 > zk-0` makes them: what they are is told by how they begin. */
 
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
-import { looksLikeAnswers } from "../../diagnose/evidence/status/four-letter-words.ts";
+import { looksLikeStatusOutput } from "../../diagnose/evidence/status/four-letter-words.ts";
 
 /** Programs, documents, pictures, packed and other files, which may speak of servers and are no log of one. */
 const endings =
   /\.(?:[ch](?:c|pp|xx)?|java|class|jar|war|kt|scala|groovy|gradle|[cm]?[jt]sx?|map|py[co]?|rb|go|rs|php|pl|lua|sh|bash|bat|cmd|ps1|sql|p?html?|css|xml|xsd|ya?ml|json[5l]?|csv|tsv|txt|md|markdown|rst|adoc|tex|properties|cfg|conf|ini|toml|env|lock|tmpl|tpl|j2|service|svg|png|jpe?g|gif|webp|pdf|docx?|xlsx?|pptx?|odt|zip|t?gz|bz2|xz|zst|7z|rar|tar|so|dll|exe|bin|db|dynamic(?:\.[\da-f]+)?)$/i;
 
 /** Whether a text may be what somebody copied from a terminal, and not what comes with a program. */
-export function isCopied(name: string): boolean {
+export function mayBeTerminalOutput(name: string): boolean {
   return /(?:^|\/)(?!readme|license|notice|copying|changes|changelog|requirements|robots|cmakelists)[^/]*\.txt$/i.test(
     name,
   );
@@ -30,7 +30,7 @@ const firstRecords = 4000;
  *
  * @param beginning how it begins; asked for only where the name does not tell
  */
-export function isUnnamedLog(name: string, beginning: () => string): boolean {
+export function isLogByContent(name: string, beginning: () => string): boolean {
   if (tellsNothing(name)) return beginsLog(beginning());
   if (exported.test(name)) return beginsLog(beginning().slice(0, firstRecords));
   return /\.(?:txt|eml)$/i.test(name) && beginsLog(beginning().slice(0, firstLines));
@@ -50,9 +50,10 @@ const columns =
   /^(?:NAME(?:SPACE)? +(?:NAME +)?(?:READY|STATUS|DESIRED|TYPE|CAPACITY)|CONTAINER ID +IMAGE|(?:Netid +)?State +Recv-Q|Proto +Recv-Q|Active Internet|COMMAND +PID|Chain [\w-]+ \(|Filesystem +|文件系统 +|USER +PID|UID +PID|PID +|LAST SEEN +|Events:$|total \d+$| *[●×] \S+\.service)/m;
 
 /** Whether it stands beside logs: answers of servers, what a terminal showed, or how their containers are set up. */
-export function isUnnamedBeside(name: string, beginning: () => string): boolean {
-  if (tellsNothing(name)) return looksLikeAnswers(beginning());
-  if (isCopied(name)) return typed.test(beginning()) || columns.test(beginning()) || looksLikeAnswers(beginning());
+export function isCompanionByContent(name: string, beginning: () => string): boolean {
+  if (tellsNothing(name)) return looksLikeStatusOutput(beginning());
+  if (mayBeTerminalOutput(name))
+    return typed.test(beginning()) || columns.test(beginning()) || looksLikeStatusOutput(beginning());
   if (/\.(?:service|ini)$/i.test(name)) return unit.test(beginning());
   return (
     /\.ya?ml$/i.test(name) && /^[ \t]*(?:kind|services) *:/m.test(beginning()) && /zookeeper|ZOO_/i.test(beginning())

@@ -1,20 +1,20 @@
 /** The logs that a command line names. */
 
-import { BrokenArchive } from "../../archives/byte-source.ts";
-import { unpackingOf } from "../../archives/file-names.ts";
-import { readableBytes } from "../../archives/sniff.ts";
+import { BrokenArchiveError } from "../../archives/byte-source.ts";
+import { unpackCommandForName } from "../../archives/file-names.ts";
+import { rejectUnreadableFormats } from "../../archives/sniff.ts";
 import { fileError } from "../../cli/usage/report-error.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { nearest } from "../../text/did-you-mean.ts";
-import { isUnnamedLog } from "./file-kinds.ts";
-import { type Io, NoText } from "./io.ts";
-import { addressFault } from "./reject-url.ts";
+import { findClosestWord } from "../../text/did-you-mean.ts";
+import { isLogByContent } from "./file-kinds.ts";
+import { type Io, NotTextError } from "./io.ts";
+import { urlErrorCode } from "./reject-url.ts";
 
 /** Which files below a directory are taken beside logs, by their names or by how they begin. */
-export type IsBeside = (name: string, beginning: () => string) => boolean;
+export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
 
 /**
  * The files behind the arguments, in their order: a file by its name, the logs below a directory, the files that fit a
@@ -23,10 +23,10 @@ export type IsBeside = (name: string, beginning: () => string) => boolean;
  *
  * @throws InputError where there is nothing of that name
  */
-export function findLogs(args: readonly string[], io: Io, isBeside: IsBeside = () => false): string[] {
+export function findLogs(args: readonly string[], io: Io, isBeside: CompanionFileFilter = () => false): string[] {
   const files = new Map<string, string>();
   for (const arg of args) {
-    const address = addressFault(arg);
+    const address = urlErrorCode(arg);
     if (address && !io.find(arg)) throw new InputError([{ file: arg, fault: address }]);
     const found = guarded(arg, () => filesOf(arg, io, isBeside));
     if (found.length === 0) throw new InputError([{ file: arg, fault: ["noLogFiles"] }]);
@@ -39,12 +39,12 @@ export function findLogs(args: readonly string[], io: Io, isBeside: IsBeside = (
 }
 
 /** The same of those arguments that name something; the others are problems, and do not keep these from being read. */
-export function findEach(
+export function findLogsCollectingErrors(
   args: readonly string[],
   io: Io,
-  isBeside: IsBeside = () => false,
-): { readonly files: readonly string[]; readonly faults: readonly PlacedFault[] } {
-  const faults: PlacedFault[] = [];
+  isBeside: CompanionFileFilter = () => false,
+): { readonly files: readonly string[]; readonly faults: readonly LocatedError[] } {
+  const faults: LocatedError[] = [];
   const good = args.filter((arg) => {
     try {
       return findLogs([arg], io, isBeside).length > 0;
@@ -62,14 +62,14 @@ export function findEach(
  * zookeeper-1.txt, as logs are called that somebody sent.
  */
 export function isLogName(name: string): boolean {
-  if (/(?:log|zookeeper|zoo|zk|node|server)s?[-_.]?\d*\.txt$/i.test(name)) return !isAnswerName(name);
+  if (/(?:log|zookeeper|zoo|zk|node|server)s?[-_.]?\d*\.txt$/i.test(name)) return !isStatusResponseName(name);
   return /\.(?:log|out)(?:[.-][\d._-]*\d)?(?:\.(?:gz|xz|bz2|zst|lz4|zip|7z|Z))?$/i.test(name);
 }
 
 /** Whether a file is a server's log, by its name or by how it begins. */
 export function isLog(path: string, beginning: () => string): boolean {
   const name = path.replace(/^.*\//s, "");
-  return isLogName(name) || isUnnamedLog(name, beginning);
+  return isLogName(name) || isLogByContent(name, beginning);
 }
 
 /** zk1.json, export.csv, issue.md, messages, syslog.1: what may be a log, or have some in it. */
@@ -80,7 +80,7 @@ function isTextName(name: string): boolean {
 }
 
 /** srvr.txt, zk1-monitor.json: names under which answers of servers are saved. */
-export function isAnswerName(name: string): boolean {
+export function isStatusResponseName(name: string): boolean {
   return /(?:^|[-_.])(?:srvr|mntr|stats?|status|ruok|monitor|leader)(?![a-z]).*\.(?:txt|json)$/i.test(name);
 }
 
@@ -99,34 +99,36 @@ export function openLog(file: string, io: Io, warn: (warning: LogWarning) => voi
 
 async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
   try {
-    yield* readableBytes(file, file === "-" ? io.stdinBytes() : io.readBytes(file));
+    yield* rejectUnreadableFormats(file, file === "-" ? io.stdinBytes() : io.readBytes(file));
   } catch (error) {
     if (error instanceof InputError) throw error;
-    if (error instanceof NoText) throw new InputError([{ file, fault: ["notText"] }]);
-    if (!(error instanceof BrokenArchive)) throw fileError(file, error);
+    if (error instanceof NotTextError) throw new InputError([{ file, fault: ["notText"] }]);
+    if (!(error instanceof BrokenArchiveError)) throw fileError(file, error);
     warn({ file, kind: "broken-archive", args: error.isTold ? ["told"] : [] });
   }
 }
 
 /** A path as it is found: Windows writes it with other strokes. */
-export function slashed(path: string, io: Io): string {
+export function toForwardSlashes(path: string, io: Io): string {
   return path.includes("\\") && io.find(path) === undefined ? path.replace(/\\/g, "/") : path;
 }
 
 /** Logs of another server maybe, in an archive that is not read: it is named, with how to unpack it. */
 function isPackedLogs(name: string): boolean {
   return (
-    unpackingOf(name) !== undefined && /log|zk\d|zoo(?:keeper)?[-_.]?\d/i.test(name) && !/zookeeper-\d+\.\d/.test(name)
+    unpackCommandForName(name) !== undefined &&
+    /log|zk\d|zoo(?:keeper)?[-_.]?\d/i.test(name) &&
+    !/zookeeper-\d+\.\d/.test(name)
   );
 }
 
-function filesOf(named: string, io: Io, isBeside: IsBeside): string[] {
+function filesOf(named: string, io: Io, isBeside: CompanionFileFilter): string[] {
   if (named === "-" && io.archive?.(named) !== "open") return [named];
-  const arg = slashed(named, io);
+  const arg = toForwardSlashes(named, io);
   const found = io.find(arg);
   if (found === "directory") {
     let hasLog = false;
-    const all = filesBelow(arg, io, (name, path) => {
+    const all = findFilesRecursively(arg, io, (name, path) => {
       const beginning = () => io.beginning(path);
       const isOne = isLog(path, beginning);
       hasLog ||= isOne;
@@ -137,7 +139,11 @@ function filesOf(named: string, io: Io, isBeside: IsBeside): string[] {
     if (hasLog) return taken;
     // Texts and exports are what somebody put there, beside a configuration maybe, or archives of a kind that is not read.
     const known = new Set(taken);
-    return filesBelow(arg, io, (name, path) => known.has(path) || isTextName(name) || unpackingOf(name) !== undefined);
+    return findFilesRecursively(
+      arg,
+      io,
+      (name, path) => known.has(path) || isTextName(name) || unpackCommandForName(name) !== undefined,
+    );
   }
   if (found === "file") return [arg];
   if (!/[*?]/.test(arg)) {
@@ -145,13 +151,13 @@ function filesOf(named: string, io: Io, isBeside: IsBeside): string[] {
     if (near !== undefined) throw new InputError([{ file: arg, fault: ["noFileNear", near] }]);
     return [arg];
   }
-  const matching = filesFitting(arg, io);
+  const matching = findMatchingFiles(arg, io);
   if (matching.length === 0) return [arg];
   return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isBeside) : [file]));
 }
 
 /** The files whose paths fit a pattern. */
-export function filesFitting(pattern: string, io: Io): string[] {
+export function findMatchingFiles(pattern: string, io: Io): string[] {
   return fitting(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
 }
 
@@ -163,15 +169,19 @@ function nameNear(file: string, io: Io): string | undefined {
   // That of another server is not meant.
   const alike = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
   const names = entries(beside, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
-  const near = nearest(name, names);
+  const near = findClosestWord(name, names);
   return near === undefined ? undefined : quote(`${folder}${near}`);
 }
 
 /** The wanted files below a directory, in the order of their names. */
-export function filesBelow(directory: string, io: Io, isWanted: (name: string, path: string) => boolean): string[] {
+export function findFilesRecursively(
+  directory: string,
+  io: Io,
+  isWanted: (name: string, path: string) => boolean,
+): string[] {
   return entries(directory, io).flatMap(({ name, kind }) => {
     const path = inside(directory, name);
-    if (kind === "directory") return filesBelow(path, io, isWanted);
+    if (kind === "directory") return findFilesRecursively(path, io, isWanted);
     return isWanted(name, path) ? [path] : [];
   });
 }

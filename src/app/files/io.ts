@@ -1,4 +1,4 @@
-import type { Raw } from "../../archives/byte-source.ts";
+import type { ByteSource } from "../../archives/byte-source.ts";
 
 /** Where the program writes; a write that fails throws. */
 export interface Sink {
@@ -26,7 +26,7 @@ export interface OutputFile {
 }
 
 /** What the commands are given. */
-export interface Io extends World {
+export interface Io extends Platform {
   /** For what is worth knowing and no error: standard error, or nowhere where nobody wants to read it. */
   readonly notes: Sink;
   /**
@@ -37,7 +37,7 @@ export interface Io extends World {
 }
 
 /** Everything outside the program that it touches; tests bring their own. */
-export interface World {
+export interface Platform {
   readonly stdout: Terminal;
   /** Writing here never throws: there is nobody left to tell. */
   readonly stderr: Sink;
@@ -72,7 +72,7 @@ export interface World {
    */
   readBytes(file: string): AsyncIterable<Uint8Array>;
   /** A file, or standard input for `-`; reading it throws errors as node:fs gives them. */
-  raw(file: string): Raw;
+  raw(file: string): ByteSource;
   /** How a file begins, as text, 64 KiB at most; empty where it cannot be read. */
   beginning(file: string): string;
   /** What is in a directory, links to files as files and links to directories left out; an error as node:fs gives it. */
@@ -85,7 +85,7 @@ export interface World {
 }
 
 /** Whoever read the output has gone: nothing more to do, and nothing wrong. */
-export class ClosedPipe extends Error {}
+export class ClosedPipeError extends Error {}
 
 /** What may never end has no text in it. */
-export class NoText extends Error {}
+export class NotTextError extends Error {}

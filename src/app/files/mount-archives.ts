@@ -1,22 +1,29 @@
 /** Archives as directories: what lies in them is found and read as files below a directory are. */
 
-import type { Contents } from "../../archives/archive.ts";
+import type { Archive } from "../../archives/archive.ts";
 import { archiveKindOf } from "../../archives/archive-kind.ts";
 import { isArchiveName } from "../../archives/file-names.ts";
-import { Room } from "../../archives/memory-budget.ts";
+import { MemoryBudget } from "../../archives/memory-budget.ts";
 import { fileError } from "../../cli/usage/report-error.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
-import { textOf } from "../../text/encoding.ts";
-import { begun, candidatesAmong, foldersOf, isThere, splitOf, withoutEnd } from "./archive-candidates.ts";
-import { Beside } from "./archive-duplicates.ts";
+import { decodeStream } from "../../text/encoding.ts";
+import {
+  existsAs,
+  findArchiveCandidates,
+  findSplitArchive,
+  parentFoldersOf,
+  sniffArchive,
+  stripTrailingSlash,
+} from "./archive-candidates.ts";
+import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
 import { isLog } from "./find-logs.ts";
 import type { Io } from "./io.ts";
 
 type Warn = (warning: LogWarning) => void;
 
 /** By their names: what is in them, why they cannot be opened, or that they are only called so. */
-type Archives = Map<string, Contents | InputError | "file">;
+type Archives = Map<string, Archive | InputError | "file">;
 
 /**
  * The same files, with what is in the archives among those that are named, and below the directories that are named. They are opened
@@ -24,18 +31,18 @@ type Archives = Map<string, Contents | InputError | "file">;
  *
  * @param warn is told of archives that are damaged: what can be unpacked of them is there
  */
-export async function withArchives(names: readonly string[], given: Io, warn: Warn): Promise<Io> {
+export async function mountArchives(names: readonly string[], given: Io, warn: Warn): Promise<Io> {
   const archives: Archives = new Map();
-  const room = new Room();
+  const room = new MemoryBudget();
   let io = given;
-  let beside: Beside | undefined;
-  const { named, found } = candidatesAmong(names, given);
+  let beside: ArchiveDuplicateFinder | undefined;
+  const { named, found } = findArchiveCandidates(names, given);
   for (const file of new Set([...named, ...found])) {
     try {
-      const split = splitOf(file, given);
-      if (split && !named.has(file) && isThere("file", split.whole, given)) continue;
+      const split = findSplitArchive(file, given);
+      if (split && !named.has(file) && existsAs("file", split.whole, given)) continue;
       if (split) throw new InputError([{ file, fault: ["archivePart", split.command] }]);
-      const begin = await begun(file, io);
+      const begin = await sniffArchive(file, io);
       io = begin.io;
       if (begin.kind) {
         const { openArchive } = await import("../../archives/open.ts");
@@ -43,7 +50,7 @@ export async function withArchives(names: readonly string[], given: Io, warn: Wa
         if (!names.includes(file) && isProgram(contents)) continue;
         if (isBroken) tellBroken(file, contents, warn);
         if (!named.has(file)) {
-          beside ??= new Beside(names, given);
+          beside ??= new ArchiveDuplicateFinder(names, given);
           const { copies, older } = beside.repeatedIn(file, contents);
           if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
           contents.remove([...copies, ...older]);
@@ -59,7 +66,13 @@ export async function withArchives(names: readonly string[], given: Io, warn: Wa
 }
 
 /** Opens the archives in an archive: somebody may have collected one from each server. What is deeper is left, and told when it is read. */
-async function openWithin(outer: string, outside: Contents, archives: Archives, room: Room, warn: Warn): Promise<void> {
+async function openWithin(
+  outer: string,
+  outside: Archive,
+  archives: Archives,
+  room: MemoryBudget,
+  warn: Warn,
+): Promise<void> {
   const { openArchive } = await import("../../archives/open.ts");
   for (const path of outside.paths.filter(isArchiveName)) {
     const file = `${outer}/${path}`;
@@ -76,14 +89,14 @@ async function openWithin(outer: string, outside: Contents, archives: Archives, 
   }
 }
 
-function tellBroken(file: string, contents: Contents, warn: Warn): void {
+function tellBroken(file: string, contents: Archive, warn: Warn): void {
   warn({ file, kind: "broken-archive", args: [] });
   // Half a configuration says what nobody wrote.
   contents.remove(contents.cut.filter((path) => !isLog(path, () => contents.beginning(path))));
 }
 
 /** Whether it is a program as it is published, ZooKeeper's own maybe, and nothing of a server that runs. */
-function isProgram(contents: Contents): boolean {
+function isProgram(contents: Archive): boolean {
   const { paths } = contents;
   if (!paths.some((path) => /\.jar$|(?:^|\/)zoo_sample\.cfg$/.test(path))) return false;
   return !paths.some((path) => {
@@ -95,8 +108,8 @@ function isProgram(contents: Contents): boolean {
 function filesWith(archives: Archives, io: Io): Partial<Io> {
   /** The archive in which a path leads, or which it is, and the path in it. */
   const placeOf = (path: string) => {
-    const plain = withoutEnd(path);
-    const file = [plain, ...foldersOf(plain)].find((folder) => archives.has(folder));
+    const plain = stripTrailingSlash(path);
+    const file = [plain, ...parentFoldersOf(plain)].find((folder) => archives.has(folder));
     const archive = file === undefined ? undefined : archives.get(file);
     if (file === undefined || archive === undefined || archive === "file") return undefined;
     return { file, archive, inner: plain.slice(file.length).replace(/^\/+/, "") };
@@ -134,14 +147,14 @@ function filesWith(archives: Archives, io: Io): Partial<Io> {
       return place ? place.archive.beginning(place.inner) : io.beginning(path);
     },
     realPath: (path) => {
-      const plain = withoutEnd(path);
-      const outermost = [plain, ...foldersOf(plain)].findLast((folder) => archives.has(folder));
+      const plain = stripTrailingSlash(path);
+      const outermost = [plain, ...parentFoldersOf(plain)].findLast((folder) => archives.has(folder));
       if (outermost === undefined) return io.realPath(path);
       return `${outermost === "-" ? "-" : io.realPath(outermost)}${plain.slice(outermost.length)}`;
     },
     readBytes,
     stdinBytes: () => readBytes("-"),
-    read: (path) => (placeOf(path) ? textOf(readBytes(path)) : io.read(path)),
+    read: (path) => (placeOf(path) ? decodeStream(readBytes(path)) : io.read(path)),
   };
 }
 

@@ -1,25 +1,25 @@
-import { readableBytes } from "../../archives/sniff.ts";
-import { languageFor } from "../../cli/options/language.ts";
+import { rejectUnreadableFormats } from "../../archives/sniff.ts";
+import { resolveLanguage } from "../../cli/options/language.ts";
 import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
-import { noteAssumed, noteIgnored } from "../../cli/terminal/notices.ts";
+import { printAssumptionNotices, printIgnoredFieldNotices } from "../../cli/terminal/notices.ts";
 import { fileError } from "../../cli/usage/report-error.ts";
-import type { Fault } from "../../errors/error-codes.ts";
-import { InputError, type Place } from "../../errors/input-error.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { hintsOf } from "../../locales/index.ts";
+import { noticeMessagesOf } from "../../locales/index.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { withProtocol } from "../../scenario/flags/set-option.ts";
+import { applyProtocol } from "../../scenario/flags/set-option.ts";
 import { builtinDescription } from "../../scenario/importers/builtins.ts";
 import { isSentence } from "../../scenario/importers/prose/prose-only.ts";
 import { maxLength, readDescription } from "../../scenario/importers/read-description.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { isMapping } from "../../scenario/schema/builders.ts";
-import { textOf } from "../../text/encoding.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
+import { decodeStream } from "../../text/encoding.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { Io } from "../files/io.ts";
-import { addressFault } from "../files/reject-url.ts";
-import { normalize, noScenario, sameScenario, withSettings } from "../protocols/scenarios.ts";
+import { urlErrorCode } from "../files/reject-url.ts";
+import { applySettings, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
 
 /** What `simulate` runs when nothing is named. */
 export const defaultScenario = "five-server-restart";
@@ -31,7 +31,7 @@ export async function loadCluster(
   io: Io,
   options: ProtocolOptions = {},
 ): Promise<Cluster> {
-  return clusterUnder(await describedBy(scenario, flags, io), options, io);
+  return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, io);
 }
 
 /** Whether flags say anything of a cluster, beyond how its network is. */
@@ -47,7 +47,7 @@ const pipeMs = 2000;
  *
  * @param needsPipe an empty pipe is not taken for none: whoever wrote it has failed
  */
-export async function inputNamed(
+export async function resolveInputName(
   scenario: string | undefined,
   flags: ScenarioFlags,
   { lang }: Pick<ProtocolOptions, "lang">,
@@ -59,44 +59,48 @@ export async function inputNamed(
   const begins = io.stdinIsPiped ? await io.stdinBegins(pipeMs) : "silent";
   if (begins === "text" || (begins === "end" && needsPipe)) return "-";
   if (begins === "silent" && io.stdinIsPiped) {
-    io.notes.write(`zk-elect: ${hintsOf(languageFor(lang, io.env)).silentPipe(pipeMs / 1000)}\n`);
+    io.notes.write(`zk-elect: ${noticeMessagesOf(resolveLanguage(lang, io.env)).silentPipe(pipeMs / 1000)}\n`);
   }
   return describesCluster(flags) ? undefined : defaultScenario;
 }
 
 /** What they describe, before it is checked. */
-export async function describedBy(name: string | undefined, flags: ScenarioFlags, io: Io): Promise<Description> {
+export async function loadDescriptionWithFlags(
+  name: string | undefined,
+  flags: ScenarioFlags,
+  io: Io,
+): Promise<Description> {
   const base = name === undefined ? undefined : await loadDescription(name, io);
   return applyFlags(base, flags);
 }
 
 /** The cluster that a description means under the protocol and with the options that are asked for. */
-export function clusterUnder(base: Description, options: ProtocolOptions, io: Io): Cluster {
+export function buildCluster(base: Description, options: ProtocolOptions, io: Io): Cluster {
   const { protocol, set = [] } = options;
-  const described = protocol === undefined ? base : withProtocol(base, protocol);
-  const description = withSettings(described, set);
+  const described = protocol === undefined ? base : applyProtocol(base, protocol);
+  const description = applySettings(described, set);
   const cluster = normalize(description);
-  noteAssumed(description, cluster, options, io);
-  noteIgnored(description, [cluster.protocol ?? "zookeeper"], options, io);
+  printAssumptionNotices(description, cluster, options, io);
+  printIgnoredFieldNotices(description, [cluster.protocol ?? "zookeeper"], options, io);
   return cluster;
 }
 
 /** What a file, `-` or a built-in name describes, before it is checked. */
 export async function loadDescription(name: string, io: Io): Promise<Description> {
-  return (await builtinNamed(name, io)) ?? readDescription(await wholeText(name, io), name);
+  return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
 }
 
 /** Of files with descriptions. */
 const endings: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /** What is wrong with texts that say something of servers. */
-const almost: readonly Fault[0][] = ["expected", "leaderUnsaid", "tooMuchSaid", "unclearSentence", "whichUnsaid"];
+const almost: readonly ErrorCode[0][] = ["expected", "leaderUnsaid", "tooMuchSaid", "unclearSentence", "whichUnsaid"];
 
 /** What a name describes that is no name, but the servers themselves: `S1 (1, 8), S2 (2, 9)`, or `servers: 3`. */
 async function describedIn(name: string): Promise<Description | undefined> {
   if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
   // In an argument nobody counts lines.
-  const inArgument = <T extends Place>({ file, line, column, ...others }: T) => others;
+  const inArgument = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
   try {
     const description = await readDescription(name, "");
     const { data, faults, place } = description;
@@ -116,12 +120,12 @@ async function describedIn(name: string): Promise<Description | undefined> {
  * The built-in scenario that a name stands for, or the servers that it lists; undefined for a file and for `-`. A file goes before a
  * scenario.
  */
-export async function builtinNamed(name: string, io: Io): Promise<Description | undefined> {
+export async function resolveBuiltin(name: string, io: Io): Promise<Description | undefined> {
   const found = name === "-" ? "file" : find(name, io);
   if (found === "file") return undefined;
   const known = builtinDescription(name);
   if (!known && !found) {
-    const address = addressFault(name);
+    const address = urlErrorCode(name);
     if (address) throw new InputError([{ file: name, fault: address }]);
     // As curl, browsers, other programs and Windows name a file.
     const plain = name
@@ -136,10 +140,10 @@ export async function builtinNamed(name: string, io: Io): Promise<Description | 
     const described = await describedIn(name);
     if (described) return described;
     const { isTerm } = await import("../teaching/term-names.ts");
-    const fault: Fault =
-      isTerm(name) && sameScenario(name) === undefined
-        ? ["noScenarioTerm", quote(name), shellCommand(["rules", name])]
-        : noScenario(name);
+    const fault: ErrorCode =
+      isTerm(name) && findScenarioName(name) === undefined
+        ? ["noScenarioTerm", quote(name), formatShellCommand(["rules", name])]
+        : unknownScenarioErrorCode(name);
     throw new InputError([
       {
         fault:
@@ -165,9 +169,9 @@ function find(name: string, io: Io): ReturnType<Io["find"]> {
 }
 
 /** The whole text of a file, or of standard input for `-`; of one that is too long, enough to show that it is. */
-export async function wholeText(name: string, io: Io): Promise<string> {
+export async function readInputText(name: string, io: Io): Promise<string> {
   let text = "";
-  for await (const chunk of chunksOf(name, io)) {
+  for await (const chunk of readInputChunks(name, io)) {
     text += chunk;
     if (text.length > maxLength) break;
   }
@@ -175,9 +179,9 @@ export async function wholeText(name: string, io: Io): Promise<string> {
 }
 
 /** The text of a file, or of standard input for `-`, in pieces; what cannot be read is a problem of the input. */
-export async function* chunksOf(name: string, io: Io): AsyncGenerator<string> {
+export async function* readInputChunks(name: string, io: Io): AsyncGenerator<string> {
   try {
-    yield* name === "-" ? io.stdin() : textOf(readableBytes(name, io.readBytes(name)));
+    yield* name === "-" ? io.stdin() : decodeStream(rejectUnreadableFormats(name, io.readBytes(name)));
   } catch (error) {
     if (error instanceof InputError) throw error;
     throw fileError(name, error);

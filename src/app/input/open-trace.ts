@@ -1,6 +1,6 @@
-import { inFile } from "../../errors/trace-error.ts";
+import { addFileToError } from "../../errors/trace-error.ts";
 import type { Source } from "../../protocols/api/protocol-service.ts";
-import { jsonLines, withoutMargins } from "../../text/pasted-text.ts";
+import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts";
 import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/missing-lines.ts";
 
@@ -14,12 +14,12 @@ const looksLikeTrace =
   /^\s*(?:\[\s*)?\{\s*(?:"cluster"\s*:|(?:"[^"]*"\s*:\s*(?:"[^"]*"|[^"{}[\],]*)\s*,\s*)*"type"\s*:)/;
 
 /** Whether a text begins as a trace does. */
-export function beginsTrace(head: string): boolean {
-  return looksLikeTrace.test(jsonLines(withoutMargins(head.replace(/^\uFEFF/, ""))));
+export function startsLikeTrace(head: string): boolean {
+  return looksLikeTrace.test(extractJsonLines(stripPasteArtifacts(head.replace(/^\uFEFF/, ""))));
 }
 
 /** A text that comes in pieces, after a look at its beginning: is it a trace, or else a description? */
-export async function tellTrace(
+export async function detectTrace(
   chunks: AsyncIterator<string>,
 ): Promise<{ readonly isTrace: boolean; readonly text: AsyncIterable<string> }> {
   let head = "";
@@ -29,7 +29,7 @@ export async function tellTrace(
     head += next.value;
   }
   return {
-    isTrace: beginsTrace(head),
+    isTrace: startsLikeTrace(head),
     text: joined(head, chunks),
   };
 }
@@ -49,13 +49,13 @@ export async function openTrace(
   onGap: (gap: Gap) => void,
 ): Promise<Source> {
   // Loaded only here: what validates a trace takes its time to set up.
-  const [{ readTraceInBatches }, { watchedForGaps }, { eventSchemas }] = await Promise.all([
+  const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),
     import("../protocols/event-schemas.ts"),
   ]);
   const unwanted = brief ? new Set(["send", "receive"]) : undefined;
-  const batches = watchedForGaps(readTraceInBatches(text, unwanted, eventSchemas), onGap);
+  const batches = watchForGaps(readTraceInBatches(text, unwanted, eventSchemas), onGap);
   try {
     for (let next = await batches.next(); !next.done; next = await batches.next()) {
       const [first] = next.value;
@@ -63,7 +63,7 @@ export async function openTrace(
       return { kind: "trace", name, protocol: first.line.protocol, lines: joined(next.value, batches) };
     }
   } catch (error) {
-    throw inFile(name, error);
+    throw addFileToError(name, error);
   }
   throw new Error("a trace was read to its end without a header");
 }

@@ -2,21 +2,21 @@
 
 import { InputError } from "../../errors/input-error.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsFor } from "../../scenario/flags/from-cluster.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsFromCluster } from "../../scenario/flags/from-cluster.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { describeCluster } from "../../scenario/normalize/serialize.ts";
+import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 
 /** A built-in name, else flags, each only where it gives the same cluster; else the text of a description. */
-export function argumentsFor(cluster: Cluster): readonly string[] | string {
+export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = textOf(cluster);
   const known = builtinScenarios().find(({ name }) => textOf(builtin(name)) === text);
   if (known) return [known.name];
-  const flags = flagsFor(cluster);
+  const flags = flagsFromCluster(cluster);
   return flags && textOf(described(() => normalize(applyFlags(undefined, flags)))) === text
-    ? argumentsOf(flags, {})
+    ? flagsToArgv(flags, {})
     : text;
 }
 
@@ -34,5 +34,5 @@ function described(make: () => Cluster): Cluster | undefined {
 function textOf(cluster: Cluster | undefined): string {
   if (!cluster) return "";
   const { title, source, expect, ...rest } = cluster;
-  return JSON.stringify(describeCluster(rest));
+  return JSON.stringify(serializeCluster(rest));
 }

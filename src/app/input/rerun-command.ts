@@ -1,14 +1,14 @@
 import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 
 /** The arguments that name a scenario again; undefined where it came through a pipe. */
-export function argumentsAgain(
+export function buildRerunArguments(
   name: string | undefined,
   flags: ScenarioFlags,
   options: ProtocolOptions,
 ): readonly string[] | undefined {
-  return name !== undefined && isPipe(name) ? undefined : [...inputArgument(name), ...argumentsOf(flags, options)];
+  return name !== undefined && isPipe(name) ? undefined : [...toInputArgument(name), ...flagsToArgv(flags, options)];
 }
 
 /** Whether nothing stands under the name once it has been read: standard input, or `<(…)` of a shell. */
@@ -17,7 +17,7 @@ export function isPipe(name: string): boolean {
 }
 
 /** The name as an argument; what begins with a dash would be taken for an option. */
-export function inputArgument(name: string | undefined): string[] {
+export function toInputArgument(name: string | undefined): string[] {
   if (name === undefined) return [];
   return [name.startsWith("-") ? `./${name}` : name];
 }

@@ -1,36 +1,36 @@
 /** The elections in logs that are open: as a trace, and as a list. */
-import { logMessagesOf, messagesOf } from "../../locales/index.ts";
+import { logMessagesOf, tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
-import type { Timed } from "../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../logs/timeline/timed.ts";
 import {
-  electionList,
-  electionListCsv,
-  electionListJson,
-  electionListMarkdown,
-  electionRow,
+  electionsToCsv,
+  electionsToJson,
+  electionsToMarkdown,
+  electionsToText,
+  electionToTextRow,
 } from "../../render/logs/election-list.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
-import { type ElectionListener, Elections } from "../../zookeeper/replay/election-finder.ts";
+import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/election-finder.ts";
 import { LiveElections } from "../../zookeeper/replay/live-elections.ts";
-import { AllElections, SelectedElections, type Wanted } from "../../zookeeper/replay/selected-elections.ts";
+import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/replay/selected-elections.ts";
 import type { Divergence } from "../../zookeeper/replay/server/divergence.ts";
-import { Tally } from "../../zookeeper/replay/tally.ts";
-import { replayJson, replayText } from "../../zookeeper/views/common/replay-report.ts";
+import { ReplayTally } from "../../zookeeper/replay/tally.ts";
+import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/replay-report.ts";
 import type { OpenLogs } from "./open-logs.ts";
 
-export type { Tally, Wanted };
+export type { ElectionFilter, ReplayTally };
 
 /** Reads logs to their end, and tells a listener what elections there are. */
 export async function readElections(
   { timeline, known, waits, logged }: OpenLogs,
   listener: ElectionListener,
-  each: (timed: Timed) => void = () => {},
+  each: (timed: TimedRecord) => void = () => {},
   paused: () => void = () => {},
 ): Promise<void> {
   const writing = new Set(logged);
-  const elections = new Elections(known, writing, waits, listener);
-  const add = (records: readonly Timed[]) => {
+  const elections = new ElectionFinder(known, writing, waits, listener);
+  const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) each(timed);
     // A server that does not know its id has no part in elections.
     const named = records.filter(({ record }) => record.sid >= 0);
@@ -68,7 +68,7 @@ export interface TracedElections {
  */
 export async function traceElections(
   logs: OpenLogs,
-  wanted: Wanted | "all",
+  wanted: ElectionFilter | "all",
   line: (line: TraceLine) => void,
   check: (shown: number, elections: number) => void = () => {},
   paused?: () => void,
@@ -104,10 +104,10 @@ export async function traceElections(
  */
 export async function tallyElections(
   logs: OpenLogs,
-  wanted: Wanted,
+  wanted: ElectionFilter,
   told: (election: ElectionSummary) => void = () => {},
-): Promise<Tally> {
-  const tally = new Tally(wanted ?? (() => true), told);
+): Promise<ReplayTally> {
+  const tally = new ReplayTally(wanted ?? (() => true), told);
   await readElections(logs, tally);
   return tally;
 }
@@ -117,8 +117,13 @@ export async function tallyElections(
  *
  * @param width of the terminal, if it goes to one
  */
-export function electionText(election: ElectionSummary, isFirst: boolean, language: Language, width?: number): string {
-  return electionRow(election, isFirst, logMessagesOf(language), messagesOf(language), width);
+export function formatElectionRow(
+  election: ElectionSummary,
+  isFirst: boolean,
+  language: Language,
+  width?: number,
+): string {
+  return electionToTextRow(election, isFirst, logMessagesOf(language), tableMessagesOf(language), width);
 }
 
 /**
@@ -127,21 +132,25 @@ export function electionText(election: ElectionSummary, isFirst: boolean, langua
  * @param format `json` is the list alone; undefined: in words
  * @param width of the terminal, if they go to one
  */
-export function electionsText(
-  { elections }: Tally,
+export function formatElections(
+  { elections }: ReplayTally,
   language: Language,
   format: "json" | "document" | "markdown" | "csv" | undefined,
   width?: number,
 ): string {
-  if (format === "json" || format === "document") return electionListJson(elections, format === "json");
-  const list = { markdown: electionListMarkdown, csv: electionListCsv, words: electionList }[format ?? "words"];
-  return list(elections, logMessagesOf(language), messagesOf(language), width);
+  if (format === "json" || format === "document") return electionsToJson(elections, format === "json");
+  const list = { markdown: electionsToMarkdown, csv: electionsToCsv, words: electionsToText }[format ?? "words"];
+  return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
 }
 
 /** Where servers did something else than the protocol would have them do. */
-export function divergencesText(tally: Tally, language: Language, format: "json" | "document" | undefined): string {
+export function formatDivergences(
+  tally: ReplayTally,
+  language: Language,
+  format: "json" | "document" | undefined,
+): string {
   const replayed = { ...tally, elections: tally.elections.length };
   return format
-    ? replayJson(replayed, format === "document")
-    : replayText(replayed, logMessagesOf(language), messagesOf(language));
+    ? renderReplayJson(replayed, format === "document")
+    : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
 }

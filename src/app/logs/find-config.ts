@@ -1,10 +1,15 @@
-import { inForce, looksLikeConfig, membersOf, readConfigFile } from "../../diagnose/evidence/config/zoo-cfg.ts";
+import {
+  looksLikeConfig,
+  membersOf,
+  readConfigFile,
+  selectActiveConfigs,
+} from "../../diagnose/evidence/config/zoo-cfg.ts";
 import type { LogMessages } from "../../locales/en/logs.ts";
-import type { Configured } from "../../logs/membership/ensemble.ts";
+import type { ConfiguredMember } from "../../logs/membership/ensemble.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import { filesBelow, isSampleName } from "../files/find-logs.ts";
+import { findFilesRecursively, isSampleName } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
-import { chunksOf, loadCluster } from "../input/load-scenario.ts";
+import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
 import type { KnownEnsemble } from "./open-logs.ts";
 
 /** What a command line says of an ensemble beside the logs that it names. */
@@ -21,7 +26,7 @@ interface Ensemble extends KnownEnsemble {
  *
  * @param args as the user named logs: of folders, the configurations in them are read
  */
-export async function ensembleOf(
+export async function findEnsembleConfig(
   args: readonly string[],
   { config, tz: zone = 0 }: { readonly config?: string; readonly tz?: Zone },
   words: LogMessages,
@@ -47,7 +52,7 @@ async function agreed(
 ): Promise<Omit<Ensemble, "configs">> {
   const folders = args.filter((arg) => (arg !== "-" || io.archive?.(arg) === "open") && io.find(arg) === "directory");
   for (const folder of [undefined, ...folders]) {
-    const all = folder === undefined ? among : await configsIn(filesBelow(folder, io, isOwnConfig), io);
+    const all = folder === undefined ? among : await configsIn(findFilesRecursively(folder, io, isOwnConfig), io);
     const found = all.filter(({ members }) => members.length > 0);
     const [first] = found;
     if (!first) continue;
@@ -56,7 +61,7 @@ async function agreed(
     }
     // Where only earlier versions of a dynamic configuration differ, members have changed: the logs are of all of them, and the
     // latest says who is left.
-    const [latest, ...others] = inForce(found);
+    const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => written(members) === written(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, note: words.differ(folder) };
     }
@@ -68,7 +73,7 @@ async function agreed(
 async function named(config: string, zone: Zone, io: Io): Promise<KnownEnsemble> {
   const { servers, timing } = await loadCluster(config, {}, io);
   const { tickTime, initLimit, syncLimit } = timing;
-  const members = servers.map(({ sid, role, weight, group }): Configured => {
+  const members = servers.map(({ sid, role, weight, group }): ConfiguredMember => {
     return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
   });
   return { members, timing: { tickTime, initLimit, syncLimit }, zone };
@@ -90,11 +95,11 @@ function isConfigFile(name: string): boolean {
 async function configsIn(
   files: readonly string[],
   io: Io,
-): Promise<{ file: string; members: readonly Configured[] }[]> {
+): Promise<{ file: string; members: readonly ConfiguredMember[] }[]> {
   const found = [];
   for (const file of files) {
     let text = "";
-    for await (const chunk of chunksOf(file, io)) if (text.length <= maxLength) text += chunk;
+    for await (const chunk of readInputChunks(file, io)) if (text.length <= maxLength) text += chunk;
     if (!looksLikeConfig(text)) continue;
     const members = membersOf(readConfigFile(file, text)).sort((a, b) => a.sid - b.sid);
     found.push({ file, members });
@@ -102,6 +107,6 @@ async function configsIn(
   return found;
 }
 
-function written(members: readonly Configured[]): string {
+function written(members: readonly ConfiguredMember[]): string {
   return JSON.stringify(members.map(({ sid, role, weight, group }) => [sid, role, weight, group]));
 }

@@ -1,41 +1,41 @@
 /** The logs that a command line names, opened as those of one ensemble. */
 
-import { languageFor } from "../../cli/options/language.ts";
-import { LogNotes } from "../../cli/terminal/log-notices.ts";
-import { formatProblem, InputError, type PlacedFault } from "../../errors/input-error.ts";
-import { summedUp } from "../../errors/summarize.ts";
-import { worded } from "../../locales/format-error.ts";
-import { logMessagesOf, problemsOf } from "../../locales/index.ts";
+import { resolveLanguage } from "../../cli/options/language.ts";
+import { LogNotices } from "../../cli/terminal/log-notices.ts";
+import { formatProblem, InputError, type LocatedError } from "../../errors/input-error.ts";
+import { summarizeErrors } from "../../errors/summarize.ts";
+import { formatErrorCode } from "../../locales/format-error.ts";
+import { errorMessagesOf, logMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import { findEach, openLog } from "../files/find-logs.ts";
+import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
-import { withArchives } from "../files/mount-archives.ts";
-import { ensembleOf } from "./find-config.ts";
+import { mountArchives } from "../files/mount-archives.ts";
+import { findEnsembleConfig } from "./find-config.ts";
 import { type OpenLogs, openLogs } from "./open-logs.ts";
 
 /** Of logs of stand-alone servers: which these are, and the line that says so. */
-export function aloneText({ alone }: OpenLogs, { words }: LogNotes): string {
+export function formatStandaloneNotice({ alone }: OpenLogs, { words }: LogNotices): string {
   const [first] = alone;
   return words.alone(sidsOf(alone.filter(({ sid }) => sid >= 0)), `${first?.file}:${first?.line}`);
 }
 
 /** The files of a command that reads logs, with what is in archives among them; says on standard error which of these are damaged. */
-export function openingArchives(
+export function mountLogArchives(
   names: readonly string[],
   { lang, config }: { readonly config?: string; readonly lang?: Language },
   io: Io,
 ): Promise<Io> {
-  const notes = new LogNotes(logMessagesOf(languageFor(lang, io.env)), io);
-  return withArchives(config === undefined ? names : [...names, config], io, (warning) => notes.warn(warning));
+  const notes = new LogNotices(logMessagesOf(resolveLanguage(lang, io.env)), io);
+  return mountArchives(config === undefined ? names : [...names, config], io, (warning) => notes.warn(warning));
 }
 
 interface NamedLogs {
   readonly logs: OpenLogs;
-  readonly notes: LogNotes;
+  readonly notes: LogNotices;
   /** Whether some could not be read; the others are told all the same. */
   readonly isRefused: boolean;
 }
@@ -48,25 +48,25 @@ interface NamedLogs {
  * @param begun the bytes of the first, where its beginning has been read
  * @throws InputError where there is no server's log among them, or they are of several ensembles
  */
-export async function openNamed(
+export async function openLogFiles(
   args: readonly string[],
   options: { readonly config?: string; readonly tz?: Zone; readonly lang?: Language },
   command: "trace" | "explain",
   io: Io,
   begun?: LogSource["chunks"],
 ): Promise<NamedLogs> {
-  const language = languageFor(options.lang, io.env);
-  const notes = new LogNotes(logMessagesOf(language), io);
-  const texts = problemsOf(language);
-  const told = await ensembleOf(args, options, notes.words, io);
-  const { files: found, faults } = findEach(args, io);
+  const language = resolveLanguage(options.lang, io.env);
+  const notes = new LogNotices(logMessagesOf(language), io);
+  const texts = errorMessagesOf(language);
+  const told = await findEnsembleConfig(args, options, notes.words, io);
+  const { files: found, faults } = findLogsCollectingErrors(args, io);
   if (found.length === 0) throw new InputError(faults);
   const logFiles = found.filter((file) => !told.configs.includes(file));
   const files = logFiles.length > 0 ? logFiles : found;
   const refused = new Set<string | undefined>();
-  const refuse = ({ fault, ...place }: PlacedFault) => {
+  const refuse = ({ fault, ...place }: LocatedError) => {
     refused.add(place.file);
-    notes.refuse(formatProblem({ ...place, message: worded(fault, texts) }));
+    notes.refuse(formatProblem({ ...place, message: formatErrorCode(fault, texts) }));
   };
   // Of logs without elections it is said why, and no more.
   let early: LogWarning[] | undefined = [];
@@ -79,7 +79,7 @@ export async function openNamed(
     const source = begun && at === 0 ? { file, chunks: begun } : openLog(file, io, warn);
     return readable(notes.watching(source), refuse);
   });
-  for (const fault of summedUp(faults)) refuse(fault);
+  for (const fault of summarizeErrors(faults)) refuse(fault);
   for (const { file } of faults) refused.add(file);
   const logs = await openLogs(sources, told, { warn }, command);
   const { known, logged, alone } = logs;
@@ -106,7 +106,7 @@ export async function openNamed(
 }
 
 /** A log as far as it can be read: one that is refused does not keep the others from being told. */
-function readable({ file, chunks }: LogSource, refuse: (fault: PlacedFault) => void): LogSource {
+function readable({ file, chunks }: LogSource, refuse: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {
       yield* chunks;

@@ -1,36 +1,36 @@
 /** Opens logs of real servers, and tells apart whose they are. */
 
-import { ensemblesAmong } from "../../diagnose/facts/ensemble-groups.ts";
-import type { Among } from "../../diagnose/input/configs-by-ensemble.ts";
-import { unnamed } from "../../diagnose/model/server-id.ts";
-import { namesOf, nearestOf } from "../../diagnose/parse/ensemble-names.ts";
+import { groupRecordsByEnsemble } from "../../diagnose/facts/ensemble-groups.ts";
+import type { EnsembleRecords } from "../../diagnose/input/configs-by-ensemble.ts";
+import { unknownSid } from "../../diagnose/model/server-id.ts";
+import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { countFromZero } from "../../logs/identity/id-from-name.ts";
-import { withDepartures } from "../../logs/membership/departures.ts";
-import { type Configured, ensembleIn } from "../../logs/membership/ensemble.ts";
+import { areNamesZeroBased } from "../../logs/identity/id-from-name.ts";
+import { filterDepartureRecords } from "../../logs/membership/departures.ts";
+import { type ConfiguredMember, inferEnsemble } from "../../logs/membership/ensemble.ts";
 import { Members } from "../../logs/membership/members.ts";
-import { strangerPatterns } from "../../logs/messages/connection-errors.ts";
+import { nonMemberVotePatterns } from "../../logs/messages/connection-errors.ts";
 import { electionPatterns } from "../../logs/messages/election.ts";
 import { departurePatterns } from "../../logs/messages/replication-errors.ts";
-import { abortedPattern, placePatterns } from "../../logs/messages/startup-errors.ts";
+import { abortedPattern, ensembleIdentityPatterns } from "../../logs/messages/startup-errors.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
 import { type LogSource, type ReadOptions, readLog } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import { withoutSeconds } from "../../logs/timeline/duplicate-starts.ts";
+import { dropDuplicateStarts } from "../../logs/timeline/duplicate-starts.ts";
 import { Timeline } from "../../logs/timeline/timeline.ts";
-import { withUnsaid } from "../../logs/timeline/unsaid.ts";
+import { addInferredStates } from "../../logs/timeline/unsaid.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
-import type { Waits } from "../../zookeeper/replay/server/context.ts";
-import type { Known } from "../../zookeeper/replay/snapshot.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import type { ElectionTimeouts } from "../../zookeeper/replay/server/context.ts";
+import type { EnsembleInfo } from "../../zookeeper/replay/snapshot.ts";
 
 /** What is known of an ensemble beside its logs. */
 export interface KnownEnsemble {
   /** From a configuration; empty without one. */
-  readonly members: readonly Configured[];
+  readonly members: readonly ConfiguredMember[];
   /** Where there are several versions of it: those of the last. */
-  readonly latest?: readonly Configured[];
-  readonly timing: Known["timing"];
+  readonly latest?: readonly ConfiguredMember[];
+  readonly timing: EnsembleInfo["timing"];
   /** Of times that do not say theirs. */
   readonly zone: Zone;
 }
@@ -38,8 +38,8 @@ export interface KnownEnsemble {
 /** Logs that are open: the first of their records are read, and with them who is who. */
 export interface OpenLogs {
   readonly timeline: Timeline;
-  readonly known: Known;
-  readonly waits: Waits;
+  readonly known: EnsembleInfo;
+  readonly waits: ElectionTimeouts;
   /** Sids of the servers whose own logs are among them. */
   readonly logged: ReadonlySet<number>;
   /** Where servers say that they run stand-alone, if none of them takes part in an election. */
@@ -62,14 +62,20 @@ export async function openLogs(
   { warn }: Pick<ReadOptions, "warn">,
   command: "trace" | "explain" = "trace",
 ): Promise<OpenLogs> {
-  const patterns = [...electionPatterns, ...placePatterns, ...strangerPatterns, ...departurePatterns, abortedPattern];
+  const patterns = [
+    ...electionPatterns,
+    ...ensembleIdentityPatterns,
+    ...nonMemberVotePatterns,
+    ...departurePatterns,
+    abortedPattern,
+  ];
   const reading = { patterns, keepsUnnamed: false, warn };
   const all = await openEnsembles(sources, known.zone, () => known, reading);
   const [first] = all;
   if (first && all.length === 1) return first;
   const groups = all.map((logs) => logs.known.files);
   throw new InputError([
-    { fault: ["severalEnsembles", namesOf(groups).map((words) => shellCommand([command, ...words]))] },
+    { fault: ["severalEnsembles", groupsToArguments(groups).map((words) => formatShellCommand([command, ...words]))] },
   ]);
 }
 
@@ -86,30 +92,37 @@ export async function openEnsembles(
   knownOf: (
     at: number,
     groups: readonly (readonly string[])[],
-    among: Among | undefined,
+    among: EnsembleRecords | undefined,
   ) => Omit<KnownEnsemble, "zone">,
   reading: Reading,
 ): Promise<OpenLogs[]> {
   let streams = 0;
   const nextStream = () => streams++;
   const files = sources.map(({ file }) => file);
-  const isFromZero = countFromZero(files);
+  const isFromZero = areNamesZeroBased(files);
   const logs = sources.map((source) => {
-    const records = withUnsaid(
-      readLog(source, { ...reading, takesOwnVote: !reading.keepsUnnamed, unnamed, zone, isFromZero, nextStream }),
+    const records = addInferredStates(
+      readLog(source, {
+        ...reading,
+        takesOwnVote: !reading.keepsUnnamed,
+        unnamed: unknownSid,
+        zone,
+        isFromZero,
+        nextStream,
+      }),
     );
     return reading.keepsUnnamed
       ? records
-      : withNames(withDepartures(withoutSeconds(records)), source.file, reading.warn);
+      : withNames(filterDepartureRecords(dropDuplicateStarts(records)), source.file, reading.warn);
   });
   const timeline = new Timeline(logs, reading.warn);
   const records = await timeline.open();
   // One file with the lines of all is read as one.
-  const groups = files.length > 1 ? ensemblesAmong(records) : undefined;
+  const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
   if (!groups) return [opened(timeline, records, files, knownOf(0, [files], undefined))];
   const placeOf = (file: string) => {
     const known = groups.findIndex((group) => group.includes(file));
-    return known < 0 ? (nearestOf(file, groups) ?? 0) : known;
+    return known < 0 ? (findClosestGroup(file, groups) ?? 0) : known;
   };
   const all = groups.map((_, at) => files.filter((file) => placeOf(file) === at));
   return Promise.all(
@@ -130,8 +143,8 @@ function opened(
 ): OpenLogs {
   const members = new Members(configured);
   for (const record of records) if (record.sid >= 0) members.note(record);
-  const known: Known = {
-    ...ensembleIn(records, members, timeline.skew, configured, latest),
+  const known: EnsembleInfo = {
+    ...inferEnsemble(records, members, timeline.skew, configured, latest),
     isKnown: (sid) => members.isKnown(sid),
     files,
     skew: timeline.skew,
@@ -149,7 +162,7 @@ async function* withNames(
 ): AsyncGenerator<LogRecord[]> {
   let dropped = 0;
   for await (const records of batches) {
-    const kept = records.filter(({ sid, entry }) => sid !== unnamed || isAlone(entry));
+    const kept = records.filter(({ sid, entry }) => sid !== unknownSid || isAlone(entry));
     dropped += records.length - kept.length;
     if (kept.length > 0 || records.length === 0) yield kept;
   }
@@ -161,7 +174,7 @@ function isAlone(entry: LogRecord["entry"]): boolean {
 }
 
 /** Waits as the servers say they are set, or else ZooKeeper's own. */
-function waitsOf(records: readonly LogRecord[]): Waits {
+function waitsOf(records: readonly LogRecord[]): ElectionTimeouts {
   const { minNotificationInterval, maxNotificationInterval, finalizeWait } = defaultTiming;
   const waits = { minNotificationInterval, maxNotificationInterval, finalizeWait };
   for (const { entry } of records) {

@@ -1,14 +1,14 @@
 import { protocolNames } from "../../scenario/model/protocol-extension.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { zookeeperSchemas } from "../../trace/format/zookeeper-schemas.ts";
 import type { EventSchemas } from "../../trace/read/read-trace.ts";
-import { descriptionParts, protocols } from "./registry.ts";
+import { protocolExtensions, protocols } from "./registry.ts";
 
 /** What a reader of traces must be told of the protocols that there are. */
 export const eventSchemas: EventSchemas = async (name) => {
   if (name === "zookeeper") return { own: zookeeperSchemas };
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;
-  if (!registered) return { fault: unknownWord("protocol", name, protocolNames(descriptionParts)) };
+  if (!registered) return { fault: unknownNameErrorCode("protocol", name, protocolNames(protocolExtensions)) };
   const { presenter } = await registered.load();
   return { own: presenter.schemas };
 };

@@ -1,4 +1,4 @@
-import type { System } from "../../protocols/api/protocol-service.ts";
+import type { ProtocolService } from "../../protocols/api/protocol-service.ts";
 import { zookeeper } from "../../zookeeper/index.ts";
 import { protocols } from "./registry.ts";
 
@@ -7,11 +7,11 @@ import { protocols } from "./registry.ts";
  *
  * @throws RangeError when there is no such protocol
  */
-export async function systemOf(name: string = zookeeper.name): Promise<System> {
+export async function loadProtocol(name: string = zookeeper.name): Promise<ProtocolService> {
   if (name === zookeeper.name) return zookeeper;
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;
   if (!registered)
     throw new RangeError(`no protocol ${name}; known: ${[zookeeper.name, ...Object.keys(protocols)].join(", ")}`);
-  const { actorSystem } = await import("../../protocols/actors/actor-service.ts");
-  return actorSystem(registered.part, await registered.load());
+  const { createActorService } = await import("../../protocols/actors/actor-service.ts");
+  return createActorService(registered.part, await registered.load());
 }

@@ -1,18 +1,18 @@
 /** Cluster descriptions as this program reads them: they may speak to every protocol of the registry. */
 
-import type { Fault } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote.ts";
 import * as settings from "../../scenario/flags/set-option.ts";
 import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtins.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { DescriptionParts } from "../../scenario/model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../../scenario/model/protocol-extension.ts";
 import * as normalizing from "../../scenario/normalize/normalize.ts";
 import * as protocol from "../../scenario/normalize/protocol-options.ts";
 import * as ignored from "../../scenario/warnings/ignored-fields.ts";
 import * as changes from "../../scenario/what-if/apply-changes.ts";
-import { nearest } from "../../text/did-you-mean.ts";
-import { descriptionParts } from "./registry.ts";
+import { findClosestWord } from "../../text/did-you-mean.ts";
+import { protocolExtensions } from "./registry.ts";
 
 /**
  * Reads a cluster description: JSON, YAML or zoo.cfg, told apart by what is in it.
@@ -32,7 +32,7 @@ export function builtin(name: string): Cluster | undefined {
 }
 
 /** The built-in scenarios that have these words in their name: the one of that name alone, where there is one. */
-export function scenariosLike(words: string): readonly string[] {
+export function findMatchingScenarios(words: string): readonly string[] {
   const names = builtinScenarios().map(({ name }) => name);
   if (names.includes(words)) return [words];
   const typed = words
@@ -43,17 +43,17 @@ export function scenariosLike(words: string): readonly string[] {
 }
 
 /** The built-in scenario of that name, in other letters or with other signs between its words. */
-export function sameScenario(words: string): string | undefined {
-  const [name, ...more] = scenariosLike(words);
+export function findScenarioName(words: string): string | undefined {
+  const [name, ...more] = findMatchingScenarios(words);
   return more.length === 0 && name?.length === words.trim().length ? name : undefined;
 }
 
 /** What is wrong with a name that stands for no built-in scenario, or for several. */
-export function noScenario(name: string): Fault {
+export function unknownScenarioErrorCode(name: string): ErrorCode {
   if (/^[\d,]+$/.test(name))
     return ["noScenarioNumber", quote(name), `--${name.includes(",") ? "zxid" : "servers"} ${name}`];
-  const alike = scenariosLike(name);
-  const near = nearest(
+  const alike = findMatchingScenarios(name);
+  const near = findClosestWord(
     name,
     builtinScenarios().map((scenario) => scenario.name),
   );
@@ -63,16 +63,16 @@ export function noScenario(name: string): Fault {
 
 /** The function of `scenario/` with the parts of all protocols as its last argument. */
 function known<Arguments extends unknown[], Result>(
-  read: (...given: [...Arguments, DescriptionParts]) => Result,
+  read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {
-  return (...given) => read(...given, descriptionParts);
+  return (...given) => read(...given, protocolExtensions);
 }
 
 export const normalize = known(normalizing.normalize);
-export const clusterIn = known(normalizing.clusterIn);
-export const checkUse = known(normalizing.checkUse);
+export const normalizeForAnyProtocol = known(normalizing.normalizeForAnyProtocol);
+export const checkProtocolSupport = known(normalizing.checkProtocolSupport);
 export const applyChanges = known(changes.applyChanges);
-export const withSettings = known(settings.withSettings);
-export const protocolSettings = known(settings.protocolSettings);
-export const ignoredIn = known(ignored.ignoredIn);
-export const optionsOf = known(protocol.optionsOf);
+export const applySettings = known(settings.applySettings);
+export const findProtocolSettings = known(settings.findProtocolSettings);
+export const findIgnoredFields = known(ignored.findIgnoredFields);
+export const resolveProtocolOptions = known(protocol.resolveProtocolOptions);

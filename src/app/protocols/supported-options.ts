@@ -1,12 +1,17 @@
 import { InputError } from "../../errors/input-error.ts";
-import type { ExplainOptions, Question, System, TableOptions } from "../../protocols/api/protocol-service.ts";
+import type {
+  ExplainOptions,
+  ProtocolQueryOption,
+  ProtocolService,
+  TableOptions,
+} from "../../protocols/api/protocol-service.ts";
 
 /** What options ask of a protocol beyond what every one can tell. */
-export function questionsIn(
+export function findRequestedFeatures(
   options: { readonly [Option in keyof ExplainOptions | keyof TableOptions]?: unknown },
-): Question[] {
+): ProtocolQueryOption[] {
   const { whyNot, whatIf, round, rounds, server, phases } = options;
-  const asked: readonly (readonly [Question, unknown])[] = [
+  const asked: readonly (readonly [ProtocolQueryOption, unknown])[] = [
     ["why-not", whyNot],
     ["what-if", whatIf],
     ["round", round],
@@ -18,7 +23,10 @@ export function questionsIn(
 }
 
 /** @throws InputError naming each that the protocol has no answer to */
-export function checkQuestions({ name, questions }: System, asked: readonly Question[]): void {
+export function checkSupportedOptions(
+  { name, questions }: ProtocolService,
+  asked: readonly ProtocolQueryOption[],
+): void {
   const refused = asked.filter((question) => !questions.includes(question));
   if (refused.length === 0) return;
   throw new InputError(refused.map((question) => ({ path: `--${question}`, fault: ["notIn", name] })));

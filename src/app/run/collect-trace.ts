@@ -1,14 +1,14 @@
 import { traceHeader } from "../../simulation/header.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyEvent, type AnyLine, type AnyResult, isHeader, isResult } from "../../trace/format/protocol-events.ts";
-import type { PlacedLine } from "../../trace/read/read-trace.ts";
+import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
 import type { WholeTrace } from "../../trace/view/trace-view.ts";
-import { systemOf } from "../protocols/load-protocol.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain.ts";
 
 /** All lines of a trace, or of that of a cluster, which is simulated for it. */
-export async function gathered(source: Source): Promise<readonly PlacedLine<AnyLine>[]> {
-  const placed: PlacedLine<AnyLine>[] = [];
+export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
+  const placed: NumberedTraceLine<AnyLine>[] = [];
   if (source.kind === "trace") {
     for await (const batch of source.lines) placed.push(...batch);
     return placed;
@@ -16,12 +16,12 @@ export async function gathered(source: Source): Promise<readonly PlacedLine<AnyL
   const { cluster } = source;
   const add = (line: AnyLine) => placed.push({ line, place: placed.length + 1 });
   add(traceHeader(cluster));
-  add((await systemOf(cluster.protocol)).simulate(cluster, add, { keepsEvents: true }));
+  add((await loadProtocol(cluster.protocol)).simulate(cluster, add, { keepsEvents: true }));
   return placed;
 }
 
 /** @param placed with its header */
-export function wholeTrace(placed: readonly PlacedLine<AnyLine>[]): WholeTrace {
+export function toWholeTrace(placed: readonly NumberedTraceLine<AnyLine>[]): WholeTrace {
   const lines = placed.map(({ line }) => line);
   const events = lines.filter((line): line is AnyEvent => !isHeader(line) && !isResult(line));
   return { header: lines.find(isHeader) as Header, events, result: lines.find(isResult) as AnyResult | undefined };

@@ -1,37 +1,37 @@
 /** The same cluster, and the same failure, under several protocols. */
 import type { Comparison } from "../../compare/comparison.ts";
-import { differencesOf } from "../../compare/find-differences.ts";
+import { findDifferences } from "../../compare/find-differences.ts";
 import type { Row } from "../../compare/row.ts";
-import { Gathering } from "../../compare/statistics.ts";
-import type { Fault } from "../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { RunStatistics } from "../../compare/statistics.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { compareMessagesOf } from "../../locales/index.ts";
-import type { MeasuredRuns, System } from "../../protocols/api/protocol-service.ts";
-import { comparisonBlocks } from "../../render/compare/blocks.ts";
+import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol-service.ts";
+import { buildComparisonBlocks } from "../../render/compare/blocks.ts";
 import { comparisonToCsv } from "../../render/compare/csv.ts";
-import { comparisonJson } from "../../render/compare/json.ts";
+import { comparisonToJson } from "../../render/compare/json.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
-import { type Style, signsOf } from "../../render/style.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxSeed } from "../../scenario/model/limits.ts";
-import { underProtocol } from "../../scenario/normalize/protocol-options.ts";
+import { switchProtocol } from "../../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../simulation/header.ts";
-import { systemOf } from "../protocols/load-protocol.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
 import { protocols } from "../protocols/registry.ts";
-import { checkUse } from "../protocols/scenarios.ts";
+import { checkProtocolSupport } from "../protocols/scenarios.ts";
 
 /** Every protocol that can be compared, ZooKeeper's own first. */
-export const comparedNames: readonly string[] = ["zookeeper", ...Object.keys(protocols)];
+export const comparableProtocolNames: readonly string[] = ["zookeeper", ...Object.keys(protocols)];
 
 /** More runs than that take minutes, and tell nothing more. */
 export const maxRuns = 100_000;
 
 /** A protocol, and its runs of the cluster. */
-export interface ComparedSystem extends MeasuredRuns {
+export interface ComparedProtocol extends MeasuredRuns {
   readonly name: string;
-  readonly decides: System["decides"];
+  readonly decides: ProtocolService["decides"];
 }
 
 /**
@@ -42,19 +42,19 @@ export interface ComparedSystem extends MeasuredRuns {
  * @param leftOut told of each other one that cannot, and why
  * @throws InputError for what is wrong in what the description says to a protocol
  */
-export async function comparedSystems(
+export async function loadComparedProtocols(
   names: readonly string[],
   cluster: Cluster,
   description: Description,
   asked: ReadonlySet<string>,
-  leftOut: (name: string, faults: readonly PlacedFault[]) => void,
-): Promise<ComparedSystem[]> {
-  const systems: ComparedSystem[] = [];
+  leftOut: (name: string, faults: readonly LocatedError[]) => void,
+): Promise<ComparedProtocol[]> {
+  const systems: ComparedProtocol[] = [];
   for (const name of names) {
     try {
-      const own = underProtocol(cluster, name);
-      checkUse(own, description);
-      const { decides, measured } = await systemOf(name);
+      const own = switchProtocol(cluster, name);
+      checkProtocolSupport(own, description);
+      const { decides, measured } = await loadProtocol(name);
       systems.push({ name, decides, ...measured(own) });
     } catch (error) {
       if (asked.has(name) || !(error instanceof InputError) || error.faults.some(isMistake)) throw error;
@@ -65,9 +65,9 @@ export async function comparedSystems(
 }
 
 /** What a protocol cannot run. Every other fault is a mistake in what is written for it. */
-const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies Fault[0][];
+const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies ErrorCode[0][];
 
-function isMistake({ fault }: PlacedFault): boolean {
+function isMistake({ fault }: LocatedError): boolean {
   return !cannotRun.includes(fault[0]);
 }
 
@@ -77,8 +77,8 @@ function isMistake({ fault }: PlacedFault): boolean {
  * @param runs how often, each time with the next seed; undefined: once, and no statistics
  * @param progress told after each run how many a system has made
  */
-export function compare(
-  systems: readonly ComparedSystem[],
+export function compareProtocols(
+  systems: readonly ComparedProtocol[],
   cluster: Cluster,
   runs: number | undefined,
   progress: (system: string, done: number) => void = () => {},
@@ -88,7 +88,7 @@ export function compare(
   const header = traceHeader(cluster);
   const rows = systems.map((one) => rowOf(one, seed, runs, (done) => progress(one.name, done)));
   const seeds = [seed, seedAfter(seed, count - 1)] as const;
-  return { header, rows, differences: differencesOf(rows, header.cluster), count, seeds };
+  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds };
 }
 
 /** Behind the last seed comes the first. */
@@ -97,7 +97,7 @@ function seedAfter(seed: number, many: number): number {
 }
 
 function rowOf(
-  { name, run }: ComparedSystem,
+  { name, run }: ComparedProtocol,
   seed: number,
   count: number | undefined,
   done: (runs: number) => void,
@@ -105,7 +105,7 @@ function rowOf(
   const first = run(seed);
   const row = { protocol: name, ...first.run };
   if (count === undefined) return row;
-  const gathering = new Gathering();
+  const gathering = new RunStatistics();
   gathering.add(first.run);
   // What draws nothing comes to the same with every seed.
   if (first.drawn) {
@@ -118,23 +118,23 @@ function rowOf(
 }
 
 /** A comparison as it is printed. */
-export function comparisonText(
+export function formatComparison(
   comparison: Comparison,
-  systems: readonly Pick<ComparedSystem, "name" | "decides">[],
+  systems: readonly Pick<ComparedProtocol, "name" | "decides">[],
   format: "table" | "markdown" | "csv" | "json",
   style: () => Style,
 ): string {
   const look = style();
   const { language } = look.messages;
   const decides = new Map(systems.map((one) => [one.name, one.decides(language)]));
-  if (format === "json") return comparisonJson(comparison, decides, language);
+  if (format === "json") return comparisonToJson(comparison, decides, language);
   if (format === "csv") return comparisonToCsv(comparison.rows, decides);
   const words = {
     tables: look.messages,
     compare: compareMessagesOf(language),
     decides,
-    signs: signsOf(look.ascii),
+    signs: symbolsFor(look.ascii),
   };
-  const blocks = comparisonBlocks(comparison, words);
+  const blocks = buildComparisonBlocks(comparison, words);
   return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
 }

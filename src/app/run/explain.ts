@@ -1,23 +1,27 @@
 /** A trace, or a cluster, as tables or as an explanation, whatever its protocol. */
 import type {
-  Explained,
   ExplainOptions,
+  ExplainResult,
   ExplainTools,
+  ProtocolService,
   Source,
-  System,
   TableOptions,
-  Tables,
+  TracePrinter,
 } from "../../protocols/api/protocol-service.ts";
 import type { Style } from "../../render/style.ts";
-import { systemOf } from "../protocols/load-protocol.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
 import { applyChanges, normalize } from "../protocols/scenarios.ts";
-import { checkQuestions, questionsIn } from "../protocols/supported-options.ts";
+import { checkSupportedOptions, findRequestedFeatures } from "../protocols/supported-options.ts";
 
-export type { Explained, Source, System };
+export type { ExplainResult, ProtocolService, Source };
 
 /** @throws InputError for options to which the protocol has no answer */
-export async function tablesOf(system: System, options: TableOptions, style: () => Style): Promise<Tables> {
-  checkQuestions(system, questionsIn(options));
+export async function createTables(
+  system: ProtocolService,
+  options: TableOptions,
+  style: () => Style,
+): Promise<TracePrinter> {
+  checkSupportedOptions(system, findRequestedFeatures(options));
   return system.tables(options, style);
 }
 
@@ -26,8 +30,8 @@ export async function explain(
   source: Source,
   options: ExplainOptions,
   tools: Omit<ExplainTools, "applyChanges" | "normalize">,
-): Promise<Explained> {
-  const system = await systemOf(source.kind === "trace" ? source.protocol : source.cluster.protocol);
-  checkQuestions(system, questionsIn(options));
+): Promise<ExplainResult> {
+  const system = await loadProtocol(source.kind === "trace" ? source.protocol : source.cluster.protocol);
+  checkSupportedOptions(system, findRequestedFeatures(options));
   return system.explain(source, options, { ...tools, applyChanges, normalize });
 }

@@ -1,9 +1,9 @@
-import { pageWordsOf } from "../../locales/index.ts";
+import { pageMessagesOf } from "../../locales/index.ts";
 import { type Language, languages } from "../../locales/languages.ts";
 import type { Film } from "../../render/film/film.ts";
 import type { PageData } from "../../render/film/page-data.ts";
 import { darkStyle } from "../../render/picture/colours.ts";
-import { escaped } from "../../render/picture/svg.ts";
+import { escapeXml } from "../../render/picture/svg.ts";
 
 /**
  * Makes a page that plays films, in one file that needs no network.
@@ -11,14 +11,14 @@ import { escaped } from "../../render/picture/svg.ts";
  * @param films by language
  * @param more what else the page is given; with a `description` or `scenarios` it can run elections itself
  */
-export type PageMaker = (
+export type PageRenderer = (
   films: Readonly<Record<string, Film>>,
   language: Language,
   more?: Pick<PageData, "description" | "scenarios" | "why" | "lessons" | "lesson">,
 ) => string;
 
 /** What a page is made of is loaded only here. */
-export async function loadPage(): Promise<PageMaker> {
+export async function loadPageRenderer(): Promise<PageRenderer> {
   const [files, { gzipSync }] = await Promise.all([import("./page-files.ts"), import("node:zlib")]);
   const pack = (text: string) => gzipSync(text).toString("base64");
   return (films, language, more = {}) => pageHtml({ ...files, pack }, films, language, more);
@@ -34,9 +34,9 @@ interface Files extends Readonly<Record<"player" | "engine" | "style", string>> 
 
 function pageHtml(
   { player, engine, style, pack }: Files,
-  ...[films, language, more = {}]: Parameters<PageMaker>
+  ...[films, language, more = {}]: Parameters<PageRenderer>
 ): string {
-  const words = Object.fromEntries(languages.map((code) => [code, pageWordsOf(code)]));
+  const words = Object.fromEntries(languages.map((code) => [code, pageMessagesOf(code)]));
   const data: PageData = { language, films, words, ...more };
   const text = JSON.stringify(data);
   const isLong = text.length > longData;
@@ -50,11 +50,11 @@ function pageHtml(
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escaped(title)}</title>
+<title>${escapeXml(title)}</title>
 <style>${style}${darkStyle()}</style>
 </head>
 <body>
-<div id="page"><noscript>${escaped(films[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
+<div id="page"><noscript>${escapeXml(films[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
 <script type="application/json" id="data"${isLong ? " data-packed" : ""}>${isLong ? pack(text) : inScript(text)}</script>
 ${canRun ? `<script>${inScript(engine)}</script>\n` : ""}<script>${inScript(player)}</script>
 </body>

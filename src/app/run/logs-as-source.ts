@@ -1,18 +1,18 @@
 /** Logs of real servers as `explain` takes them: by way of the trace that `zk-elect trace` makes of them. */
-import { headOf } from "../../diagnose/input/read-input.ts";
+import { readFileHead } from "../../diagnose/input/read-input.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/prose-only.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
 import { isLogName } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
-import { beginsTrace } from "../input/open-trace.ts";
+import { startsLikeTrace } from "../input/open-trace.ts";
 import { traceElections } from "../logs/elections.ts";
-import { aloneText, openNamed } from "../logs/open-log-files.ts";
+import { formatStandaloneNotice, openLogFiles } from "../logs/open-log-files.ts";
 import type { Source } from "./explain.ts";
 
 /** Whether a name can be one of logs alone: a directory or a pattern. */
-export function namesLogs(name: string, io: Io): boolean {
+export function isDirectoryOrPattern(name: string, io: Io): boolean {
   if (name === "-") return io.archive?.(name) === "open";
   const found = io.find(name);
   return found === "directory" || (found === undefined && /[*?]/.test(name) && !isSentence(name));
@@ -23,13 +23,13 @@ export function namesLogs(name: string, io: Io): boolean {
  *
  * @returns with it what the file is read from now on: a pipe gives what it has only once
  */
-export async function isCalledLog(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
+export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };
   try {
-    const { head: all, rest } = await headOf(io.readBytes(name));
+    const { head: all, rest } = await readFileHead(io.readBytes(name));
     const head = all.slice(0, headLength);
     const readBytes: Io["readBytes"] = (file) => (file === name ? rest : io.readBytes(file));
-    return { isLog: !beginsTrace(head) && !describesServers.test(head), io: { ...io, readBytes } };
+    return { isLog: !startsLikeTrace(head) && !describesServers.test(head), io: { ...io, readBytes } };
   } catch {
     // Why it cannot be read is told when it is.
     return { isLog: true, io };
@@ -49,20 +49,20 @@ export function looksLikeLog(text: string): boolean {
 }
 
 /** What logs hold for `explain`: their last election, or why there is none. */
-export type ToExplain =
+export type LogSourceResult =
   | { readonly source: Source }
   /** All are of stand-alone servers; undefined where none could be read, which has been said. */
   | { readonly alone: string | undefined };
 
 /** @param begun the bytes of the first, where its beginning has been read */
-export async function explainable(
+export async function openLogsAsSource(
   names: readonly string[],
   options: { readonly lang?: Language },
   io: Io,
   begun?: LogSource["chunks"],
-): Promise<ToExplain> {
-  const { logs, notes } = await openNamed(names, options, "explain", io, begun);
-  if (logs.alone.length > 0) return { alone: aloneText(logs, notes) };
+): Promise<LogSourceResult> {
+  const { logs, notes } = await openLogFiles(names, options, "explain", io, begun);
+  if (logs.alone.length > 0) return { alone: formatStandaloneNotice(logs, notes) };
   if (logs.logged.size === 0) return { alone: undefined };
   const lines: AnyLine[] = [];
   const { shown, elections } = await traceElections(logs, null, (line) => lines.push(line));

@@ -1,9 +1,9 @@
 import { Chalk } from "chalk";
-import { messagesOf } from "../../locales/index.ts";
+import { tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Style } from "../../render/style.ts";
 
 /** How text looks where nothing is known of who reads it: 80 columns, no colour. */
 export function plainStyle(language: Language = "en", width = 80, ascii = false): Style {
-  return { messages: messagesOf(language), width, ascii, chalk: new Chalk({ level: 0 }) };
+  return { messages: tableMessagesOf(language), width, ascii, chalk: new Chalk({ level: 0 }) };
 }

@@ -1,21 +1,21 @@
 import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
-import { noteGap } from "../../cli/terminal/notices.ts";
+import { printMissingLinesNotice } from "../../cli/terminal/notices.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../locales/languages.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { maxLength, readDescription } from "../../scenario/importers/read-description.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import type { Io } from "../files/io.ts";
-import { builtinNamed, chunksOf, clusterUnder } from "../input/load-scenario.ts";
-import { openTrace, tellTrace } from "../input/open-trace.ts";
-import { argumentsAgain, inputArgument, isPipe } from "../input/rerun-command.ts";
-import { openingArchives } from "../logs/open-log-files.ts";
+import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
+import { detectTrace, openTrace } from "../input/open-trace.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "../input/rerun-command.ts";
+import { mountLogArchives } from "../logs/open-log-files.ts";
 import type { Source } from "./explain.ts";
-import { explainable, isCalledLog, looksLikeLog, namesLogs } from "./logs-as-source.ts";
+import { detectLogFile, isDirectoryOrPattern, looksLikeLog, openLogsAsSource } from "./logs-as-source.ts";
 
 /** What is to be explained, and how it was named. */
-export interface NamedSource {
+export interface ResolvedSource {
   readonly source: Source;
   /** The arguments that name it to `explain` again; undefined where it came through a pipe. */
   readonly arguments: readonly string[] | undefined;
@@ -28,33 +28,35 @@ export interface NamedSource {
  * @param others names of more logs
  * @param flags change what the name describes, unless it is a trace
  */
-export async function sourceOf(
+export async function resolveSource(
   name: string | undefined,
   others: readonly string[],
   flags: ScenarioFlags,
   options: ProtocolOptions & { brief?: true; lang?: Language },
   given: Io,
-): Promise<NamedSource | { readonly alone: string | undefined }> {
-  const cluster = (base: Description | undefined): NamedSource => ({
-    source: { kind: "cluster", cluster: clusterUnder(applyFlags(base, flags), options, given) },
-    arguments: argumentsAgain(name, flags, options),
+): Promise<ResolvedSource | { readonly alone: string | undefined }> {
+  const cluster = (base: Description | undefined): ResolvedSource => ({
+    source: { kind: "cluster", cluster: buildCluster(applyFlags(base, flags), options, given) },
+    arguments: buildRerunArguments(name, flags, options),
   });
   if (name === undefined) return cluster(undefined);
-  const { isLog, io } = await isCalledLog(name, await openingArchives([name, ...others], options, given));
+  const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], options, given));
   const inLogs = async (begun?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);
     const all = [name, ...others];
-    const found = await explainable(all, options, io, begun);
-    return "alone" in found ? found : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(inputArgument) };
+    const found = await openLogsAsSource(all, options, io, begun);
+    return "alone" in found ? found : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(toInputArgument) };
   };
-  if (isLog || others.length > 0 || namesLogs(name, io)) return inLogs();
-  const known = await builtinNamed(name, io);
+  if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return inLogs();
+  const known = await resolveBuiltin(name, io);
   if (known) return cluster(known);
-  const { isTrace, text: pieces } = await tellTrace(chunksOf(name, io));
+  const { isTrace, text: pieces } = await detectTrace(readInputChunks(name, io));
   if (isTrace) {
     checkFlags(flags, options);
-    const source = await openTrace(name, pieces, options.brief === true, (gap) => noteGap(gap, options, io));
-    return { source, arguments: isPipe(name) ? undefined : inputArgument(name) };
+    const source = await openTrace(name, pieces, options.brief === true, (gap) =>
+      printMissingLinesNotice(gap, options, io),
+    );
+    return { source, arguments: isPipe(name) ? undefined : toInputArgument(name) };
   }
   const rest = pieces[Symbol.asyncIterator]();
   let text = String((await rest.next()).value ?? "");
@@ -72,6 +74,6 @@ async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenera
 
 /** What changes a scenario means nothing to a trace. */
 function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
-  const given = new Set(argumentsOf(flags, options).filter((word) => word.startsWith("--")));
+  const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
   if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));
 }

@@ -3,14 +3,14 @@ import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { traceHeader } from "../../simulation/header.ts";
-import { lessonsTextsOf } from "../../zookeeper/locales/messages.ts";
-import { type Ask, type LessonId, lessonCalled, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
-import { mythQuestion } from "../../zookeeper/teaching/quiz/myth.ts";
-import { systemOf } from "../protocols/load-protocol.ts";
+import { lessonMessagesOf } from "../../zookeeper/locales/messages.ts";
+import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
+import { buildMythQuestion } from "../../zookeeper/teaching/quiz/myth.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
-import { type AskedQuestion, quizOn } from "./quiz.ts";
+import { createQuiz, type QuizQuestion } from "./quiz.ts";
 
 export { lessonIds };
 
@@ -25,12 +25,12 @@ export interface Lesson {
   readonly board: string;
   /** What to type to see more of it. */
   readonly more: string;
-  readonly questions: readonly AskedQuestion[];
+  readonly questions: readonly QuizQuestion[];
 }
 
 /** Titles and all that a lesson says without running anything. */
-export function lessonTexts(language: Language) {
-  const texts = lessonsTextsOf(language);
+export function loadLessonMessages(language: Language) {
+  const texts = lessonMessagesOf(language);
   return {
     ...texts,
     /** `Lesson 3 of 13: …` */
@@ -42,34 +42,34 @@ export function lessonTexts(language: Language) {
  * @param number from 1
  * @param format of the board
  */
-export async function lesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
+export async function buildLesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
   const id = lessonIds[number - 1];
   if (id === undefined) throw new RangeError(`no lesson ${number}`);
   const { language } = style.messages;
-  const { shows, more, asks } = lessonCalled(id);
-  const { title, lines } = lessonsTextsOf(language).lessons[id];
+  const { shows, more, asks } = getLesson(id);
+  const { title, lines } = lessonMessagesOf(language).lessons[id];
   const questions = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
   const board = await boardOf(shows, format, style);
   return { number, id, title, lines, shows, board, more, questions: questions.flat() };
 }
 
 /** What is said before the board. */
-export function lessonBlocks({ number, lines }: Lesson, language: Language): Block[] {
+export function buildLessonBlocks({ number, lines }: Lesson, language: Language): Block[] {
   return [
-    { kind: "title", text: lessonTexts(language).headings[number - 1] ?? "" },
+    { kind: "title", text: loadLessonMessages(language).headings[number - 1] ?? "" },
     ...lines.map((text): Block => ({ kind: "line", text })),
   ];
 }
 
-async function questionsFor(ask: Ask, { messages, ascii }: Style): Promise<readonly AskedQuestion[]> {
+async function questionsFor(ask: LessonQuiz, { messages, ascii }: Style): Promise<readonly QuizQuestion[]> {
   const { language } = messages;
-  if ("myth" in ask) return [{ ...mythQuestion(ask.myth, language), election: undefined }];
+  if ("myth" in ask) return [{ ...buildMythQuestion(ask.myth, language), election: undefined }];
   const { election, kinds, mistake } = ask;
   const isNamed = typeof election === "string";
   const cluster = isNamed ? builtin(election) : normalize(applyFlags(undefined, election));
   if (!cluster) throw new Error(`no scenario ${election}`);
-  const words = isNamed ? [election] : argumentsOf(election, {});
-  return (await quizOn({ kind: "cluster", cluster }, kinds.length, { language, ascii }, words, { kinds, mistake }))
+  const words = isNamed ? [election] : flagsToArgv(election, {});
+  return (await createQuiz({ kind: "cluster", cluster }, kinds.length, { language, ascii }, words, { kinds, mistake }))
     .questions;
 }
 
@@ -77,7 +77,7 @@ async function questionsFor(ask: Ask, { messages, ascii }: Style): Promise<reado
 async function boardOf(name: string, format: "table" | "markdown", style: Style): Promise<string> {
   const cluster = builtin(name);
   if (!cluster) throw new Error(`no scenario ${name}`);
-  const system = await systemOf(cluster.protocol);
+  const system = await loadProtocol(cluster.protocol);
   const tables = await system.tables({ format }, () => style);
   tables.add(traceHeader(cluster));
   return tables.add(system.simulate(cluster, (event) => tables.add(event))) ?? "";

@@ -1,23 +1,23 @@
 /** The page that needs nothing else: all of ZooKeeper's examples, run when they are chosen, and the lessons. */
 import { type Language, languages } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
-import { inFull } from "../../render/board/columns.ts";
+import { dropShortOnlyRows } from "../../render/board/columns.ts";
 import type { PageLesson, PageQuestion } from "../../render/film/page-data.ts";
-import { builtinDescription, builtinScenarios, firstOnes } from "../../scenario/importers/builtins.ts";
-import { loadPage } from "../run/html-page.ts";
+import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtins.ts";
+import { loadPageRenderer } from "../run/html-page.ts";
 import { plainStyle } from "../run/plain-style.ts";
-import { type Lesson, lesson, lessonIds, lessonTexts } from "./lessons.ts";
-import type { AskedQuestion } from "./quiz.ts";
-import { QuizTexts } from "./quiz-format.ts";
+import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lessons.ts";
+import type { QuizQuestion } from "./quiz.ts";
+import { QuizFormatter } from "./quiz-format.ts";
 
 /** @param first the lesson with which it opens, from 1; without one, it opens with the first example */
-export async function playground(language: Language, first?: number): Promise<string> {
-  const page = await loadPage();
+export async function renderPlayground(language: Language, first?: number): Promise<string> {
+  const page = await loadPageRenderer();
   const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
     protocol === "zookeeper" ? [{ name, title, description: builtinDescription(name)?.data }] : [],
   );
   const placeOf = ({ name }: { readonly name: string }) =>
-    firstOnes.includes(name) ? firstOnes.indexOf(name) : firstOnes.length;
+    starterScenarios.includes(name) ? starterScenarios.indexOf(name) : starterScenarios.length;
   const lessons: Record<string, readonly PageLesson[]> = {};
   for (const code of languages) lessons[code] = await lessonsIn(code);
   return page({}, language, {
@@ -28,9 +28,11 @@ export async function playground(language: Language, first?: number): Promise<st
 }
 
 function lessonsIn(language: Language): Promise<PageLesson[]> {
-  const { headings } = lessonTexts(language);
+  const { headings } = loadLessonMessages(language);
   return Promise.all(
-    lessonIds.map(async (_, at) => pageLesson(await lesson(at + 1, "table", plainStyle(language)), headings[at] ?? "")),
+    lessonIds.map(async (_, at) =>
+      pageLesson(await buildLesson(at + 1, "table", plainStyle(language)), headings[at] ?? ""),
+    ),
   );
 
   function pageLesson({ lines, shows, questions }: Lesson, heading: string): PageLesson {
@@ -44,9 +46,9 @@ function lessonsIn(language: Language): Promise<PageLesson[]> {
   }
 }
 
-function pageQuestion(question: AskedQuestion, language: Language): PageQuestion {
-  const texts = new QuizTexts(language);
-  const board = question.board.flatMap((block) => (block.kind === "board" ? [inFull(block.board)] : []))[0];
+function pageQuestion(question: QuizQuestion, language: Language): PageQuestion {
+  const texts = new QuizFormatter(language);
+  const board = question.board.flatMap((block) => (block.kind === "board" ? [dropShortOnlyRows(block.board)] : []))[0];
   return {
     above: question.board.flatMap(textOf),
     ...(board && {

@@ -1,18 +1,23 @@
 /** What is shown of a quiz: to whoever answers, on a sheet, and to scripts. */
-import { boardWordsOf } from "../../locales/index.ts";
+import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
-import { quizWordsOf } from "../../zookeeper/locales/messages.ts";
-import { feedbackBlocks, markedBlocks, questionBlocks, sheetBlocks } from "../../zookeeper/teaching/quiz/sheet.ts";
-import type { AskedQuestion } from "./quiz.ts";
-import type { OpenQuestion } from "./what-if-question.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import { quizMessagesOf } from "../../zookeeper/locales/messages.ts";
+import {
+  renderFeedback,
+  renderMarkedAnswers,
+  renderQuestion,
+  renderQuizSheet,
+} from "../../zookeeper/teaching/quiz/sheet.ts";
+import type { QuizQuestion } from "./quiz.ts";
+import type { WhatIfQuestion } from "./what-if-question.ts";
 
 /** The answers that were given, by question; undefined where one was left out. */
-export type Given = readonly (string | undefined)[];
+export type GivenAnswers = readonly (string | undefined)[];
 
 /** A question as `--json` has it. */
-export interface QuestionDocument extends Omit<AskedQuestion, "board" | "lines" | "election" | "text"> {
+export interface QuestionDocument extends Omit<QuizQuestion, "board" | "lines" | "election" | "text"> {
   /** From 1. */
   readonly number: number;
   readonly question: string;
@@ -34,29 +39,30 @@ export interface QuizDocument {
   readonly open?: { readonly question: string; readonly server: number; readonly example: string };
 }
 
-export class QuizTexts {
+export class QuizFormatter {
   readonly language: Language;
-  readonly #words: { quiz: ReturnType<typeof quizWordsOf>; board: ReturnType<typeof boardWordsOf> };
+  readonly #words: { quiz: ReturnType<typeof quizMessagesOf>; board: ReturnType<typeof boardMessagesOf> };
 
   constructor(language: Language) {
     this.language = language;
-    this.#words = { quiz: quizWordsOf(language), board: boardWordsOf(language) };
+    this.#words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language) };
   }
 
   get words() {
     return this.#words.quiz;
   }
 
-  question(question: AskedQuestion, number: number, of: number | undefined, right: number): Block[] {
-    return questionBlocks(question, this.words.progress(number, of, number === 1 ? undefined : right));
+  question(question: QuizQuestion, number: number, of: number | undefined, right: number): Block[] {
+    return renderQuestion(question, this.words.progress(number, of, number === 1 ? undefined : right));
   }
 
   /** @param isMadeUp the election has no name, and can be run again only so */
-  feedback(question: AskedQuestion, key: string | undefined, isMadeUp: boolean): Block[] {
+  feedback(question: QuizQuestion, key: string | undefined, isMadeUp: boolean): Block[] {
     const { election } = question;
-    const again = isMadeUp && election && key !== question.answer ? shellCommand(["explain", ...election]) : undefined;
+    const again =
+      isMadeUp && election && key !== question.answer ? formatShellCommand(["explain", ...election]) : undefined;
     return [
-      ...feedbackBlocks(question, key, this.#words),
+      ...renderFeedback(question, key, this.#words),
       ...(again
         ? ([
             { kind: "line", text: this.words.thisOne, tone: "quiet" },
@@ -66,19 +72,19 @@ export class QuizTexts {
     ];
   }
 
-  sheet(questions: readonly AskedQuestion[], open: OpenQuestion | undefined): Block[] {
-    return sheetBlocks(questions, open, this.#words);
+  sheet(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined): Block[] {
+    return renderQuizSheet(questions, open, this.#words);
   }
 
-  marked(questions: readonly AskedQuestion[], given: Given): Block[] {
-    return markedBlocks(questions, given, this.#words);
+  marked(questions: readonly QuizQuestion[], given: GivenAnswers): Block[] {
+    return renderMarkedAnswers(questions, given, this.#words);
   }
 
   /** @param given absent: nobody has answered */
-  json(questions: readonly AskedQuestion[], open: OpenQuestion | undefined, given: Given | undefined): string {
+  json(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined, given: GivenAnswers | undefined): string {
     const data: QuizDocument = {
       ...{ type: "quiz", version: 1, language: this.language },
-      questions: questionDocuments(questions, given),
+      questions: toQuestionDocuments(questions, given),
       ...(open && {
         open: { question: this.words.open(open.sid, open.other), server: open.sid, example: open.smallest },
       }),
@@ -88,12 +94,12 @@ export class QuizTexts {
 }
 
 /** @param given absent: nobody has answered */
-export function questionDocuments(questions: readonly AskedQuestion[], given?: Given): QuestionDocument[] {
+export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: GivenAnswers): QuestionDocument[] {
   return questions.map(({ board, lines, election, text, choices, ...question }, at) => ({
     ...{ number: at + 1, ...question, question: text },
     choices,
     events: lines,
-    ...(election && { command: shellCommand(["simulate", ...election]) }),
+    ...(election && { command: formatShellCommand(["simulate", ...election]) }),
     ...(given && { given: given[at] ?? null, right: given[at] === question.answer }),
   }));
 }

@@ -1,25 +1,25 @@
 /** Questions about an election, whose answers come from running it. */
 
 import { InputError } from "../../errors/input-error.ts";
-import { boardWordsOf } from "../../locales/index.ts";
+import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { signsOf } from "../../render/style.ts";
+import { symbolsFor } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
-import { quizWordsOf } from "../../zookeeper/locales/messages.ts";
-import { type Asked, questionsOf, selected } from "../../zookeeper/teaching/questions/index.ts";
+import { quizMessagesOf } from "../../zookeeper/locales/messages.ts";
+import { buildQuestions, type QuestionCounts, selectQuestions } from "../../zookeeper/teaching/questions/index.ts";
 import type { Mistake, Question } from "../../zookeeper/teaching/questions/question.ts";
-import { type ToldQuestion, toldQuestions } from "../../zookeeper/teaching/quiz/question-text.ts";
+import { type RenderedQuestion, renderQuestionTexts } from "../../zookeeper/teaching/quiz/question-text.ts";
 import { normalize } from "../protocols/scenarios.ts";
-import { gathered, wholeTrace } from "../run/collect-trace.ts";
+import { collectTrace, toWholeTrace } from "../run/collect-trace.ts";
 import type { Source } from "../run/explain.ts";
-import { randomElection } from "./random-election.ts";
+import { generateRandomElection } from "./random-election.ts";
 
-export type { ToldQuestion };
+export type { RenderedQuestion };
 
 /** A question, and the arguments that name its election to `simulate`; absent where it came through a pipe. */
-export interface AskedQuestion extends ToldQuestion {
+export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
@@ -29,11 +29,11 @@ interface Narrowed {
   /** Only those in which somebody can make this mistake. */
   readonly mistake?: Mistake | undefined;
   /** What was asked about other elections. */
-  readonly asked?: Asked;
+  readonly asked?: QuestionCounts;
 }
 
 export interface Quiz {
-  readonly questions: readonly AskedQuestion[];
+  readonly questions: readonly QuizQuestion[];
   /** Who leads in the end. */
   readonly leader: number | null;
 }
@@ -45,7 +45,7 @@ export interface Quiz {
  * @param election the arguments that name it again
  * @throws InputError for a protocol that no questions are known of
  */
-export async function quizOn(
+export async function createQuiz(
   source: Source,
   most: number,
   { language, ascii }: { readonly language: Language; readonly ascii: boolean },
@@ -54,14 +54,14 @@ export async function quizOn(
 ): Promise<Quiz> {
   const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
   if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
-  const view = new TraceView(wholeTrace(await gathered(source)));
-  const words = { quiz: quizWordsOf(language), board: boardWordsOf(language), signs: signsOf(ascii) };
-  const all = questionsOf(view).filter(
+  const view = new TraceView(toWholeTrace(await collectTrace(source)));
+  const words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language), signs: symbolsFor(ascii) };
+  const all = buildQuestions(view).filter(
     ({ kind, choices }) =>
       (kinds === undefined || kinds.includes(kind)) &&
       (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
   );
-  const told = toldQuestions(view, selected(all, most, asked), words);
+  const told = renderQuestionTexts(view, selectQuestions(all, most, asked), words);
   return { questions: told.map((question) => ({ ...question, election })), leader: view.trace.result?.leader ?? null };
 }
 
@@ -69,19 +69,19 @@ export async function quizOn(
 const mostOfOne = 2;
 
 /** Questions about one election after another, each made up; it never ends, and is the same for one seed. */
-export async function* randomQuiz(
+export async function* generateRandomQuiz(
   seed: number,
   look: { readonly language: Language; readonly ascii: boolean },
-): AsyncGenerator<AskedQuestion> {
-  const asked: Asked = new Map();
+): AsyncGenerator<QuizQuestion> {
+  const asked: QuestionCounts = new Map();
   for (let number = 0; ; number++) {
     // Far apart, so that the elections of one seed are not those of the next one.
-    const flags = randomElection((seed + number * 0x9e3779b1) >>> 0);
-    const quiz = await quizOn(
+    const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
+    const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },
       mostOfOne,
       look,
-      argumentsOf(flags, {}),
+      flagsToArgv(flags, {}),
       {
         asked,
       },

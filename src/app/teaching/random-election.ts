@@ -1,5 +1,5 @@
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { randomNumbers } from "../../simulation/random.ts";
+import { createSeededRandom } from "../../simulation/random.ts";
 
 /** Last writes lie this near to each other, so that equal ones meet. */
 const writesApart = 3;
@@ -10,8 +10,8 @@ const writesApart = 3;
  *
  * @param seed 0 to 2^32-1
  */
-export function randomElection(seed: number): ScenarioFlags {
-  const next = randomNumbers(seed);
+export function generateRandomElection(seed: number): ScenarioFlags {
+  const next = createSeededRandom(seed);
   const below = (limit: number) => Math.floor(next() * limit);
   const among = <Item>(items: readonly Item[]) => items[below(items.length)] as Item;
   const shuffled = (sids: readonly number[]) =>

@@ -1,21 +1,21 @@
-import { untyped } from "../../errors/quote.ts";
+import { omitTypeAndVersion } from "../../errors/quote.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
-import { mythsTextsOf, rulesTextsOf, sourceTextsOf } from "../../zookeeper/locales/messages.ts";
-import { pageAbout } from "../../zookeeper/teaching/faq/lookup.ts";
+import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/messages.ts";
+import { lookUpPage } from "../../zookeeper/teaching/faq/lookup.ts";
 import type { Counted } from "../../zookeeper/teaching/faq/pages.ts";
-import { type MythEntry, mythBlocks, mythEntries } from "../../zookeeper/teaching/glossary/myths.ts";
-import { rulesBlocks, rulesData, termBlocks } from "../../zookeeper/teaching/glossary/rules-page.ts";
-import { walkBlocks, walkData } from "../../zookeeper/teaching/glossary/source-tour.ts";
+import { listMyths, type MythEntry, renderMyths } from "../../zookeeper/teaching/glossary/myths.ts";
+import { buildRulesData, renderRulesPage, renderTermRules } from "../../zookeeper/teaching/glossary/rules-page.ts";
+import { buildSourceTourData, renderSourceTour } from "../../zookeeper/teaching/glossary/source-tour.ts";
 import type { Entry } from "../../zookeeper/teaching/glossary/terms.ts";
 
 /** What is to be printed: the page of rules, one term, all misunderstandings, or the way through the source. */
 export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
 
-type RulesData = ReturnType<typeof rulesData>;
+type RulesData = ReturnType<typeof buildRulesData>;
 
 /** Rules as `--json` has them: the page; what belongs to a term, with `terms` and `myths`; `--myths`; or `--source`. */
 export interface RulesDocument extends Partial<RulesData> {
@@ -34,7 +34,7 @@ export interface RulesDocument extends Partial<RulesData> {
   /** Nothing here answers the question; the rest is what comes nearest. */
   readonly nearest?: true;
   /** The way through ZooKeeper's source, method by method. */
-  readonly source?: ReturnType<typeof walkData>;
+  readonly source?: ReturnType<typeof buildSourceTourData>;
 }
 
 interface Told {
@@ -47,7 +47,7 @@ interface Told {
  *
  * @throws InputError for a term that is not known
  */
-export function rulesText(
+export function formatRules(
   subject: RulesSubject,
   format: "text" | "markdown" | "json" | "document",
   language: Language,
@@ -56,34 +56,34 @@ export function rulesText(
   const { blocks, data } = told(subject, language);
   if (format === "json" || format === "document") {
     const document: RulesDocument = { type: "rules", version: 1, language, ...data };
-    return `${JSON.stringify(format === "json" ? untyped(document) : document, undefined, 2)}\n`;
+    return `${JSON.stringify(format === "json" ? omitTypeAndVersion(document) : document, undefined, 2)}\n`;
   }
   return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, style());
 }
 
 function told(subject: RulesSubject, language: Language): Told {
-  const rules = rulesTextsOf(language);
-  if (subject === "page") return { blocks: rulesBlocks(rules), data: rulesData(rules) };
+  const rules = rulesMessagesOf(language);
+  if (subject === "page") return { blocks: renderRulesPage(rules), data: buildRulesData(rules) };
   if (subject === "source") {
-    const texts = sourceTextsOf(language);
-    return { blocks: walkBlocks(texts), data: { source: walkData(texts) } };
+    const texts = sourceTourMessagesOf(language);
+    return { blocks: renderSourceTour(texts), data: { source: buildSourceTourData(texts) } };
   }
-  return subject === "myths" ? allMyths(language) : pageAbout(subject.term, language);
+  return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
 }
 
 /** Those of the page of rules first. */
 function allMyths(language: Language): Told {
-  const [rules, texts] = [rulesTextsOf(language), mythsTextsOf(language)];
-  const common = rulesData(rules).misunderstandings;
-  const entries = mythEntries(texts);
+  const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
+  const common = buildRulesData(rules).misunderstandings;
+  const entries = listMyths(texts);
   const groups = [...new Set(entries.map(({ group }) => group))];
   return {
     blocks: [
       { kind: "title", text: texts.title, note: texts.note },
-      ...termBlocks(rules, { rules: [], questions: [], epochs: [], misunderstandings: common }).slice(1),
+      ...renderTermRules(rules, { rules: [], questions: [], epochs: [], misunderstandings: common }).slice(1),
       ...groups.flatMap((group): Block[] => [
         { kind: "heading", text: texts.groups[group] },
-        ...mythBlocks(
+        ...renderMyths(
           entries.filter((entry) => entry.group === group),
           rules.quoted,
         ),

@@ -4,7 +4,7 @@ import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { explain } from "../run/explain.ts";
 
 /** Which change makes a server the leader? Any that does is right: what is typed is run. */
-export interface OpenQuestion {
+export interface WhatIfQuestion {
   readonly sid: number;
   /** Another server, to show how changes are written. */
   readonly other: number;
@@ -13,7 +13,7 @@ export interface OpenQuestion {
 }
 
 /** What a change came to. */
-export interface Tried {
+export interface WhatIfAttempt {
   readonly isRight: boolean;
   readonly leader: number | null;
   /** How many changes it was. */
@@ -27,11 +27,11 @@ const mostRivals = 3;
 const mostServers = 50;
 
 /** Of those who do not lead, the one with the largest sid that a single change makes the leader. */
-export async function openQuestion(
+export async function createWhatIfQuestion(
   cluster: Cluster,
   leader: number | null,
   tools: Tools,
-): Promise<OpenQuestion | undefined> {
+): Promise<WhatIfQuestion | undefined> {
   if (cluster.servers.length > mostServers) return undefined;
   const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
   for (const { sid } of rivals.reverse().slice(0, mostRivals)) {
@@ -48,7 +48,12 @@ export async function openQuestion(
 }
 
 /** @throws InputError for what is no change of this cluster */
-export async function tryChange(cluster: Cluster, { sid }: OpenQuestion, text: string, tools: Tools): Promise<Tried> {
+export async function tryChange(
+  cluster: Cluster,
+  { sid }: WhatIfQuestion,
+  text: string,
+  tools: Tools,
+): Promise<WhatIfAttempt> {
   const changes = parseChanges(text).length;
   const { whatIf } = (await ask(cluster, { whatIf: text }, tools)) as { whatIf: { after: { leader: number | null } } };
   const { leader } = whatIf.after;

@@ -1,10 +1,10 @@
 import { type Command, Option } from "commander";
-import { comparedNames, maxRuns } from "../../app/run/compare.ts";
+import { comparableProtocolNames, maxRuns } from "../../app/run/compare.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { protocolCalled, unknownWord } from "../../text/did-you-mean.ts";
-import { type TextOptions, withTextOptions, wrong } from "../options/output-options.ts";
+import { resolveProtocolAlias, unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { type SetOptions, setOption } from "../options/protocol-options.ts";
-import { type ScenarioOptions, withScenarioFlags } from "../options/scenario-options.ts";
+import { addScenarioOptions, type ScenarioOptions } from "../options/scenario-options.ts";
 
 const formats = ["table", "markdown", "csv", "json"] as const;
 
@@ -16,43 +16,43 @@ export interface CompareOptions extends SetOptions, ScenarioOptions, TextOptions
 }
 
 /** Adds them to a command. */
-export function withCompareOptions(command: Command): Command {
-  const own = withScenarioFlags(command)
+export function addCompareOptions(command: Command): Command {
+  const own = addScenarioOptions(command)
     .addOption(new Option("--protocols <names>").argParser(parseProtocols))
     .addOption(setOption())
     .addOption(new Option("--runs <n>").argParser(parseRuns));
-  return withTextOptions(own, formats);
+  return addTextOptions(own, formats);
 }
 
 function parseProtocols(text: string): string[] {
   const names = [...new Set(text.split(",").map(protocolMeant))];
   const faults = names
-    .filter((name) => !comparedNames.includes(name))
-    .map((name) => ({ path: "--protocols", fault: unknownWord("protocol", name, comparedNames) }));
+    .filter((name) => !comparableProtocolNames.includes(name))
+    .map((name) => ({ path: "--protocols", fault: unknownNameErrorCode("protocol", name, comparableProtocolNames) }));
   if (faults.length > 0) throw new InputError(faults);
-  return comparedNames.filter((name) => names.includes(name));
+  return comparableProtocolNames.filter((name) => names.includes(name));
 }
 
 /** Its name, however it is written. */
 function protocolMeant(word: string): string {
   const name = word.toLowerCase().replace(/^\s+|[\s,]+$/g, "");
-  return isCompared(name) ? name : protocolCalled(word);
+  return isCompared(name) ? name : resolveProtocolAlias(word);
 }
 
 function isCompared(name: string): boolean {
-  return comparedNames.includes(name);
+  return comparableProtocolNames.includes(name);
 }
 
 /** `compare zookeeper raft`: names of protocols where a scenario may stand; undefined where one of them is none. */
-export function protocolsAmong(words: readonly string[]): string[] | undefined {
+export function parseProtocolNames(words: readonly string[]): string[] | undefined {
   const names = words.filter((word) => !/^(?:vs\.?|and|with|和)$/i.test(word)).map(protocolMeant);
   if (names.length === 0 || !names.every(isCompared)) return undefined;
   // One alone is compared with ZooKeeper.
-  return comparedNames.filter((name) => names.includes(name) || (names.length === 1 && name === "zookeeper"));
+  return comparableProtocolNames.filter((name) => names.includes(name) || (names.length === 1 && name === "zookeeper"));
 }
 
 function parseRuns(text: string): number {
   const runs = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (runs >= 1 && runs <= maxRuns) return runs;
-  throw wrong("runs", ["integer", 1, maxRuns], text);
+  throw optionValueError("runs", ["integer", 1, maxRuns], text);
 }

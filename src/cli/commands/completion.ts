@@ -2,7 +2,7 @@
 import { Argument, Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { langOption } from "../options/language.ts";
 
 /** Where nothing is known of the next word, each completes the names of files. */
@@ -49,7 +49,7 @@ export function completionCommand(program: Command, io: Io): Command {
       new Argument("<shell>").argParser((name: string) => {
         const kind = kinds.find((known) => known === name);
         if (kind) return kind;
-        throw new InputError([{ fault: unknownWord("shell", name, Object.keys(scripts)) }]);
+        throw new InputError([{ fault: unknownNameErrorCode("shell", name, Object.keys(scripts)) }]);
       }),
     )
     .allowExcessArguments()
@@ -59,7 +59,7 @@ export function completionCommand(program: Command, io: Io): Command {
         io.stdout.write(scripts[kind]);
         return;
       }
-      const { wordsAfter } = await import("../usage/completions.ts");
-      for (const word of await wordsAfter(command.args.slice(1), program)) io.stdout.write(`${word}\n`);
+      const { findCompletions } = await import("../usage/completions.ts");
+      for (const word of await findCompletions(command.args.slice(1), program)) io.stdout.write(`${word}\n`);
     });
 }

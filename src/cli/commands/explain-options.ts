@@ -1,15 +1,15 @@
 import { type Command, Option } from "commander";
-import { plainSids } from "../../scenario/flags/parse-flags.ts";
+import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import {
+  addTextOptions,
+  optionValueError,
   parseSids,
   parseStep,
   roundsParser,
   type TextOptions,
-  withTextOptions,
-  wrong,
 } from "../options/output-options.ts";
-import { type ProtocolOptions, withProtocolOptions } from "../options/protocol-options.ts";
-import { type ScenarioOptions, withScenarioFlags } from "../options/scenario-options.ts";
+import { addProtocolOptions, type ProtocolOptions } from "../options/protocol-options.ts";
+import { addScenarioOptions, type ScenarioOptions } from "../options/scenario-options.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
 
@@ -27,8 +27,8 @@ export interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOp
 }
 
 /** Adds them to a command. */
-export function withExplainOptions(command: Command): Command {
-  const own = withProtocolOptions(withScenarioFlags(command))
+export function addExplainOptions(command: Command): Command {
+  const own = addProtocolOptions(addScenarioOptions(command))
     .addOption(new Option("--why-not <sid>").argParser(parseSid("why-not")))
     .option("--what-if <changes>")
     .addOption(new Option("--server <sids>").argParser(parseSids))
@@ -37,14 +37,14 @@ export function withExplainOptions(command: Command): Command {
     .addOption(new Option("--step <number>").argParser(parseStep))
     .option("--brief")
     .option("--source");
-  return withTextOptions(own, explainFormats);
+  return addTextOptions(own, explainFormats);
 }
 
 function parseSid(option: string): (text: string) => number {
   return (text) => {
-    const plain = plainSids(text);
+    const plain = normalizeSidList(text);
     const sid = /^\d{1,16}$/.test(plain) ? Number(plain) : Number.NaN;
     if (Number.isSafeInteger(sid)) return sid;
-    throw wrong(option, ["anySid"], text);
+    throw optionValueError(option, ["anySid"], text);
   };
 }

@@ -1,11 +1,11 @@
 import type { Io } from "../../app/files/io.ts";
-import { systemOf } from "../../app/protocols/load-protocol.ts";
-import { gathered } from "../../app/run/collect-trace.ts";
-import { type Explained, explain, type Source } from "../../app/run/explain.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
+import { collectTrace } from "../../app/run/collect-trace.ts";
+import { type ExplainResult, explain, type Source } from "../../app/run/explain.ts";
 import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { languages } from "../../locales/languages.ts";
-import { pagePrinter } from "../terminal/trace-printer.ts";
+import { createPagePrinter } from "../terminal/trace-printer.ts";
 import type { ExplainOptions } from "./explain-options.ts";
 
 type Tools = Parameters<typeof explain>[2];
@@ -18,19 +18,19 @@ const noWidth = 10_000;
  *
  * @param tools `style` is not asked for
  */
-export async function explanationPage(
+export async function renderExplanationPage(
   source: Source,
   options: Omit<ExplainOptions, "format">,
   tools: Omit<Tools, "style">,
   io: Io,
-): Promise<Explained> {
+): Promise<ExplainResult> {
   if (options.whatIf !== undefined) {
     throw new InputError([{ path: "--what-if", fault: ["goesNotWith", "--format html"] }]);
   }
-  const placed = await gathered(source);
+  const placed = await collectTrace(source);
   const [first] = placed;
   const header = first?.line as { readonly protocol?: string } | undefined;
-  const system = await systemOf(header?.protocol);
+  const system = await loadProtocol(header?.protocol);
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
@@ -45,7 +45,7 @@ export async function explanationPage(
     met &&= own.met;
   }
   let text = "";
-  const printer = await pagePrinter(
+  const printer = await createPagePrinter(
     system,
     options.lang ? { lang: options.lang } : {},
     { write: (html) => (text += html) },

@@ -1,12 +1,12 @@
 import { Command, Help, type HelpConfiguration, type Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { CommandHelp, Example, HelpTexts } from "../../locales/en/help.ts";
-import { helpTextsOf, topicsOf } from "../../locales/index.ts";
+import type { CommandHelp, Example, HelpMessages } from "../../locales/en/help.ts";
+import { helpMessagesOf, helpTopicsOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { widthOf, wrap } from "../../render/width.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
-import { langOption, languageFor } from "../options/language.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { langOption, resolveLanguage } from "../options/language.ts";
 
 /**
  * `zk-elect help [command]`: what `--help` prints, too, or a topic. Commander's own would answer a mistyped name with a page.
@@ -18,7 +18,7 @@ export function helpCommand(program: Command, io: Io): Command {
     .action((asked: string | undefined, { lang }: { lang?: Language }) => {
       // As `schema` calls the same.
       const name = asked === "cluster" ? "scenario" : asked;
-      const topics: Readonly<Record<string, string>> = topicsOf(languageFor(lang, io.env));
+      const topics: Readonly<Record<string, string>> = helpTopicsOf(resolveLanguage(lang, io.env));
       const named = program.commands.find((command) => command.name() === name);
       const topic = name !== undefined && Object.hasOwn(topics, name) ? topics[name] : undefined;
       if (topic !== undefined) {
@@ -27,7 +27,7 @@ export function helpCommand(program: Command, io: Io): Command {
       }
       if (name !== undefined && !named) {
         const names = program.commands.map((command) => command.name());
-        throw new InputError([{ fault: unknownWord("command", name, [...names, ...Object.keys(topics)]) }]);
+        throw new InputError([{ fault: unknownNameErrorCode("command", name, [...names, ...Object.keys(topics)]) }]);
       }
       (named ?? program).outputHelp();
     });
@@ -37,8 +37,8 @@ export function helpCommand(program: Command, io: Io): Command {
  * How a command prints its help: Commander lays it out, and every text comes from `locales/help`, where it is looked up
  * only when help is printed.
  */
-export function helpIn(command: Command, language: () => Language): HelpConfiguration {
-  const texts = () => helpTextsOf(language());
+export function createHelpConfiguration(command: Command, language: () => Language): HelpConfiguration {
+  const texts = () => helpMessagesOf(language());
   const own = () => commandHelp(texts(), command.name());
   return {
     displayWidth: widthOf,
@@ -56,20 +56,20 @@ export function helpIn(command: Command, language: () => Language): HelpConfigur
       const { examples, program } = texts();
       const ours = own();
       if (!ours) {
-        const topics = program.topics(Object.keys(topicsOf(language())));
-        return `${text}\n${program.start}\n${exampleLines(program.examples)}\n${topics}\n`;
+        const topics = program.topics(Object.keys(helpTopicsOf(language())));
+        return `${text}\n${program.start}\n${formatExamples(program.examples)}\n${topics}\n`;
       }
-      return ours.examples.length > 0 ? `${text}\n${examples}\n${exampleLines(ours.examples)}` : text;
+      return ours.examples.length > 0 ? `${text}\n${examples}\n${formatExamples(ours.examples)}` : text;
     },
   };
 }
 
 /** Undefined for the program itself. */
-function commandHelp({ commands }: HelpTexts, name: string): CommandHelp | undefined {
+function commandHelp({ commands }: HelpMessages, name: string): CommandHelp | undefined {
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }
 
-function optionText(option: Option, own: CommandHelp | undefined, texts: HelpTexts): string {
+function optionText(option: Option, own: CommandHelp | undefined, texts: HelpMessages): string {
   const name = option.name();
   const { argChoices, defaultValue } = option;
   const extra = [
@@ -84,7 +84,7 @@ function optionText(option: Option, own: CommandHelp | undefined, texts: HelpTex
 const columns = 80;
 
 /** Commands, one a line, with what comes of each behind it, or below it where the line would be too long. */
-export function exampleLines(examples: readonly Example[]): string {
+export function formatExamples(examples: readonly Example[]): string {
   const fits = (width: number) => examples.every(([, note]) => width + 4 + widthOf(note) <= columns);
   const width = Math.max(0, ...examples.map(([command]) => command.length).filter(fits));
   const lines = examples.map(([command, note]) => {

@@ -1,19 +1,25 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import { type Lesson, lesson, lessonBlocks, lessonIds, lessonTexts } from "../../app/teaching/lessons.ts";
-import { type QuestionDocument, QuizTexts, questionDocuments } from "../../app/teaching/quiz-format.ts";
+import {
+  buildLesson,
+  buildLessonBlocks,
+  type Lesson,
+  lessonIds,
+  loadLessonMessages,
+} from "../../app/teaching/lessons.ts";
+import { type QuestionDocument, QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-format.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import { blocksToText } from "../../render/text.ts";
-import { languageFor } from "../options/language.ts";
-import { styleOf, type TextOptions, withTextOptions } from "../options/output-options.ts";
-import { type Progress, savedProgress, saveProgress } from "../terminal/lesson-progress.ts";
-import { ask, type Classroom, nextLine, stops, tell } from "../terminal/prompt.ts";
-import { typedLines } from "../terminal/typed-lines.ts";
-import { writing } from "../terminal/write-output.ts";
+import { resolveLanguage } from "../options/language.ts";
+import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
+import { askQuestions, isQuitInput, type PromptSession, printBlocks, readInputLine } from "../terminal/prompt.ts";
+import { readTypedLines } from "../terminal/typed-lines.ts";
+import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
 
 const formats = ["text", "markdown", "json", "html"] as const;
@@ -45,7 +51,7 @@ export interface LessonDocument extends Omit<Lesson, "board" | "questions"> {
 /** `zk-elect learn [n]`: the lessons, or one of them with its questions. */
 export function learnCommand(io: Io, done: (code: number) => void): Command {
   const command = new Command("learn").argument("[n]").option("--no-save");
-  return withTextOptions(command, formats).action(async (n: string | undefined, options: Options) => {
+  return addTextOptions(command, formats).action(async (n: string | undefined, options: Options) => {
     await run(n === undefined ? undefined : numberIn(n), options, io);
     done(exitCode.done);
   });
@@ -63,21 +69,21 @@ async function run(number: number | undefined, options: Options, io: Io): Promis
   const isTaught = io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
   if (isTaught) return teach(number, options, io);
   const text = await textOf(number, options, io);
-  await writing(io, options.output, (output) => output.write(text));
+  await writeOutput(io, options.output, (output) => output.write(text));
 }
 
 async function textOf(number: number | undefined, options: Options, io: Io): Promise<string> {
   if (options.format === "html") {
-    const { playground } = await import("../../app/teaching/playground.ts");
-    return playground(languageFor(options.lang, io.env), number ?? 1);
+    const { renderPlayground } = await import("../../app/teaching/playground.ts");
+    return renderPlayground(resolveLanguage(options.lang, io.env), number ?? 1);
   }
   return number === undefined ? overview(options, io) : sheet(number, options, io);
 }
 
 /** All lessons. Whoever reads them in a pipe has no progress. */
 function overview(options: Options, io: Io): string {
-  const language = languageFor(options.lang, io.env);
-  const { title, headings, lessons, next } = lessonTexts(language);
+  const language = resolveLanguage(options.lang, io.env);
+  const { title, headings, lessons, next } = loadLessonMessages(language);
   if (options.format === "json") {
     const data = lessonIds.map((id, at) => ({ number: at + 1, id, ...lessons[id] }));
     const document: LessonsDocument = { type: "lessons", version: 1, language, lessons: data };
@@ -88,31 +94,31 @@ function overview(options: Options, io: Io): string {
     ...headings.map((_, at) => listed(at, language)),
     { kind: "line", text: next("zk-elect learn 1") },
   ];
-  return options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, styleOf(options, io));
+  return options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, resolveStyle(options, io));
 }
 
 function listed(at: number, language: Language, note = ""): Block {
   const id = lessonIds[at];
-  const title = id === undefined ? "" : lessonTexts(language).lessons[id].title;
+  const title = id === undefined ? "" : loadLessonMessages(language).lessons[id].title;
   return { kind: "entry", label: String(at + 1), text: note === "" ? title : `${title} (${note})` };
 }
 
 /** A lesson to be read, its answers at the end. */
 async function sheet(number: number, options: Options, io: Io): Promise<string> {
-  const style = styleOf(options, io);
+  const style = resolveStyle(options, io);
   const { language } = style.messages;
   const { format } = options;
-  const found = await lesson(number, format === "markdown" ? "markdown" : "table", style);
-  const texts = new QuizTexts(language);
+  const found = await buildLesson(number, format === "markdown" ? "markdown" : "table", style);
+  const texts = new QuizFormatter(language);
   if (format === "json") {
     const { board, questions, ...told } = found;
-    const asked = questionDocuments(questions);
+    const asked = toQuestionDocuments(questions);
     const document: LessonDocument = { type: "lesson", version: 1, language, ...told, questions: asked };
     return `${JSON.stringify(document, undefined, 2)}\n`;
   }
   const print = format === "markdown" ? blocksToMarkdown : (blocks: Block[]) => blocksToText(blocks, style);
   return [
-    print(lessonBlocks(found, language)),
+    print(buildLessonBlocks(found, language)),
     found.board,
     print(texts.sheet(found.questions, undefined)),
     print(endBlocks(found, language)),
@@ -120,7 +126,7 @@ async function sheet(number: number, options: Options, io: Io): Promise<string> 
 }
 
 function endBlocks({ number, more }: Lesson, language: Language): Block[] {
-  const texts = lessonTexts(language);
+  const texts = loadLessonMessages(language);
   const next =
     number < lessonIds.length ? texts.next(`zk-elect learn ${number + 1}`) : texts.end("zk-elect quiz --random");
   return [
@@ -131,37 +137,37 @@ function endBlocks({ number, more }: Lesson, language: Language): Block[] {
 
 /** Lesson by lesson, for as long as somebody goes on. */
 async function teach(first: number | undefined, options: Options, io: Io): Promise<void> {
-  const style = styleOf(options, io);
+  const style = resolveStyle(options, io);
   const { language } = style.messages;
-  const classroom: Classroom = { io, style, texts: new QuizTexts(language), typed: typedLines(io.stdin()) };
-  let progress = savedProgress(io);
-  const save = (now: Progress) => {
+  const classroom: PromptSession = { io, style, texts: new QuizFormatter(language), typed: readTypedLines(io.stdin()) };
+  let progress = loadProgress(io);
+  const save = (now: LessonProgress) => {
     progress = now;
-    if (options.save && !saveProgress(now, io)) io.notes.write(`zk-elect: ${lessonTexts(language).notSaved}\n`);
+    if (options.save && !saveProgress(now, io)) io.notes.write(`zk-elect: ${loadLessonMessages(language).notSaved}\n`);
   };
-  if (first === undefined) tell(classroom, listBlocks(progress, language));
+  if (first === undefined) printBlocks(classroom, listBlocks(progress, language));
   let number = first ?? (await chosen(nextAfter(progress), classroom));
   while (number !== undefined) {
-    const taught = await lesson(number, "table", style);
+    const taught = await buildLesson(number, "table", style);
     save({ ...progress, at: number });
-    tell(classroom, lessonBlocks(taught, language));
+    printBlocks(classroom, buildLessonBlocks(taught, language));
     io.stdout.write(`\n${taught.board}\n`);
-    const { right, asked, stopped } = await ask(taught.questions, taught.questions.length, classroom);
+    const { right, asked, stopped } = await askQuestions(taught.questions, taught.questions.length, classroom);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
-    tell(classroom, endBlocks(taught, language));
+    printBlocks(classroom, endBlocks(taught, language));
     number = number < lessonIds.length ? await chosen(number + 1, classroom) : undefined;
   }
 }
 
 /** The one that was begun and not ended, else the one behind it. */
-function nextAfter({ at, done }: Progress): number {
+function nextAfter({ at, done }: LessonProgress): number {
   const next = done[at] === undefined ? at : at + 1;
   return Math.min(Math.max(next, 1), lessonIds.length);
 }
 
-function listBlocks(progress: Progress, language: Language): Block[] {
-  const texts = lessonTexts(language);
+function listBlocks(progress: LessonProgress, language: Language): Block[] {
+  const texts = loadLessonMessages(language);
   const here = progress.at > 0 ? nextAfter(progress) : undefined;
   const notes = lessonIds.map((_, at) => {
     const score = progress.done[at + 1];
@@ -172,13 +178,13 @@ function listBlocks(progress: Progress, language: Language): Block[] {
 }
 
 /** Which lesson somebody wants; undefined: none. */
-async function chosen(next: number, classroom: Classroom): Promise<number | undefined> {
+async function chosen(next: number, classroom: PromptSession): Promise<number | undefined> {
   const { io, texts } = classroom;
-  const { prompt, unknown } = lessonTexts(texts.language);
+  const { prompt, unknown } = loadLessonMessages(texts.language);
   io.stdout.write(`\n${prompt(next)}`);
   for (;;) {
-    const line = await nextLine(classroom);
-    if (stops(line)) return undefined;
+    const line = await readInputLine(classroom);
+    if (isQuitInput(line)) return undefined;
     const number = line === "" ? next : Number(line);
     if (lessonIds[number - 1] !== undefined) return number;
     io.stdout.write(`${unknown(lessonIds.length)} `);

@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
-import { type TextOptions, withTextOptions, wrong } from "../options/output-options.ts";
-import { type ScenarioOptions, withScenarioFlags } from "../options/scenario-options.ts";
+import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
+import { addScenarioOptions, type ScenarioOptions } from "../options/scenario-options.ts";
 
 const formats = ["text", "markdown", "json"] as const;
 
@@ -13,12 +13,12 @@ export interface QuizOptions extends ScenarioOptions, TextOptions<(typeof format
 }
 
 /** Adds them to a command. */
-export function withQuizOptions(command: Command): Command {
-  const own = withScenarioFlags(command)
+export function addQuizOptions(command: Command): Command {
+  const own = addScenarioOptions(command)
     .option("--random")
     .addOption(new Option("--questions <n>").argParser(parseQuestions))
     .option("--answers <keys>");
-  return withTextOptions(own, formats);
+  return addTextOptions(own, formats);
 }
 
 /** Nobody answers more at a time. */
@@ -27,5 +27,5 @@ export const mostQuestions = 1000;
 function parseQuestions(text: string): number {
   const count = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (count >= 1 && count <= mostQuestions) return count;
-  throw wrong("questions", ["integer", 1, mostQuestions], text);
+  throw optionValueError("questions", ["integer", 1, mostQuestions], text);
 }

@@ -1,25 +1,25 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import { inputNamed } from "../../app/input/load-scenario.ts";
-import { argumentsFor } from "../../app/input/rerun-arguments.ts";
-import { sourceOf } from "../../app/run/resolve-source.ts";
-import { type AskedQuestion, quizOn, randomQuiz } from "../../app/teaching/quiz.ts";
-import { QuizTexts } from "../../app/teaching/quiz-format.ts";
-import { type OpenQuestion, openQuestion, tryChange } from "../../app/teaching/what-if-question.ts";
+import { resolveInputName } from "../../app/input/load-scenario.ts";
+import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
+import { resolveSource } from "../../app/run/resolve-source.ts";
+import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../app/teaching/quiz.ts";
+import { QuizFormatter } from "../../app/teaching/quiz-format.ts";
+import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-question.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import { blocksToText } from "../../render/text.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { languageFor } from "../options/language.ts";
-import { styleOf } from "../options/output-options.ts";
-import { flagsOf } from "../options/scenario-options.ts";
-import { ask, type Classroom, nextLine, stops, tell } from "../terminal/prompt.ts";
-import { typedLines } from "../terminal/typed-lines.ts";
-import { writing } from "../terminal/write-output.ts";
-import { exitCode, report } from "../usage/report-error.ts";
-import { type QuizOptions, withQuizOptions } from "./quiz-options.ts";
+import { resolveLanguage } from "../options/language.ts";
+import { resolveStyle } from "../options/output-options.ts";
+import { toScenarioFlags } from "../options/scenario-options.ts";
+import { askQuestions, isQuitInput, type PromptSession, printBlocks, readInputLine } from "../terminal/prompt.ts";
+import { readTypedLines } from "../terminal/typed-lines.ts";
+import { writeOutput } from "../terminal/write-output.ts";
+import { exitCode, reportError } from "../usage/report-error.ts";
+import { addQuizOptions, type QuizOptions } from "./quiz-options.ts";
 
 /** Questions about one election, and about many on a sheet. */
 const mostOfOne = 6;
@@ -28,30 +28,30 @@ const onSheet = 10;
 /** `zk-elect quiz [scenario]`: questions about an election, one by one on a terminal, on a sheet elsewhere. */
 export function quizCommand(io: Io, done: (code: number) => void): Command {
   const command = new Command("quiz").argument("[scenario]");
-  return withQuizOptions(command).action(async (scenario: string | undefined, options: QuizOptions) => {
+  return addQuizOptions(command).action(async (scenario: string | undefined, options: QuizOptions) => {
     done(await run(scenario, options, io));
   });
 }
 
 /** What is asked: `of` is undefined where it never ends. */
 interface Asked {
-  readonly questions: AsyncIterable<AskedQuestion> | readonly AskedQuestion[];
+  readonly questions: AsyncIterable<QuizQuestion> | readonly QuizQuestion[];
   readonly of: number | undefined;
   readonly cluster: Cluster | undefined;
-  readonly open: OpenQuestion | undefined;
+  readonly open: WhatIfQuestion | undefined;
 }
 
 async function run(scenario: string | undefined, options: QuizOptions, io: Io): Promise<number> {
-  const texts = new QuizTexts(languageFor(options.lang, io.env));
-  const style = styleOf(options, io);
+  const texts = new QuizFormatter(resolveLanguage(options.lang, io.env));
+  const style = resolveStyle(options, io);
   const isAsked = io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
   const asked = await (options.random ? manyElections : oneElection)(scenario, options, io);
   if ("alone" in asked) {
-    await writing(io, options.output, (output) => output.write(`${asked.alone ?? ""}\n`));
+    await writeOutput(io, options.output, (output) => output.write(`${asked.alone ?? ""}\n`));
     return exitCode.negative;
   }
   if (isAsked && options.answers === undefined) {
-    await session(asked, { io, style, texts, typed: typedLines(io.stdin()) });
+    await session(asked, { io, style, texts, typed: readTypedLines(io.stdin()) });
     return exitCode.done;
   }
   const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? onSheet);
@@ -62,7 +62,7 @@ async function run(scenario: string | undefined, options: QuizOptions, io: Io): 
     markdown: () => blocksToMarkdown(blocks()),
     text: () => blocksToText(blocks(), style),
   }[options.format]();
-  await writing(io, options.output, (output) => output.write(text));
+  await writeOutput(io, options.output, (output) => output.write(text));
   const isRight = !given || questions.every(({ answer }, at) => given[at] === answer);
   return isRight ? exitCode.done : exitCode.negative;
 }
@@ -73,30 +73,30 @@ async function oneElection(
   options: QuizOptions,
   io: Io,
 ): Promise<Asked | { readonly alone: string | undefined }> {
-  const flags = flagsOf(options);
-  const name = await inputNamed(scenario, flags, options, io);
-  const named = await sourceOf(name, [], flags, options, io);
+  const flags = toScenarioFlags(options);
+  const name = await resolveInputName(scenario, flags, options, io);
+  const named = await resolveSource(name, [], flags, options, io);
   if ("alone" in named) return named;
   const { source, arguments: words } = named;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
   // A trace shows its election itself.
-  const again = cluster && (words ?? argumentsFor(cluster));
-  const style = styleOf(options, io);
+  const again = cluster && (words ?? clusterToArguments(cluster));
+  const style = resolveStyle(options, io);
   const look = { language: style.messages.language, ascii: style.ascii };
   const most = options.questions ?? mostOfOne;
-  const { questions, leader } = await quizOn(source, most, look, typeof again === "string" ? undefined : again);
-  const open = cluster && (await openQuestion(cluster, leader, { style: () => style }));
+  const { questions, leader } = await createQuiz(source, most, look, typeof again === "string" ? undefined : again);
+  const open = cluster && (await createWhatIfQuestion(cluster, leader, { style: () => style }));
   return { questions, of: questions.length, cluster, open };
 }
 
 async function manyElections(scenario: string | undefined, options: QuizOptions, io: Io): Promise<Asked> {
-  const { seed, ...others } = flagsOf(options);
-  const given = [...(scenario === undefined ? [] : [scenario]), ...argumentsOf(others, {})];
+  const { seed, ...others } = toScenarioFlags(options);
+  const given = [...(scenario === undefined ? [] : [scenario]), ...flagsToArgv(others, {})];
   const [first] = given;
   if (first !== undefined) throw new InputError([{ path: first, fault: ["goesNotWith", "--random"] }]);
-  const style = styleOf(options, io);
+  const style = resolveStyle(options, io);
   const look = { language: style.messages.language, ascii: style.ascii };
-  const questions = randomQuiz(seed === undefined ? io.seed() : seedIn(seed), look);
+  const questions = generateRandomQuiz(seed === undefined ? io.seed() : seedIn(seed), look);
   return { questions, of: options.questions, cluster: undefined, open: undefined };
 }
 
@@ -121,7 +121,7 @@ async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, most: 
  *
  * @throws InputError for more answers than questions, and for what is no choice
  */
-function givenIn(text: string, questions: readonly AskedQuestion[]): (string | undefined)[] {
+function givenIn(text: string, questions: readonly QuizQuestion[]): (string | undefined)[] {
   const answers =
     text === ""
       ? []
@@ -143,36 +143,36 @@ function givenIn(text: string, questions: readonly AskedQuestion[]): (string | u
 }
 
 /** Question by question, and at last one whose answer is tried out. */
-async function session({ questions, of, cluster, open }: Asked, classroom: Classroom): Promise<void> {
+async function session({ questions, of, cluster, open }: Asked, classroom: PromptSession): Promise<void> {
   const { texts } = classroom;
-  const { right, asked, stopped } = await ask(questions, of, classroom);
-  if (asked > 0) tell(classroom, [{ kind: "line", text: texts.words.score(right, asked), tone: "strong" }]);
-  else if (!stopped) tell(classroom, [{ kind: "line", text: texts.words.nothing }]);
+  const { right, asked, stopped } = await askQuestions(questions, of, classroom);
+  if (asked > 0) printBlocks(classroom, [{ kind: "line", text: texts.words.score(right, asked), tone: "strong" }]);
+  else if (!stopped) printBlocks(classroom, [{ kind: "line", text: texts.words.nothing }]);
   if (stopped || !cluster) return;
   if (open) await askOpen(cluster, open, classroom);
-  tell(classroom, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
+  printBlocks(classroom, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
 }
 
-async function askOpen(cluster: Cluster, open: OpenQuestion, classroom: Classroom): Promise<void> {
+async function askOpen(cluster: Cluster, open: WhatIfQuestion, classroom: PromptSession): Promise<void> {
   const { io, style, texts } = classroom;
   const { words } = texts;
-  tell(classroom, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
+  printBlocks(classroom, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
   for (;;) {
     io.stdout.write(words.openPrompt);
-    const typed = await nextLine(classroom);
-    if (stops(typed)) return;
+    const typed = await readInputLine(classroom);
+    if (isQuitInput(typed)) return;
     if (typed === "") {
-      tell(classroom, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
+      printBlocks(classroom, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
       return;
     }
     try {
       const { isRight, leader, changes } = await tryChange(cluster, open, typed, { style: () => style });
       const wrong = changes > 1 ? words.openSeveral(changes) : words.openWrong(typed, leader);
-      tell(classroom, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
+      printBlocks(classroom, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
       if (isRight) return;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      report(error, io, texts.language);
+      reportError(error, io, texts.language);
     }
   }
 }

@@ -1,10 +1,10 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import { type RulesSubject, rulesText } from "../../app/teaching/rules.ts";
+import { formatRules, type RulesSubject } from "../../app/teaching/rules.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { languageFor } from "../options/language.ts";
-import { styleOf, type TextOptions, withTextOptions } from "../options/output-options.ts";
-import { writing } from "../terminal/write-output.ts";
+import { resolveLanguage } from "../options/language.ts";
+import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "markdown", "json", "document"] as const;
 
@@ -16,11 +16,11 @@ interface Options extends TextOptions<(typeof formats)[number]> {
 /** `zk-elect rules [term]`: the rules of the election on a page, or what belongs to one term. */
 export function rulesCommand(io: Io, done: (code: number) => void): Command {
   const command = new Command("rules").argument("[term]").option("--myths").option("--source");
-  return withTextOptions(command, formats).action(async (term: string | undefined, options: Options) => {
-    const text = rulesText(subjectOf(term, options), options.format, languageFor(options.lang, io.env), () =>
-      styleOf(options, io),
+  return addTextOptions(command, formats).action(async (term: string | undefined, options: Options) => {
+    const text = formatRules(subjectOf(term, options), options.format, resolveLanguage(options.lang, io.env), () =>
+      resolveStyle(options, io),
     );
-    await writing(io, options.output, (output) => output.write(text));
+    await writeOutput(io, options.output, (output) => output.write(text));
     done(0);
   });
 }

@@ -1,17 +1,17 @@
 import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import { builtin, scenariosLike } from "../../app/protocols/scenarios.ts";
+import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { hintsOf } from "../../locales/index.ts";
+import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { localized } from "../../render/headings.ts";
-import { builtinScenarios, firstOnes } from "../../scenario/importers/builtins.ts";
-import { describeCluster } from "../../scenario/normalize/serialize.ts";
-import { nearest } from "../../text/did-you-mean.ts";
-import { langOption, languageFor } from "../options/language.ts";
+import { localizeText } from "../../render/headings.ts";
+import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtins.ts";
+import { serializeCluster } from "../../scenario/normalize/serialize.ts";
+import { findClosestWord } from "../../text/did-you-mean.ts";
+import { langOption, resolveLanguage } from "../options/language.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
-import { writing } from "../terminal/write-output.ts";
+import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "json", "document", "html"] as const;
 
@@ -32,9 +32,9 @@ export function scenariosCommand(io: Io, done: (code: number) => void): Command 
     .addOption(outputOption())
     .addOption(langOption())
     .action(async (name: string | undefined, options: Options) => {
-      const language = languageFor(options.lang, io.env);
+      const language = resolveLanguage(options.lang, io.env);
       const text = await print(name, options, language);
-      await writing(io, options.output, (output) => output.write(text));
+      await writeOutput(io, options.output, (output) => output.write(text));
       done(0);
     });
 }
@@ -42,7 +42,7 @@ export function scenariosCommand(io: Io, done: (code: number) => void): Command 
 async function print(name: string | undefined, options: Options, language: Language): Promise<string> {
   if (options.format !== "html") return name === undefined ? list(options, language) : one(name, options, language);
   if (name !== undefined) throw new InputError([{ path: "--format html", fault: ["goesNotWith", quote(name)] }]);
-  return (await import("../../app/teaching/playground.ts")).playground(language);
+  return (await import("../../app/teaching/playground.ts")).renderPlayground(language);
 }
 
 interface Entry {
@@ -66,20 +66,24 @@ function listJson(scenarios: readonly Entry[], { format }: Options, language: La
 }
 
 function entriesIn(language: Language): Entry[] {
-  return builtinScenarios().map(({ name, title, protocol }) => ({ name, protocol, title: localized(title, language) }));
+  return builtinScenarios().map(({ name, title, protocol }) => ({
+    name,
+    protocol,
+    title: localizeText(title, language),
+  }));
 }
 
 function list(options: Options, language: Language): string {
   const scenarios = entriesIn(language);
   if (options.format !== "text") return listJson(scenarios, options, language);
   const line = lineFor(scenarios);
-  const others = scenarios.filter(({ name }) => !firstOnes.includes(name));
+  const others = scenarios.filter(({ name }) => !starterScenarios.includes(name));
   const parts = [...new Set(["zookeeper", ...others.map(({ protocol }) => protocol)])].map((protocol) => ({
     heading: protocol === "zookeeper" ? "ZooKeeper:" : `${protocol}:`,
     some: others.filter((one) => one.protocol === protocol),
   }));
-  const first = firstOnes.flatMap((name) => scenarios.filter((one) => one.name === name));
-  return [{ heading: hintsOf(language).beginWith, some: first }, ...parts]
+  const first = starterScenarios.flatMap((name) => scenarios.filter((one) => one.name === name));
+  return [{ heading: noticeMessagesOf(language).beginWith, some: first }, ...parts]
     .map(({ heading, some }) => [`${heading}\n`, ...some.map(line)].join(""))
     .join("\n");
 }
@@ -95,7 +99,7 @@ function json(value: unknown): string {
 
 /** The description of a scenario; of a part of several names, the list of them. */
 function one(part: string, options: Options, language: Language): string {
-  const names = scenariosLike(part);
+  const names = findMatchingScenarios(part);
   if (names.length > 1) {
     const some = entriesIn(language).filter(({ name }) => names.includes(name));
     return options.format === "text" ? some.map(lineFor(some)).join("") : listJson(some, options, language);
@@ -103,9 +107,9 @@ function one(part: string, options: Options, language: Language): string {
   const scenario = builtinScenarios().find(({ name }) => name === names[0]);
   const cluster = scenario && builtin(scenario.name);
   if (cluster) {
-    return options.format === "text" ? scenario.text : json(describeCluster(cluster));
+    return options.format === "text" ? scenario.text : json(serializeCluster(cluster));
   }
   const all = builtinScenarios().map(({ name }) => name);
-  const near = nearest(part, all);
+  const near = findClosestWord(part, all);
   throw new InputError([{ fault: near ? ["noBuiltinNear", quote(part), near] : ["noBuiltin", quote(part)] }]);
 }

@@ -1,13 +1,13 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import { descriptionParts, protocols } from "../../app/protocols/registry.ts";
+import { protocolExtensions, protocols } from "../../app/protocols/registry.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { helpTextsOf } from "../../locales/index.ts";
+import { helpMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
-import { langOption, languageFor } from "../options/language.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { langOption, resolveLanguage } from "../options/language.ts";
 import { outputOption } from "../options/output-options.ts";
-import { writing } from "../terminal/write-output.ts";
+import { writeOutput } from "../terminal/write-output.ts";
 import { type SchemaName, schemaNames } from "./schema-names.ts";
 
 interface Options {
@@ -25,7 +25,7 @@ export function schemaCommand(io: Io, done: (code: number) => void): Command {
     .addOption(langOption())
     .action(async (name: string | undefined, options: Options) => {
       const text = name === undefined ? await all(options, io) : json(await schemaOf(named(name)));
-      await writing(io, options.output, (output) => output.write(text));
+      await writeOutput(io, options.output, (output) => output.write(text));
       done(0);
     });
 }
@@ -36,21 +36,21 @@ async function all({ json: isJson, lang }: Options, io: Io): Promise<string> {
     const schemas = schemaNames.map(async (name) => [name, await schemaOf(name)] as const);
     return json(Object.fromEntries(await Promise.all(schemas)));
   }
-  const { schemas } = helpTextsOf(languageFor(lang, io.env));
+  const { schemas } = helpMessagesOf(resolveLanguage(lang, io.env));
   const width = Math.max(...schemaNames.map((name) => name.length));
   return schemaNames.map((name) => `${name.padEnd(width)}  ${schemas[name]}\n`).join("");
 }
 
 function named(name: string): SchemaName {
   const found = schemaNames.find((known) => known === name);
-  if (!found) throw new InputError([{ fault: unknownWord("format", name, schemaNames) }]);
+  if (!found) throw new InputError([{ fault: unknownNameErrorCode("format", name, schemaNames) }]);
   return found;
 }
 
 /** Made, or loaded, only when asked for: every other command would pay for it. */
 async function schemaOf(name: SchemaName): Promise<object> {
   if (name === "cluster")
-    return (await import("../../scenario/schema/json-schema.ts")).clusterJsonSchema(descriptionParts);
+    return (await import("../../scenario/schema/json-schema.ts")).clusterJsonSchema(protocolExtensions);
   if (name === "trace") return traceSchema();
   const { default: schemas } = await import("virtual:document-schemas");
   const schema = schemas[name];

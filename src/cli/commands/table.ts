@@ -1,55 +1,61 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import { chunksOf, wholeText } from "../../app/input/load-scenario.ts";
+import { readInputChunks, readInputText } from "../../app/input/load-scenario.ts";
 import { eventSchemas } from "../../app/protocols/event-schemas.ts";
-import { systemOf } from "../../app/protocols/load-protocol.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { looksLikeLog } from "../../app/run/logs-as-source.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { inFile } from "../../errors/trace-error.ts";
+import { addFileToError } from "../../errors/trace-error.ts";
 import { builtinDescription } from "../../scenario/importers/builtins.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import { isMapping } from "../../scenario/schema/builders.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 import { type AnyResult, isHeader, isResult } from "../../trace/format/protocol-events.ts";
-import { type ShowOptions, withShowOptions } from "../options/output-options.ts";
-import { noteGap } from "../terminal/notices.ts";
-import { type Printer, printerOf, verdict } from "../terminal/trace-printer.ts";
-import { type Output, writing } from "../terminal/write-output.ts";
+import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
+import { printMissingLinesNotice } from "../terminal/notices.ts";
+import { createTracePrinter, expectationExitCode, type TracePrinter } from "../terminal/trace-printer.ts";
+import { type Output, writeOutput } from "../terminal/write-output.ts";
 
 /** `zk-elect table [trace]`: the tables that `simulate` prints for a trace. */
 export function tableCommand(io: Io, done: (code: number) => void): Command {
   const command = new Command("table").argument("[trace]");
-  return withShowOptions(command, "json").action(async (trace: string | undefined, options: ShowOptions) => {
-    if (trace === undefined && !io.stdinIsPiped) {
-      throw new InputError([{ fault: ["noTrace"] }]);
-    }
-    if (trace !== undefined && trace !== "-" && builtinDescription(trace) && !io.find(trace)) {
-      throw new InputError([{ fault: ["scenarioAsTrace", quote(trace), shellCommand(["simulate", trace])] }]);
-    }
-    done(verdict(await writing(io, options.output, (output) => print(trace ?? "-", options, output, io))));
-  });
+  return addTraceOutputOptions(command, "json").action(
+    async (trace: string | undefined, options: TraceOutputOptions) => {
+      if (trace === undefined && !io.stdinIsPiped) {
+        throw new InputError([{ fault: ["noTrace"] }]);
+      }
+      if (trace !== undefined && trace !== "-" && builtinDescription(trace) && !io.find(trace)) {
+        throw new InputError([{ fault: ["scenarioAsTrace", quote(trace), formatShellCommand(["simulate", trace])] }]);
+      }
+      done(
+        expectationExitCode(
+          await writeOutput(io, options.output, (output) => print(trace ?? "-", options, output, io)),
+        ),
+      );
+    },
+  );
 }
 
-async function print(file: string, options: ShowOptions, output: Output, io: Io): Promise<AnyResult> {
+async function print(file: string, options: TraceOutputOptions, output: Output, io: Io): Promise<AnyResult> {
   // Loaded only here: what validates a trace takes its time to set up, and no other command needs it.
-  const [{ readTraceInBatches }, { watchedForGaps }] = await Promise.all([
+  const [{ readTraceInBatches }, { watchForGaps }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),
   ]);
-  const batches = readTraceInBatches(chunksOf(file, io), undefined, eventSchemas);
-  let printer: Printer | undefined;
+  const batches = readTraceInBatches(readInputChunks(file, io), undefined, eventSchemas);
+  let printer: TracePrinter | undefined;
   let result: AnyResult | undefined;
   try {
-    for await (const batch of watchedForGaps(batches, (gap) => noteGap(gap, options, io))) {
+    for await (const batch of watchForGaps(batches, (gap) => printMissingLinesNotice(gap, options, io))) {
       for (const { line } of batch) {
-        if (isHeader(line)) printer = await printerOf(await systemOf(line.protocol), options, output, io);
+        if (isHeader(line)) printer = await createTracePrinter(await loadProtocol(line.protocol), options, output, io);
         printer?.line(line);
         if (isResult(line)) result = line;
       }
     }
   } catch (error) {
-    throw (await otherInput(file, inFile(file, error), io)) ?? inFile(file, error);
+    throw (await otherInput(file, addFileToError(file, error), io)) ?? addFileToError(file, error);
   }
   if (!result) throw new Error("a trace was read to its end without a result");
   return result;
@@ -59,10 +65,10 @@ async function print(file: string, options: ShowOptions, output: Output, io: Io)
 async function otherInput(file: string, error: unknown, io: Io): Promise<InputError | undefined> {
   const isOther = error instanceof InputError && error.faults.some(({ fault: [kind] }) => kind === "notTrace");
   if (!isOther || file === "-") return undefined;
-  const text = await wholeText(file, io);
+  const text = await readInputText(file, io);
   const refusal = (kind: "description" | "log") =>
     new InputError([
-      { file, fault: ["otherThanTrace", kind, shellCommand([kind === "log" ? "trace" : "simulate", file])] },
+      { file, fault: ["otherThanTrace", kind, formatShellCommand([kind === "log" ? "trace" : "simulate", file])] },
     ]);
   if (looksLikeLog(text)) return refusal("log");
   try {

@@ -2,28 +2,28 @@
 
 import type { Io } from "../../app/files/io.ts";
 import {
-  divergencesText,
-  electionsText,
-  electionText,
-  type Tally,
+  type ElectionFilter,
+  formatDivergences,
+  formatElectionRow,
+  formatElections,
+  type ReplayTally,
   tallyElections,
   traceElections,
-  type Wanted,
 } from "../../app/logs/elections.ts";
 import type { OpenLogs } from "../../app/logs/open-logs.ts";
-import { systemOf } from "../../app/protocols/load-protocol.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import { languageFor } from "../options/language.ts";
-import type { Format, ShowOptions } from "../options/output-options.ts";
-import type { LogNotes } from "../terminal/log-notices.ts";
-import { printerOf } from "../terminal/trace-printer.ts";
+import { resolveLanguage } from "../options/language.ts";
+import type { Format, TraceOutputOptions } from "../options/output-options.ts";
+import type { LogNotices } from "../terminal/log-notices.ts";
+import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { isStdout, type Output } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
 
 /** Options of `zk-elect trace`. */
-export interface TraceOptions extends Omit<ShowOptions, "format"> {
+export interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   /** `document`: of a list, the same as JSON to which something can be added. */
   format: Format | "document";
   /** Whether a format was asked for. */
@@ -39,21 +39,28 @@ export interface TraceOptions extends Omit<ShowOptions, "format"> {
 }
 
 /** Everything that printing of logs takes. */
-export interface Reading {
+export interface LogPrintContext {
   readonly logs: OpenLogs;
-  readonly wanted: Wanted;
+  readonly wanted: ElectionFilter;
   readonly options: TraceOptions;
   readonly output: Output;
-  readonly notes: LogNotes;
+  readonly notes: LogNotices;
   readonly io: Io;
 }
 
 /** Tells the elections that are wanted: as a trace, or as the tables of one. */
-export async function tell({ logs, wanted, options, output, notes, io }: Reading): Promise<number> {
+export async function printElectionTrace({
+  logs,
+  wanted,
+  options,
+  output,
+  notes,
+  io,
+}: LogPrintContext): Promise<number> {
   const { words } = notes;
   const { format } = options;
   if (format === "document") throw new Error("a trace is no document");
-  const printer = await printerOf(await systemOf(), { ...options, format }, output, io);
+  const printer = await createTracePrinter(await loadProtocol(), { ...options, format }, output, io);
   const { shown, elections, divergences } = await traceElections(
     logs,
     options.all ? "all" : wanted,
@@ -70,30 +77,37 @@ export async function tell({ logs, wanted, options, output, notes, io }: Reading
 }
 
 /** Lists them, a line each. */
-export async function list({ logs, wanted, options, output, notes, io }: Reading): Promise<number> {
-  const language = languageFor(options.lang, io.env);
+export async function printElectionList({
+  logs,
+  wanted,
+  options,
+  output,
+  notes,
+  io,
+}: LogPrintContext): Promise<number> {
+  const language = resolveLanguage(options.lang, io.env);
   const format = options.format === "markdown" || options.format === "csv" ? options.format : dataFormat(options);
   // Into a file or a pipe each election is one line, however long.
   const width = isStdout(options.output) && io.stdout.isTTY ? io.stdout.columns : undefined;
   let told = 0;
   const tally = await tallied(logs, wanted, options, (election) => {
     if (format) return;
-    output.write(electionText(election, told++ === 0, language, width));
+    output.write(formatElectionRow(election, told++ === 0, language, width));
     output.flush();
   });
   const isNone = tally.elections.length === 0;
   // The names of columns alone would be a row to whoever counts lines.
-  if (told === 0 && (format || !isNone)) output.write(electionsText(tally, language, format, width));
+  if (told === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notes.end();
   if (isNone) notes.note(notes.words.noElection);
   return exitCode.done;
 }
 
 /** Holds them against the protocol. */
-export async function replay({ logs, wanted, options, output, notes, io }: Reading): Promise<number> {
+export async function printReplay({ logs, wanted, options, output, notes, io }: LogPrintContext): Promise<number> {
   const tally = await tallied(logs, wanted, options);
   notes.end();
-  output.write(divergencesText(tally, languageFor(options.lang, io.env), dataFormat(options)));
+  output.write(formatDivergences(tally, resolveLanguage(options.lang, io.env), dataFormat(options)));
   return tally.divergences.length === 0 ? exitCode.done : exitCode.negative;
 }
 
@@ -105,10 +119,10 @@ function dataFormat({ asked, format }: TraceOptions): "json" | "document" | unde
 
 async function tallied(
   logs: OpenLogs,
-  wanted: Wanted,
+  wanted: ElectionFilter,
   options: TraceOptions,
   told?: (election: ElectionSummary) => void,
-): Promise<Tally> {
+): Promise<ReplayTally> {
   const tally = await tallyElections(logs, wanted, told);
   checkFound(tally.elections.length, tally.all, options);
   return tally;

@@ -1,17 +1,17 @@
 import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
-import type { Wanted } from "../../app/logs/elections.ts";
-import { aloneText, openingArchives, openNamed } from "../../app/logs/open-log-files.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
-import { hintsOf } from "../../locales/index.ts";
+import type { ElectionFilter } from "../../app/logs/elections.ts";
+import { formatStandaloneNotice, mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { noticeMessagesOf } from "../../locales/index.ts";
 import { isBefore } from "../../logs/time/time-argument.ts";
-import { languageFor } from "../options/language.ts";
-import { showFormats, withShowOptions, wrong } from "../options/output-options.ts";
-import { momentOf } from "../options/time-options.ts";
+import { resolveLanguage } from "../options/language.ts";
+import { addTraceOutputOptions, optionValueError, traceOutputFormats } from "../options/output-options.ts";
+import { parseTimeOption } from "../options/time-options.ts";
 import { zoneOption } from "../options/zone.ts";
-import { isStdout, type Output, writing } from "../terminal/write-output.ts";
+import { isStdout, type Output, writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
-import { list, replay, type TraceOptions, tell } from "./trace-logs.ts";
+import { printElectionList, printElectionTrace, printReplay, type TraceOptions } from "./trace-logs.ts";
 
 /** `zk-elect trace LOG…`: a trace of the elections in logs of real servers. */
 export function traceCommand(io: Io, done: (code: number) => void): Command {
@@ -25,7 +25,7 @@ export function traceCommand(io: Io, done: (code: number) => void): Command {
     .option("--replay")
     .option("--config <file>")
     .addOption(zoneOption());
-  return withShowOptions(command, "ndjson", "ndjson", [...showFormats, "document"]).action(
+  return addTraceOutputOptions(command, "ndjson", "ndjson", [...traceOutputFormats, "document"]).action(
     async (args: string[], options: TraceOptions) => {
       if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
       const asked = command.getOptionValueSource("format") !== "default";
@@ -40,21 +40,21 @@ export function traceCommand(io: Io, done: (code: number) => void): Command {
 async function run(args: readonly string[], options: TraceOptions, given: Io): Promise<number> {
   const wanted = wantedOf(options);
   checkTogether(options);
-  const io = await openingArchives(args, options, given);
-  const { logs, notes, isRefused } = await openNamed(args, options, "trace", io);
+  const io = await mountLogArchives(args, options, given);
+  const { logs, notes, isRefused } = await openLogFiles(args, options, "trace", io);
   if (logs.alone.length > 0) {
-    notes.refuse(aloneText(logs, notes));
+    notes.refuse(formatStandaloneNotice(logs, notes));
     return isRefused ? exitCode.badInput : exitCode.negative;
   }
   if (logs.logged.size === 0) return exitCode.badInput;
   const read = (output: Output) => {
     const reading = { logs, wanted, options, output, notes, io };
-    if (options.replay) return replay(reading);
-    return options.list ? list(reading) : tell(reading);
+    if (options.replay) return printReplay(reading);
+    return options.list ? printElectionList(reading) : printElectionTrace(reading);
   };
-  const code = await writing(io, options.output, read, () => notes.progress.end());
+  const code = await writeOutput(io, options.output, read, () => notes.progress.end());
   const isBare = io.stdout.isTTY && isStdout(options.output) && !options.asked && !options.list && !options.replay;
-  if (isBare) io.notes.write(hintsOf(languageFor(options.lang, io.env)).afterTrace);
+  if (isBare) io.notes.write(noticeMessagesOf(resolveLanguage(options.lang, io.env)).afterTrace);
   return isRefused ? exitCode.badInput : code;
 }
 
@@ -70,14 +70,14 @@ function checkTogether({
   asked,
 }: TraceOptions): void {
   const against = (option: string, others: Record<string, unknown>) =>
-    Object.entries(others).flatMap(([path, value]): PlacedFault[] =>
+    Object.entries(others).flatMap(([path, value]): LocatedError[] =>
       value === undefined || value === false ? [] : [{ path, fault: ["goesNotWith", option] }],
     );
   const isData = !asked || format === "ndjson" || format === "json" || format === "document";
   const isListed = isData || format === "table" || format === "markdown" || format === "csv";
   const isAlone = format === "document" && !isList && !isReplay;
   const faults = [
-    ...(isAlone ? [{ path: "--format document", fault: ["goesOnlyWith", "--list"] } satisfies PlacedFault] : []),
+    ...(isAlone ? [{ path: "--format document", fault: ["goesOnlyWith", "--list"] } satisfies LocatedError] : []),
     ...(isList ? against("--list", { "--replay": isReplay, "--format": !isListed }) : []),
     ...(isReplay ? against("--replay", { "--format": !isData }) : []),
     ...(all ? against("--all", { "--election": election, "--since": since, "--until": until }) : []),
@@ -87,9 +87,9 @@ function checkTogether({
 }
 
 /** Which elections the options ask for; null for the last ones. */
-function wantedOf({ election, since, until, all, tz = 0 }: TraceOptions): Wanted {
-  const from = momentOf("since", since, tz);
-  const to = momentOf("until", until, tz);
+function wantedOf({ election, since, until, all, tz = 0 }: TraceOptions): ElectionFilter {
+  const from = parseTimeOption("since", since, tz);
+  const to = parseTimeOption("until", until, tz);
   if (election === undefined && !from && !to) return all ? () => true : null;
   return ({ number, start, end }) => {
     if (election !== undefined && number !== election) return false;
@@ -100,5 +100,5 @@ function wantedOf({ election, since, until, all, tz = 0 }: TraceOptions): Wanted
 
 function parseNumber(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw wrong("election", ["electionNumber"], text);
+  throw optionValueError("election", ["electionNumber"], text);
 }

@@ -10,7 +10,7 @@ let read = 0;
 let isHeld = false;
 
 /** The same pieces; as more of them come, V8 is told that what is made of them is soon of no use any more. */
-export async function* sparing(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const piece of pieces) {
     if (read > manyBytes) holdYoung();
     else if (read + piece.length > manyBytes) collectSooner();

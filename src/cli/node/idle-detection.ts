@@ -2,7 +2,7 @@
 const pauseMs = 1500;
 
 /** The pieces of a stream, and an empty one wherever it pauses: who follows a log wants to know what there is so far. */
-export async function* withPauses(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* markIdlePeriods(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const rest = pieces[Symbol.asyncIterator]();
   try {
     for (;;) {

@@ -1,18 +1,18 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { untilHopeless } from "../../app/files/binary-stream-guard.ts";
-import type { Sink, Terminal, World } from "../../app/files/io.ts";
-import type { Raw } from "../../archives/byte-source.ts";
+import { guardAgainstBinary } from "../../app/files/binary-stream-guard.ts";
+import type { Platform, Sink, Terminal } from "../../app/files/io.ts";
+import type { ByteSource } from "../../archives/byte-source.ts";
 import { gunzipBounded } from "../../archives/size-limit.ts";
-import { decoded, textOf } from "../../text/encoding.ts";
-import { sparing } from "./heap-limit.ts";
-import { withPauses } from "./idle-detection.ts";
-import { isWrittenTo } from "./pipe-writer.ts";
-import { bytesOf, partOf } from "./read-file.ts";
-import { create, writeAll } from "./write-file.ts";
+import { decodeBytes, decodeStream } from "../../text/encoding.ts";
+import { limitHeapGrowth } from "./heap-limit.ts";
+import { markIdlePeriods } from "./idle-detection.ts";
+import { hasPipeWriter } from "./pipe-writer.ts";
+import { readFileBytes, readFileRange } from "./read-file.ts";
+import { createOutputFile, writeAll } from "./write-file.ts";
 
 /** The process's own streams and files. */
-export function nodeIo(): World {
+export function createNodeIo(): Platform {
   return {
     stdout: terminal(),
     stderr: deaf(sink(2, () => process.stderr)),
@@ -24,23 +24,23 @@ export function nodeIo(): World {
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     program: calledBy(process.argv[1] ?? ""),
     env: process.env,
-    stdin: () => (isTerminal(0) ? typed() : textOf(gunzipBounded("-", process.stdin))),
-    read: (file) => textOf(gunzipBounded(file, bytesOf(file))),
-    stdinBytes: () => sparing(untilHopeless(gunzipBounded("-", withPauses(process.stdin)))),
+    stdin: () => (isTerminal(0) ? typed() : decodeStream(gunzipBounded("-", process.stdin))),
+    read: (file) => decodeStream(gunzipBounded(file, readFileBytes(file))),
+    stdinBytes: () => limitHeapGrowth(guardAgainstBinary(gunzipBounded("-", markIdlePeriods(process.stdin)))),
     readBytes: (file) => {
-      const bytes = gunzipBounded(file, bytesOf(file));
-      return sparing(hasEnd(file) ? bytes : untilHopeless(bytes));
+      const bytes = gunzipBounded(file, readFileBytes(file));
+      return limitHeapGrowth(hasEnd(file) ? bytes : guardAgainstBinary(bytes));
     },
     raw,
     beginning,
     list,
     realPath,
     find,
-    create,
+    create: createOutputFile,
   };
 }
 
-function stdinBegins(ms: number): ReturnType<World["stdinBegins"]> {
+function stdinBegins(ms: number): ReturnType<Platform["stdinBegins"]> {
   const { stdin } = process;
   return new Promise((tell) => {
     const look = () => {
@@ -48,7 +48,7 @@ function stdinBegins(ms: number): ReturnType<World["stdinBegins"]> {
       tell(stdin.readableLength > 0 ? "text" : "end");
     };
     const timer = setTimeout(() => {
-      if (isWrittenTo()) return;
+      if (hasPipeWriter()) return;
       stdin.off("readable", look).destroy();
       tell("silent");
     }, ms);
@@ -92,11 +92,11 @@ function isTerminal(fd: 0 | 1 | 2): boolean {
   return stream.isTTY === true;
 }
 
-function raw(file: string): Raw {
-  if (file === "-") return { length: undefined, part: () => sparing(withPauses(process.stdin)) };
+function raw(file: string): ByteSource {
+  if (file === "-") return { length: undefined, part: () => limitHeapGrowth(markIdlePeriods(process.stdin)) };
   const found = fs.statSync(file, { throwIfNoEntry: false });
-  if (!found?.isFile()) return { length: undefined, part: () => withPauses(bytesOf(file)) };
-  return { length: found.size, part: (from, to = found.size) => sparing(partOf(file, from, to)) };
+  if (!found?.isFile()) return { length: undefined, part: () => markIdlePeriods(readFileBytes(file)) };
+  return { length: found.size, part: (from, to = found.size) => limitHeapGrowth(readFileRange(file, from, to)) };
 }
 
 function beginning(file: string): string {
@@ -104,7 +104,7 @@ function beginning(file: string): string {
     const opened = fs.openSync(file, "r");
     try {
       const bytes = new Uint8Array(1 << 16);
-      return decoded(bytes.subarray(0, fs.readSync(opened, bytes)));
+      return decodeBytes(bytes.subarray(0, fs.readSync(opened, bytes)));
     } finally {
       fs.closeSync(opened);
     }
@@ -209,7 +209,7 @@ function remember(text: string): boolean {
   if (file === undefined) return false;
   try {
     fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
-    const written = create(file);
+    const written = createOutputFile(file);
     written.write(text);
     written.commit();
     return true;

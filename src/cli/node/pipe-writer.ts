@@ -8,7 +8,7 @@ const writing = 0o3;
  * Whether another program is to write into standard input: `a | b` runs a beside b, while a pipe that nobody is going to use
  * belongs to who started the program, or to who started that one. False where the system does not tell.
  */
-export function isWrittenTo(): boolean {
+export function hasPipeWriter(): boolean {
   const pipe = linkOf("self", "0");
   if (!pipe?.startsWith("pipe:")) return false;
   const starters = new Set<string>();

@@ -14,7 +14,7 @@ let piecesRead = 0;
  * The bytes of a file in one buffer that is used again; of one that grows, no more than it has now. Only a pipe, which may have
  * nothing for long, is read by another thread: to hand bytes over from there takes longer than to read them.
  */
-export async function* bytesOf(file: string): AsyncGenerator<Uint8Array> {
+export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   const found = fs.statSync(file);
   const handle = found.isFile() ? undefined : await fs.promises.open(file);
   const fd = handle?.fd ?? fs.openSync(file, "r");
@@ -41,7 +41,7 @@ export async function* bytesOf(file: string): AsyncGenerator<Uint8Array> {
 const partBytes = 1 << 17;
 
 /** The bytes of an ordinary file from one place to another, in one buffer that is used again. */
-export async function* partOf(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
+export async function* readFileRange(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
   if (to <= from) return;
   const opened = await fs.promises.open(file);
   try {

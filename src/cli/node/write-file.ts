@@ -1,7 +1,7 @@
 /** Writes to streams, and to files that are there whole or not at all. */
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { ClosedPipe, type OutputFile } from "../../app/files/io.ts";
+import { ClosedPipeError, type OutputFile } from "../../app/files/io.ts";
 
 /** Writes at once, so that a closed pipe or a full disk is known where the write stands. */
 export function writeAll(fd: number, text: string): void {
@@ -12,7 +12,7 @@ export function writeAll(fd: number, text: string): void {
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       // A pipe that is a socket says so in the second way when its reader left something unread.
-      if (code === "EPIPE" || code === "ECONNRESET") throw new ClosedPipe();
+      if (code === "EPIPE" || code === "ECONNRESET") throw new ClosedPipeError();
       if (code !== "EAGAIN") throw error;
       // A pipe that another process has made non-blocking is full: wait a moment for its reader.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
@@ -20,7 +20,7 @@ export function writeAll(fd: number, text: string): void {
   }
 }
 
-export function create(file: string): OutputFile {
+export function createOutputFile(file: string): OutputFile {
   // A device or a pipe is written as it is; only a regular file can be put in place whole.
   const found = fs.statSync(file, { throwIfNoEntry: false });
   return found && !found.isFile() ? createDirect(file) : createBeside(targetOf(file), found?.mode);

@@ -1,5 +1,5 @@
 /** What formats are called beside their own names, which is also how the names of their files end. */
-export const formatsByEnding: Readonly<Record<string, readonly string[]>> = {
+export const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
   svg: ["svg"],
   html: ["html"],
   htm: ["html"],
@@ -14,9 +14,9 @@ export const formatsByEnding: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The format that somebody means who types it so, of those that there are. */
-export function formatNamed<T extends string>(typed: string, known: readonly T[]): T | undefined {
+export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
   const name = typed.toLowerCase();
-  const others = Object.hasOwn(formatsByEnding, name) ? (formatsByEnding[name] ?? []) : [];
+  const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
   // A table is no text where both are something else.
   const meant = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
   return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];

@@ -1,9 +1,9 @@
 import type { Command } from "commander";
-import type { Fault } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
-import { formatsByEnding } from "./format-names.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { formatsByExtension } from "./format-names.ts";
 
 /** Formats of other programs, which have them behind `-o`. */
 const ofOthers: readonly string[] = ["yaml", "wide"];
@@ -13,15 +13,15 @@ const madeElsewhere =
   /\.(png|jpe?g|gif|webp|bmp|tiff?|eps|ps|pdf|docx?|pptx?|xlsx?|od[tps]|rtf|tex|tikz|dot|gv|puml|drawio)$/i;
 
 /** What is wrong with an output file that has the name of a format. */
-function formatFault(name: string, known: readonly string[]): Fault | undefined {
-  const format = [name, ...(formatsByEnding[name] ?? [])].find((one) => known.includes(one));
+function formatFault(name: string, known: readonly string[]): ErrorCode | undefined {
+  const format = [name, ...(formatsByExtension[name] ?? [])].find((one) => known.includes(one));
   if (format !== undefined) return ["formatAsFile", name, format];
   const [, ending] = madeElsewhere.exec(name) ?? [];
   if (ending !== undefined && /^(?:png|jpe?g|gif|webp)$/i.test(ending) && known.includes("svg"))
     return ["pixels", ending];
   if (ending !== undefined && known.length > 0) return ["unknownOf", "format", quote(ending), known];
-  return Object.hasOwn(formatsByEnding, name) || ofOthers.includes(name)
-    ? unknownWord("format", name, known)
+  return Object.hasOwn(formatsByExtension, name) || ofOthers.includes(name)
+    ? unknownNameErrorCode("format", name, known)
     : undefined;
 }
 
@@ -30,13 +30,13 @@ function formatFault(name: string, known: readonly string[]): Fault | undefined 
  *
  * @throws {InputError} when the name says another format than was asked for, or one that the command does not know
  */
-export function formatByName(command: Command): void {
+export function inferFormatFromFileName(command: Command): void {
   const { output, format } = command.opts<{ output?: string; format?: string }>();
   const known = command.options.find((option) => option.attributeName() === "format")?.argChoices;
   const fault = output === undefined ? undefined : formatFault(output, known ?? []);
   if (fault) throw new InputError([{ path: "--output", fault }]);
   const [, ending = ""] = /\.(\w+)$/.exec(output ?? "") ?? [];
-  const meant = formatsByEnding[ending.toLowerCase()];
+  const meant = formatsByExtension[ending.toLowerCase()];
   if (!known || !meant || format === undefined) return;
   const isAsked = command.getOptionValueSource("format") !== "default";
   const implied = meant.includes(format) ? format : meant.find((one) => known.includes(one));

@@ -2,23 +2,23 @@ import { Chalk } from "chalk";
 import { type Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote.ts";
-import { messagesOf } from "../../locales/index.ts";
+import { tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { pictureFormats } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
-import { plainSids, withPlainSigns } from "../../scenario/flags/parse-flags.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
+import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { isStdout } from "../terminal/write-output.ts";
-import { formatNamed } from "./format-names.ts";
-import { langOption, languageFor } from "./language.ts";
+import { resolveFormatName } from "./format-names.ts";
+import { langOption, resolveLanguage } from "./language.ts";
 
-export const showFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
-export type Format = (typeof showFormats)[number];
+export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
+export type Format = (typeof traceOutputFormats)[number];
 
 /** Options of every command that shows a story. */
-export interface ShowOptions {
+export interface TraceOutputOptions {
   format: Format;
   output?: string;
   ascii?: true;
@@ -39,11 +39,11 @@ export interface ShowOptions {
  *
  * @param formats all that the command has
  */
-export function withShowOptions(
+export function addTraceOutputOptions(
   command: Command,
   json: Format,
   byDefault: Format = "table",
-  formats: readonly string[] = showFormats,
+  formats: readonly string[] = traceOutputFormats,
 ): Command {
   return command
     .option("--json")
@@ -76,7 +76,7 @@ export interface TextOptions<Format extends string> {
  *
  * @param formats the first is the default
  */
-export function withTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
+export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];
   return command
     .option("--json")
@@ -99,57 +99,57 @@ export function withTextOptions(command: Command, formats: readonly [string, ...
 /** `--output`, for every command. */
 export function outputOption(): Option {
   return new Option("-o, --output <file>").argParser((file: string) => {
-    if (file.trim() === "") throw wrong("output", ["fileName"], file);
+    if (file.trim() === "") throw optionValueError("output", ["fileName"], file);
     return file;
   });
 }
 
 /** The error of an option's value. */
-export function wrong(option: string, expected: Phrase, found: string): InputError {
+export function optionValueError(option: string, expected: MessagePart, found: string): InputError {
   return new InputError([{ path: `--${option}`, fault: ["expected", expected, ["written", quote(found)]] }]);
 }
 
 /** Reads the value of `--format`, which is one of these. */
 export function formatParser<T extends string>(known: readonly T[]): (text: string) => T {
   return (text) => {
-    const format = formatNamed(text, known);
+    const format = resolveFormatName(text, known);
     if (format) return format;
-    const isPicture = /^(?:png|jpe?g|gif|webp)$/i.test(text) && formatNamed("svg", known) !== undefined;
+    const isPicture = /^(?:png|jpe?g|gif|webp)$/i.test(text) && resolveFormatName("svg", known) !== undefined;
     if (isPicture) throw new InputError([{ path: "--format", fault: ["pixels", text] }]);
-    throw new InputError([{ path: "--format", fault: unknownWord("format", text, known) }]);
+    throw new InputError([{ path: "--format", fault: unknownNameErrorCode("format", text, known) }]);
   };
 }
 
 /** Reads `2` or `1-3`, the value of that option. */
 export function roundsParser(option: string): (text: string) => { from: number; to: number } {
   return (text) => {
-    const [, from, to] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(withPlainSigns(text)) ?? [];
+    const [, from, to] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(toAsciiPunctuation(text)) ?? [];
     const range = { from: Number(from), to: Number(to ?? from) };
     if (range.from >= 1 && range.from <= range.to) return range;
-    throw wrong(option, ["rounds"], text);
+    throw optionValueError(option, ["rounds"], text);
   };
 }
 
 export function parseStep(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw wrong("step", ["integer", 1, 999_999_999], text);
+  throw optionValueError("step", ["integer", 1, 999_999_999], text);
 }
 
 export function parseSids(text: string): number[] {
-  const plain = plainSids(text);
+  const plain = normalizeSidList(text);
   const sids = /^\d{1,16}(,\d{1,16})*$/.test(plain) ? plain.split(",").map(Number) : [];
   if (sids.length > 0 && sids.every(Number.isSafeInteger)) return sids;
-  throw wrong("server", ["sids", "1,4"], text);
+  throw optionValueError("server", ["sids", "1,4"], text);
 }
 
 const pipeWidth = 80;
 
 /** How output is to look: on a terminal as the terminal allows, elsewhere always the same. */
-export function styleOf(options: Pick<ShowOptions, "ascii" | "color" | "lang" | "output">, io: Io): Style {
+export function resolveStyle(options: Pick<TraceOutputOptions, "ascii" | "color" | "lang" | "output">, io: Io): Style {
   const stdout = isStdout(options.output);
   const terminal = io.stdout.isTTY && stdout;
   return {
-    messages: messagesOf(languageFor(options.lang, io.env)),
+    messages: tableMessagesOf(resolveLanguage(options.lang, io.env)),
     width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
     ascii: options.ascii === true || (terminal && !speaksUnicode(io.env)),
     chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),

@@ -13,7 +13,7 @@ export interface ProtocolOptions extends SetOptions {
 }
 
 /** Adds them to a command. */
-export function withProtocolOptions(command: Command): Command {
+export function addProtocolOptions(command: Command): Command {
   return command.option("--protocol <name>").addOption(setOption());
 }
 

@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
 
@@ -25,7 +25,7 @@ export type ScenarioOptions = { readonly [Flag in Single]?: readonly string[] } 
 };
 
 /** Adds to a command the flags that make a cluster description, or change one. */
-export function withScenarioFlags(command: Command): Command {
+export function addScenarioOptions(command: Command): Command {
   const gather = (text: string, before: readonly string[] = []) => [...before, text];
   for (const [name, value] of Object.entries(single)) {
     command.addOption(new Option(`--${name} ${value}`).argParser(gather));
@@ -46,9 +46,9 @@ export function withScenarioFlags(command: Command): Command {
  *
  * @throws {InputError} naming each that was given twice and may not be
  */
-export function flagsOf(options: ScenarioOptions): ScenarioFlags {
+export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   const flags: Record<string, string> = {};
-  const faults: PlacedFault[] = [];
+  const faults: LocatedError[] = [];
   for (const name of Object.keys(single) as Single[]) {
     const [first, second] = options[name] ?? [];
     if (first === undefined) continue;

@@ -1,11 +1,11 @@
-import { type Moment, readMoment } from "../../logs/time/time-argument.ts";
+import { parseTimeArgument, type TimeArgument } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import { wrong } from "./output-options.ts";
+import { optionValueError } from "./output-options.ts";
 
 /** The moment that `--since` or `--until` names; undefined without it. */
-export function momentOf(option: string, text: string | undefined, zone: Zone = 0): Moment | undefined {
+export function parseTimeOption(option: string, text: string | undefined, zone: Zone = 0): TimeArgument | undefined {
   if (text === undefined) return undefined;
-  const moment = readMoment(text, zone);
-  if (!moment) throw wrong(option, ["moment"], text);
+  const moment = parseTimeArgument(text, zone);
+  if (!moment) throw optionValueError(option, ["moment"], text);
   return moment;
 }

@@ -1,6 +1,6 @@
 import { Option } from "commander";
 import { offsetOf, type Zone } from "../../logs/time/zone.ts";
-import { wrong } from "./output-options.ts";
+import { optionValueError } from "./output-options.ts";
 
 /** `--tz`: of the times in logs that do not say their zone. */
 export function zoneOption(): Option {
@@ -11,15 +11,15 @@ export function zoneOption(): Option {
 const ambiguous = /^(?:AST|BST|CST|GST|IST|SST)$/i;
 
 function parseZone(text: string): Zone {
-  if (ambiguous.test(text)) throw wrong("tz", ["zone"], text);
+  if (ambiguous.test(text)) throw optionValueError("tz", ["zone"], text);
   const [, sign, hours, minutes] = /^([+-])(\d{2}):?(\d{2})$/.exec(text) ?? [];
-  if (Number(hours) > 14 || Number(minutes) > 59) throw wrong("tz", ["zone"], text);
+  if (Number(hours) > 14 || Number(minutes) > 59) throw optionValueError("tz", ["zone"], text);
   if (sign !== undefined) return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
   try {
     offsetOf(text, 0);
     return text;
   } catch (error) {
-    if (error instanceof RangeError) throw wrong("tz", ["zone"], text);
+    if (error instanceof RangeError) throw optionValueError("tz", ["zone"], text);
     throw error;
   }
 }

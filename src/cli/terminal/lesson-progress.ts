@@ -1,17 +1,17 @@
 import type { Io } from "../../app/files/io.ts";
 
 /** How far somebody has come with the lessons. */
-export interface Progress {
+export interface LessonProgress {
   /** The lesson that was begun last. */
   readonly at: number;
   /** By lesson: how it went. */
   readonly done: Readonly<Record<string, { readonly right: number; readonly of: number }>>;
 }
 
-const none: Progress = { at: 0, done: {} };
+const none: LessonProgress = { at: 0, done: {} };
 
 /** What was saved; what cannot be understood counts as nothing. */
-export function savedProgress(io: Io): Progress {
+export function loadProgress(io: Io): LessonProgress {
   const text = io.recall();
   if (text === undefined) return none;
   try {
@@ -29,6 +29,6 @@ function isCount(value: unknown): value is number {
 }
 
 /** @returns whether it could be saved */
-export function saveProgress(progress: Progress, io: Io): boolean {
+export function saveProgress(progress: LessonProgress, io: Io): boolean {
   return io.remember(`${JSON.stringify({ version: 1, ...progress })}\n`);
 }

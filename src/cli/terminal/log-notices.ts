@@ -4,14 +4,14 @@ import type { LogMessages } from "../../locales/en/logs.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { Progress } from "./progress.ts";
+import { ProgressLine } from "./progress.ts";
 
 const mostAlike = 10;
 
 /** Says on standard error what there is to say of logs, one line each, and how far their reading is. */
-export class LogNotes {
+export class LogNotices {
   readonly words: LogMessages;
-  readonly progress: Progress;
+  readonly progress: ProgressLine;
   readonly #io: Io;
   #bytes = 0;
   /** By what was said of them. */
@@ -19,7 +19,7 @@ export class LogNotes {
 
   constructor(words: LogMessages, io: Io) {
     this.words = words;
-    this.progress = new Progress(io);
+    this.progress = new ProgressLine(io);
     this.#io = io;
   }
 

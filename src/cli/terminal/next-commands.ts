@@ -2,20 +2,20 @@
 
 import type { Io } from "../../app/files/io.ts";
 import type { Example } from "../../locales/en/help.ts";
-import type { Hints } from "../../locales/en/notices.ts";
-import { hintsOf } from "../../locales/index.ts";
+import type { NoticeMessages } from "../../locales/en/notices.ts";
+import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { flagsFor } from "../../scenario/flags/from-cluster.ts";
-import { argumentsOf } from "../../scenario/flags/to-argv.ts";
+import { flagsFromCluster } from "../../scenario/flags/from-cluster.ts";
+import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/protocol-events.ts";
-import { exampleLines } from "../commands/help.ts";
-import { languageFor } from "../options/language.ts";
+import { formatExamples } from "../commands/help.ts";
+import { resolveLanguage } from "../options/language.ts";
 import { isStdout } from "./write-output.ts";
 
 /** How an election ended, as far as a reader asks about it. */
-export interface Ending {
+export interface ElectionEnding {
   readonly leader: number | null;
   /** Who lost although it was up and its sid is the largest, which many expect to win. */
   readonly rival: number | undefined;
@@ -28,10 +28,10 @@ interface Member {
   readonly role?: string;
 }
 
-export function endingOf(
+export function summarizeEnding(
   members: readonly Member[],
   { leader, servers }: Pick<AnyResult, "leader" | "servers">,
-): Ending {
+): ElectionEnding {
   const voters = new Set(members.filter(({ role }) => role !== "observer").map(({ sid }) => sid));
   const able = servers.filter(({ sid }) => voters.has(sid) && sid !== leader);
   const largest = (isDown: boolean) => {
@@ -59,18 +59,18 @@ interface Shown {
   readonly fromFlags: Cluster | undefined;
 }
 
-export function hintAfterSimulate(
+export function printSimulateHints(
   typed: Typed,
-  { leader, rival }: Ending,
+  { leader, rival }: ElectionEnding,
   { isZooKeeper, messages, fromFlags }: Shown,
   io: Io,
 ): void {
   hint(typed, io, (words, texts) => {
-    const flags = fromFlags && flagsFor(fromFlags);
+    const flags = fromFlags && flagsFromCluster(fromFlags);
     return [
       [["explain", ...words], texts.why(leader, isZooKeeper ? rival : undefined)],
       !messages && [["simulate", ...words, "--messages"], texts.messages(isZooKeeper)],
-      flags && [["simulate", ...argumentsOf(flags, {})], texts.fromFlags],
+      flags && [["simulate", ...flagsToArgv(flags, {})], texts.fromFlags],
     ];
   });
 }
@@ -79,9 +79,9 @@ export function hintAfterSimulate(
  * @param ending undefined where no other outcome can be asked for
  * @param told the command that draws what was explained, and whether every comparison was told, with its terms
  */
-export function hintAfterExplain(
+export function printExplainHints(
   typed: Typed,
-  ending: Ending | undefined,
+  ending: ElectionEnding | undefined,
   { picture, full = false }: { readonly picture: "simulate" | "table"; readonly full?: boolean | undefined },
   io: Io,
 ): void {
@@ -102,18 +102,18 @@ const most = 3;
 function hint(
   { words, lang, output }: Typed,
   io: Io,
-  suggest: (words: readonly string[], texts: Hints["next"]) => readonly Suggestion[],
+  suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {
   if (!words || !io.stdout.isTTY || !isStdout(output)) return;
   const spoken = lang === undefined ? [] : ["--lang", lang];
-  const examples = suggest(words, hintsOf(languageFor(lang, io.env)).next)
+  const examples = suggest(words, noticeMessagesOf(resolveLanguage(lang, io.env)).next)
     .flatMap((one) => (one ? [one] : []))
     .slice(0, most)
     .map(
       ([command, note]): Example => [
-        shellCommand([...command, ...spoken]).replace(/^zk-elect/, () => io.program),
+        formatShellCommand([...command, ...spoken]).replace(/^zk-elect/, () => io.program),
         note,
       ],
     );
-  io.notes.write(`\n${exampleLines(examples)}`);
+  io.notes.write(`\n${formatExamples(examples)}`);
 }

@@ -1,17 +1,17 @@
 import type { Io } from "../../app/files/io.ts";
-import { hintsOf } from "../../locales/index.ts";
+import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 
 /**
  * Shows a board a row at a time. Enter shows the next row, a number goes back to that row, `q` stops; what stands below
  * the board comes a paragraph at a time.
  */
-export async function play(text: string, language: Language, { stdin, stdout }: Io): Promise<void> {
+export async function playBoard(text: string, language: Language, { stdin, stdout }: Io): Promise<void> {
   const parts = partsOf(text);
   let next = 1;
   const show = (part: string) => stdout.write(`${part}\n`);
   show(parts[0] ?? "");
-  stdout.write(hintsOf(language).play);
+  stdout.write(noticeMessagesOf(language).play);
   for await (const typed of stdin()) {
     for (const line of typed.replace(/\n$/, "").split("\n")) {
       const wish = line.trim();

@@ -4,7 +4,7 @@ const firstMs = 1000;
 const everyMs = 200;
 
 /** One line on a terminal that says how far something is, while somebody watches and it takes longer than a second. */
-export class Progress {
+export class ProgressLine {
   readonly #io: Io;
   #next = firstMs;
   #shown = false;

@@ -1,15 +1,15 @@
 import type { Io } from "../../app/files/io.ts";
-import type { AskedQuestion } from "../../app/teaching/quiz.ts";
-import type { QuizTexts } from "../../app/teaching/quiz-format.ts";
+import type { QuizQuestion } from "../../app/teaching/quiz.ts";
+import type { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import type { Block } from "../../render/blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 
 /** Where questions are asked and answers are typed. */
-export interface Classroom {
+export interface PromptSession {
   readonly io: Io;
   readonly style: Style;
-  readonly texts: QuizTexts;
+  readonly texts: QuizFormatter;
   /** What is typed, a line at a time. */
   readonly typed: AsyncIterator<string>;
 }
@@ -22,17 +22,17 @@ export interface Score {
   readonly stopped: boolean;
 }
 
-export function tell({ io, style }: Classroom, blocks: readonly Block[]): void {
+export function printBlocks({ io, style }: PromptSession, blocks: readonly Block[]): void {
   io.stdout.write(blocksToText(blocks, style));
 }
 
 /** Whether somebody wants no more; the end of what is typed says so, too. */
-export function stops(line: string | undefined): line is undefined {
+export function isQuitInput(line: string | undefined): line is undefined {
   return line === undefined || /^\s*(q|quit|exit)\s*$/i.test(line);
 }
 
 /** A line that was typed, without blanks around it; undefined at the end. */
-export async function nextLine({ typed }: Classroom): Promise<string | undefined> {
+export async function readInputLine({ typed }: PromptSession): Promise<string | undefined> {
   const next = await typed.next();
   return next.done ? undefined : next.value.trim();
 }
@@ -42,33 +42,33 @@ export async function nextLine({ typed }: Classroom): Promise<string | undefined
  *
  * @param of how many there are; undefined: they never end
  */
-export async function ask(
-  questions: AsyncIterable<AskedQuestion> | Iterable<AskedQuestion>,
+export async function askQuestions(
+  questions: AsyncIterable<QuizQuestion> | Iterable<QuizQuestion>,
   of: number | undefined,
-  classroom: Classroom,
+  classroom: PromptSession,
 ): Promise<Score> {
   const { texts } = classroom;
   let [right, asked] = [0, 0];
   for await (const question of questions) {
-    tell(classroom, texts.question(question, asked + 1, of, right));
+    printBlocks(classroom, texts.question(question, asked + 1, of, right));
     const key = await keyFor(question, classroom);
     if (key === undefined) return { right, asked, stopped: true };
     asked++;
     if (key === question.answer) right++;
-    tell(classroom, texts.feedback(question, key === "" ? undefined : key, of === undefined));
+    printBlocks(classroom, texts.feedback(question, key === "" ? undefined : key, of === undefined));
     classroom.io.stdout.write("\n");
   }
   return { right, asked, stopped: false };
 }
 
 /** The key of a choice, empty for somebody who wants to see the answer, undefined for somebody who stops. */
-async function keyFor({ choices }: AskedQuestion, classroom: Classroom): Promise<string | undefined> {
+async function keyFor({ choices }: QuizQuestion, classroom: PromptSession): Promise<string | undefined> {
   const { io, texts } = classroom;
   const keys = choices.map(({ key }) => key);
   io.stdout.write(`\n${texts.words.prompt(keys)}`);
   for (;;) {
-    const line = await nextLine(classroom);
-    if (stops(line)) return undefined;
+    const line = await readInputLine(classroom);
+    if (isQuitInput(line)) return undefined;
     const typed = line.toLowerCase().replace(/[).:]$/, "");
     const chosen = choices.find(({ key, text }) => key === typed || text.toLowerCase() === typed);
     if (chosen || typed === "") return chosen?.key ?? "";

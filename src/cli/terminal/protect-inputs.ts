@@ -2,7 +2,7 @@ import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
 
 /** The same, but that no file is put in the place of one that the program has read. */
-export function sparingInputs(io: Io): Io {
+export function protectInputs(io: Io): Io {
   const inputs = new Set<string>();
   const pathOf = (file: string) => {
     try {

@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io.ts";
-import { type System, tablesOf } from "../../app/run/explain.ts";
-import { loadPage } from "../../app/run/html-page.ts";
+import { createTables, type ProtocolService } from "../../app/run/explain.ts";
+import { loadPageRenderer } from "../../app/run/html-page.ts";
 import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/film/page-data.ts";
@@ -8,8 +8,8 @@ import { isPicture } from "../../render/picture/picture.ts";
 import { encodeLine, toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
-import { languageFor } from "../options/language.ts";
-import { type ShowOptions, styleOf } from "../options/output-options.ts";
+import { resolveLanguage } from "../options/language.ts";
+import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
 import { exitCode } from "../usage/report-error.ts";
 
 /** Where a printer writes. */
@@ -18,17 +18,17 @@ interface Target {
 }
 
 /** Takes a trace line by line and prints it in the format that was asked for. */
-export interface Printer {
+export interface TracePrinter {
   line(line: AnyLine): void;
 }
 
 /** The printer of a format. Traces are written as they come; tables when the last line has come. */
-export async function printerOf(
-  system: System,
-  options: ShowOptions & { readonly command?: string },
+export async function createTracePrinter(
+  system: ProtocolService,
+  options: TraceOutputOptions & { readonly command?: string },
   output: Target,
   io: Io,
-): Promise<Printer> {
+): Promise<TracePrinter> {
   const { format } = options;
   if (format === "ndjson" || format === "json") {
     if (options.rounds || options.server) {
@@ -36,9 +36,9 @@ export async function printerOf(
     }
     return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
   }
-  if (format === "html") return pagePrinter(system, options, output, io);
+  if (format === "html") return createPagePrinter(system, options, output, io);
   if (isPicture(format)) checkPicture(format, options);
-  const tables = await tablesOf(system, { ...options, format }, () => styleOf(options, io));
+  const tables = await createTables(system, { ...options, format }, () => resolveStyle(options, io));
   return {
     line: (line) => {
       const text = tables.add(line);
@@ -48,16 +48,16 @@ export async function printerOf(
 }
 
 /** A page that plays the trace; one of a simulated election can also run it again. */
-export async function pagePrinter(
-  system: System,
-  options: Omit<Partial<ShowOptions>, "format">,
+export async function createPagePrinter(
+  system: ProtocolService,
+  options: Omit<Partial<TraceOutputOptions>, "format">,
   output: Target,
   io: Io,
   more: Pick<PageData, "why"> = {},
-): Promise<Printer> {
+): Promise<TracePrinter> {
   checkPicture("html", options);
-  const page = await loadPage();
-  const tables = await tablesOf(system, { format: "film" }, () => plainStyle());
+  const page = await loadPageRenderer();
+  const tables = await createTables(system, { format: "film" }, () => plainStyle());
   let description: unknown;
   return {
     line: (line) => {
@@ -66,20 +66,20 @@ export async function pagePrinter(
       }
       const films = tables.add(line);
       if (films === undefined) return;
-      output.write(page(JSON.parse(films), languageFor(options.lang, io.env), { description, ...more }));
+      output.write(page(JSON.parse(films), resolveLanguage(options.lang, io.env), { description, ...more }));
     },
   };
 }
 
 /** @throws InputError for what only tables can show */
-function checkPicture(format: string, { messages, rounds, server, phases }: Partial<ShowOptions>): void {
+function checkPicture(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
   const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
   const given = Object.entries(others).filter(([, value]) => value !== undefined);
   if (given.length === 0) return;
   throw new InputError(given.map(([path]) => ({ path, fault: ["goesNotWith", `--format ${format}`] })));
 }
 
-function jsonPrinter(output: Target): Printer {
+function jsonPrinter(output: Target): TracePrinter {
   return {
     line: (line) => {
       const text = encodeLine(line).trimEnd();
@@ -90,6 +90,6 @@ function jsonPrinter(output: Target): Printer {
 }
 
 /** Whether the scenario's expectation, if it has one, held. */
-export function verdict(result: AnyResult): number {
+export function expectationExitCode(result: AnyResult): number {
   return result.expect === "failed" ? exitCode.negative : exitCode.done;
 }

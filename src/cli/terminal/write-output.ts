@@ -1,4 +1,4 @@
-import { ClosedPipe, type Io, type OutputFile, type Terminal } from "../../app/files/io.ts";
+import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { fileError, outputError } from "../usage/report-error.ts";
 
@@ -68,7 +68,7 @@ export class Output {
     try {
       return action();
     } catch (error) {
-      if (error instanceof ClosedPipe || error instanceof InputError) throw error;
+      if (error instanceof ClosedPipeError || error instanceof InputError) throw error;
       throw this.#name === undefined ? outputError(error) : fileError(this.#name, error);
     }
   }
@@ -79,7 +79,7 @@ export class Output {
  *
  * @param begins see {@link Output}
  */
-export async function writing<T>(
+export async function writeOutput<T>(
   io: Io,
   file: string | undefined,
   action: (output: Output) => T | Promise<T>,

@@ -1,5 +1,5 @@
 import { CommanderError } from "commander";
-import type { Fault } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 
 /** What Commander appends to a name that is nearly one it knows. */
 const suggestion = String.raw`(?:\n\(Did you mean (?:one of )?(?<near>.*)\?\))?`;
@@ -16,7 +16,7 @@ interface Named {
  * The errors of Commander that can happen here, by their codes. What they are about Commander tells only in its message,
  * between single quotes.
  */
-const errors: Record<string, { pattern: RegExp; fault: (named: Named) => Fault }> = {
+const errors: Record<string, { pattern: RegExp; fault: (named: Named) => ErrorCode }> = {
   "commander.unknownOption": {
     pattern: new RegExp(`'(?<name>.*)'${suggestion}$`, "s"),
     fault: ({ name, near }) =>
@@ -42,7 +42,7 @@ const errors: Record<string, { pattern: RegExp; fault: (named: Named) => Fault }
  * What Commander has found wrong with the arguments. Nothing when it has only printed help; undefined when the error is
  * another's.
  */
-export function usageFaults(error: unknown): Fault[] | undefined {
+export function translateCommanderError(error: unknown): ErrorCode[] | undefined {
   if (!(error instanceof CommanderError)) return undefined;
   if (error.exitCode === 0) return [];
   const known = errors[error.code];

@@ -1,5 +1,5 @@
 import type { Command, Option } from "commander";
-import { comparedNames } from "../../app/run/compare.ts";
+import { comparableProtocolNames } from "../../app/run/compare.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
 import { termNames } from "../../app/teaching/term-names.ts";
 import { diagnoseMessagesOf } from "../../locales/index.ts";
@@ -7,7 +7,7 @@ import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 import { schemaNames } from "../commands/schema-names.ts";
 
 /** What may stand in place of the last word, which is not whole yet. */
-export async function wordsAfter(words: readonly string[], program: Command): Promise<string[]> {
+export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
   const begun = words.at(-1) ?? "";
   const before = words.slice(0, -1);
   const found = await candidates(before, begun, program);
@@ -44,13 +44,13 @@ async function candidates(before: readonly string[], begun: string, program: Com
 async function valuesOf(option: Option, begun: string): Promise<readonly string[]> {
   switch (option.name()) {
     case "protocol":
-      return comparedNames;
+      return comparableProtocolNames;
     case "protocols":
-      return listed(comparedNames, begun);
+      return listed(comparableProtocolNames, begun);
     case "ignore":
       return listed(Object.keys(diagnoseMessagesOf("en").findings), begun);
     case "set":
-      return (await import("./setting-words.ts")).settingWords();
+      return (await import("./setting-words.ts")).listSettingCompletions();
     default:
       return option.argChoices ?? [];
   }

@@ -36,7 +36,7 @@ function lengthOfGlobal(word: string): number {
  *
  * @returns `isQuiet`: no notes are wanted, wherever that is said; `env`: what words say that the environment can say, too
  */
-export function commandFirst(typed: readonly string[]): {
+export function moveCommandFirst(typed: readonly string[]): {
   readonly argv: readonly string[];
   readonly isQuiet: boolean;
   readonly env: Io["env"];
@@ -71,7 +71,7 @@ const harmless: readonly string[] = ["--ascii", "--no-color"];
 const versionWords: readonly string[] = ["-v", "version"];
 
 /** The arguments with the names that the command itself has for its options. */
-export function understood(argv: readonly string[], { commands }: Command): readonly string[] {
+export function resolveOptionAliases(argv: readonly string[], { commands }: Command): readonly string[] {
   const [first = ""] = argv;
   if (argv.length === 1 && versionWords.includes(first)) return ["--version"];
   if (first.startsWith("-")) return argv;

@@ -1,4 +1,4 @@
-import { descriptionParts } from "../../app/protocols/registry.ts";
+import { protocolExtensions } from "../../app/protocols/registry.ts";
 import { clusterJsonSchema } from "../../scenario/schema/json-schema.ts";
 
 interface Schema {
@@ -10,8 +10,8 @@ interface Schema {
 }
 
 /** What `--set` can be given: whole settings where there are few values, else up to the `=`. */
-export async function settingWords(): Promise<string[]> {
-  const { properties = {}, $defs = {} } = (await clusterJsonSchema(descriptionParts)) as Schema;
+export async function listSettingCompletions(): Promise<string[]> {
+  const { properties = {}, $defs = {} } = (await clusterJsonSchema(protocolExtensions)) as Schema;
   const of = (path: string, schema: Schema): string[] => {
     const found = $defs[schema.$ref?.split("/").at(-1) ?? ""] ?? schema;
     if (found.properties)
@@ -19,6 +19,6 @@ export async function settingWords(): Promise<string[]> {
     const values = found.type === "boolean" ? [true, false] : (found.enum ?? [""]);
     return values.map((value) => `${path}=${value}`);
   };
-  const settable = [...Object.keys(descriptionParts), "timing", "release"];
+  const settable = [...Object.keys(protocolExtensions), "timing", "release"];
   return settable.flatMap((name) => of(name, properties[name] ?? {}));
 }

@@ -3,32 +3,34 @@ import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
-import { styleOf } from "../options/output-options.ts";
-import { elsewhere } from "./suggest-option.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import { resolveStyle } from "../options/output-options.ts";
+import { addSuggestion } from "./suggest-option.ts";
 
 /** What an error of the command line is about: an unknown command with the command that answers, where there is one. */
-export async function explained(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
+export async function addCommandSuggestion(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
   const end = argv.findIndex((word) => word.startsWith("-"));
   const words = end === -1 ? argv : argv.slice(0, end);
-  const known = elsewhere(error, argv, io);
+  const known = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
   // One or two words may be a slip, which is known by then.
   if (!isUnknown || (known !== error && words.length < 3)) return known;
   const command = await answering(words, io);
   if (!command) return known;
-  return new InputError([{ fault: ["questionAsCommand", quote(words.join(" ")), shellCommand(command)] }]);
+  return new InputError([{ fault: ["questionAsCommand", quote(words.join(" ")), formatShellCommand(command)] }]);
 }
 
 async function answering(words: readonly string[], io: Io): Promise<string[] | undefined> {
   if (words.length === 0) return undefined;
   const text = words.join(" ");
-  const { protocolsAmong } = await import("../commands/compare-options.ts");
-  if (words.length > 1 && protocolsAmong(words)) return ["compare", ...words];
+  const { parseProtocolNames } = await import("../commands/compare-options.ts");
+  if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];
-  const { rulesText } = await import("../../app/teaching/rules.ts");
-  const isAnswered = await succeeds(() => rulesText({ term: text }, "json", "en", () => styleOf({ color: false }, io)));
+  const { formatRules } = await import("../../app/teaching/rules.ts");
+  const isAnswered = await succeeds(() =>
+    formatRules({ term: text }, "json", "en", () => resolveStyle({ color: false }, io)),
+  );
   return isAnswered ? ["rules", text] : undefined;
 }
 

@@ -2,12 +2,12 @@
 import { CommanderError } from "commander";
 import { isLogName } from "../../app/files/find-logs.ts";
 import type { Io } from "../../app/files/io.ts";
-import type { Fault } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
-import { shellCommand } from "../../text/shell-quote.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 
 const story = `servers zxid epoch observers leader start fail restart pause resume partition heal write wipe latency loss seed`;
 const shown = "format json output lang ascii no-color";
@@ -16,7 +16,7 @@ const shown = "format json output lang ascii no-color";
  * The options of every command, but for `--help`. That they are the same as the commands have them is tested: to load all
  * commands takes longer than to say what is wrong.
  */
-export const optionsOf: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
     simulate: `${story} ${shown} set protocol messages step full rounds server phases play`,
     explain: `${story} ${shown} set protocol why-not what-if server round full step brief source`,
@@ -39,7 +39,7 @@ export const optionsOf: Readonly<Record<string, readonly string[]>> = Object.fro
  *
  * @param argv the arguments, the command first where there is one
  */
-export function elsewhere(error: unknown, argv: readonly string[], io: Io): unknown {
+export function addSuggestion(error: unknown, argv: readonly string[], io: Io): unknown {
   const fault =
     error instanceof InputError
       ? (formatFault(error, argv, io) ?? (mayBeApart(error) ? valuesApart(argv) : undefined))
@@ -50,7 +50,7 @@ export function elsewhere(error: unknown, argv: readonly string[], io: Io): unkn
 }
 
 /** `-f FILE`, as other programs have it. */
-function formatFault({ faults }: InputError, argv: readonly string[], io: Io): Fault | undefined {
+function formatFault({ faults }: InputError, argv: readonly string[], io: Io): ErrorCode | undefined {
   const [first] = faults;
   if (first?.path !== "--format") return undefined;
   const file = argv.find((_, at) => /^(?:-f|--format)$/.test(argv[at - 1] ?? ""));
@@ -67,7 +67,7 @@ const lists: readonly (readonly [option: RegExp, value: RegExp])[] = [
 ];
 
 /** `--fail 3 5`, as other programs have several values. */
-function valuesApart(argv: readonly string[]): Fault | undefined {
+function valuesApart(argv: readonly string[]): ErrorCode | undefined {
   for (const [at, option] of argv.entries()) {
     const [, form] = lists.find(([name]) => name.test(option)) ?? [];
     const behind = argv.slice(at + 1);
@@ -88,39 +88,39 @@ function mayBeApart({ faults: [first] }: InputError): boolean {
   );
 }
 
-function usageFault(error: CommanderError, argv: readonly string[], io: Io): Fault | undefined {
+function usageFault(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {
   const [name = ""] = argv;
   if (error.code === "commander.unknownCommand") {
     const isScenario = builtinScenarios().some((scenario) => scenario.name === name);
     if (!isScenario && !isFile(name, io)) {
-      const known = unknownWord("command", name, Object.keys(optionsOf));
+      const known = unknownNameErrorCode("command", name, Object.keys(optionNamesByCommand));
       return known[0] === "unknownNear" ? known : undefined;
     }
     const isLog = isLogName(name) || (!isScenario && io.find(name) === "directory");
-    return ["inputAsCommand", quote(name), shellCommand([isLog ? "diagnose" : "simulate", ...argv])];
+    return ["inputAsCommand", quote(name), formatShellCommand([isLog ? "diagnose" : "simulate", ...argv])];
   }
   if (error.code === "commander.excessArguments") return valuesApart(argv);
   if (error.code !== "commander.unknownOption") return undefined;
   const [, option = ""] = /'(.*)'(?:\n\(Did you mean .*)?$/s.exec(error.message) ?? [];
   const long = option.replace(/^--|=.*/gs, "");
-  const owners = Object.keys(optionsOf).filter((command) => optionsOf[command]?.includes(long));
+  const owners = Object.keys(optionNamesByCommand).filter((command) => optionNamesByCommand[command]?.includes(long));
   if (name.startsWith("-")) {
-    const command = argv.find((word) => Object.hasOwn(optionsOf, word)) ?? owners[0];
+    const command = argv.find((word) => Object.hasOwn(optionNamesByCommand, word)) ?? owners[0];
     if (command === undefined) return undefined;
-    return ["commandFirst", shellCommand([command, ...argv.filter((word) => word !== command)])];
+    return ["commandFirst", formatShellCommand([command, ...argv.filter((word) => word !== command)])];
   }
   const file = argv[argv.indexOf(option) + 1];
   if (file !== undefined && isFile(file, io) && !owners.includes(name) && ofFiles.test(option))
     return fileAlone(file, argv);
   if (owners.includes(name)) return ["flagWithValue", quote(`--${long}`), quote(option.replace(/^[^=]*=/, ""))];
   const setting = settingOf(option, argv);
-  if (setting !== undefined && optionsOf[name]?.includes("set"))
+  if (setting !== undefined && optionNamesByCommand[name]?.includes("set"))
     return ["unknownNear", "option", quote(option), [setting]];
   const field = Object.hasOwn(fieldsOfFiles, long) ? fieldsOfFiles[long] : undefined;
-  if (field && optionsOf[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
+  if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
   // Commander's own suggestions count the dashes as letters.
-  const fault = unknownWord("option", long, optionsOf[name] ?? []);
+  const fault = unknownNameErrorCode("option", long, optionNamesByCommand[name] ?? []);
   const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
   return near.length > 0
     ? ["unknownNear", "option", quote(option), near.map((word) => `--${word}`)]
@@ -148,8 +148,8 @@ function settingOf(option: string, argv: readonly string[]): string | undefined 
 /** What other programs call the option that names the file to read. */
 const ofFiles = /^--?(?:f\w*|i|in|input|c|config|conf|scenario|cluster|from)$/;
 
-function fileAlone(file: string, [name = ""]: readonly string[]): Fault {
-  return ["fileBehindOption", shellCommand([name, file])];
+function fileAlone(file: string, [name = ""]: readonly string[]): ErrorCode {
+  return ["fileBehindOption", formatShellCommand([name, file])];
 }
 
 function isFile(name: string, io: Io): boolean {

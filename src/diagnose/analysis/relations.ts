@@ -3,18 +3,18 @@
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { isClientFault } from "../model/findings/clients.ts";
-import type { Mishap } from "../model/findings/processes.ts";
-import { ended } from "../whom.ts";
+import type { RecoverableError } from "../model/findings/processes.ts";
+import { processDownKinds } from "../whom.ts";
 
 type Collision = Extract<Finding, { kind: "port-collision" }>;
 
 /** Whether a server says that it cannot authenticate, though in other words: threads that connect to others end by it. */
-export function isOfSasl(one: Finding): boolean {
+export function isSaslFailure(one: Finding): boolean {
   return one.kind === "ended" && /SaslClient|QuorumConnectionThread/.test(`${one.said} ${one.reason}`);
 }
 
 /** Whether a leader is behind a firewall that others do not get through. */
-export function isLedBehind(
+export function isLeaderBehindFirewall(
   leader: number | null,
   { sids, callers }: Extract<Finding, { kind: "firewalled" }>,
 ): boolean {
@@ -22,12 +22,12 @@ export function isLedBehind(
 }
 
 /** Whether connections to a host are what fails. */
-export function isCalledIn({ kind, evidence }: Finding, host: string): boolean {
+export function isConnectionTarget({ kind, evidence }: Finding, host: string): boolean {
   return (kind === "unreachable" || kind === "no-quorum") && evidence.some(({ text }) => text.includes(`/${host}:`));
 }
 
 /** Whether these servers do not start, since each first has itself added by a change of members that is refused. */
-export function isShutOut(sids: readonly number[], other: Finding): boolean {
+export function isBlockedByRefusedReconfig(sids: readonly number[], other: Finding): boolean {
   return (
     other.kind === "reconfig-refused" &&
     other.joins === true &&
@@ -37,7 +37,7 @@ export function isShutOut(sids: readonly number[], other: Finding): boolean {
 }
 
 /** Whether a server that does not answer keeps others from a leader that stays; what they see of each other comes of that. */
-export function isHeldUp(one: Finding): one is Extract<Finding, { kind: "no-quorum" }> {
+export function isStalledByPeer(one: Finding): one is Extract<Finding, { kind: "no-quorum" }> {
   if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
   return one.missing.some(({ why }) => why === "timeout");
 }
@@ -46,19 +46,19 @@ export function isHeldUp(one: Finding): one is Extract<Finding, { kind: "no-quor
  * Whether it is what those see of each other that such a server holds up: votes that come late, a leader without followers,
  * or one that is none yet.
  */
-export function isOfHeldUp(one: Finding, other: Finding): boolean {
+export function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isSeen =
     one.kind === "never-synchronised" ||
     (one.kind === "one-way" &&
       one.silentMs !== null &&
-      isHeldUp(other) &&
+      isStalledByPeer(other) &&
       one.peers.every((peer) => other.looking.includes(peer))) ||
     (one.kind === "cannot-follow" && /refused/i.test(`${one.reason}`));
-  return isSeen && isHeldUp(other) && one.sids.every((sid) => other.looking.includes(sid));
+  return isSeen && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
 }
 
 /** Whether those without a process, or without space, are all that do not serve. */
-export function isOfAll(
+export function coversAllNonServing(
   { sids, hosts }: Extract<Finding, { kind: "not-serving" }>,
   gone: Extract<Finding, { kind: "not-running" | "disk-full" }>,
 ): boolean {
@@ -66,7 +66,7 @@ export function isOfAll(
 }
 
 /** Whether each of those that cannot be reached is on another side of a network that has parted than who tries. */
-export function isBetween(
+export function isUnreachableAcrossPartition(
   { sids, peers, first }: Extract<Finding, { kind: "unreachable" }>,
   parted: Extract<Finding, { kind: "partition" }>,
 ): boolean {
@@ -78,7 +78,7 @@ export function isBetween(
 }
 
 /** Whether the other finding has both of what this one has: who tries, and whom; of two alike the first one is told. */
-export function isSameWay(
+export function coversSameConnections(
   one: Extract<Finding, { kind: "unreachable" }>,
   other: Extract<Finding, { kind: "unreachable" }>,
 ): boolean {
@@ -90,7 +90,7 @@ export function isSameWay(
 }
 
 /** Whether hosts listen for themselves alone, and which servers those are is not known: then all that are refused may be. */
-export function isSomebodyInner(one: Finding): boolean {
+export function isLoopbackOnUnknownHost(one: Finding): boolean {
   return one.kind === "loopback" && one.sids.length === 0;
 }
 
@@ -98,17 +98,17 @@ export function isSomebodyInner(one: Finding): boolean {
 export function hasOtherAddress(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
   const isOfAll = sids.every((sid) => other.sids.includes(sid)) && peers.every((peer) => other.ids.includes(peer));
-  return isOfAll || areMislaid(peers, other);
+  return isOfAll || listenAtOtherAddress(peers, other);
 }
 
 /** Whether these have another address in their own configurations than all others call. */
-export function areMislaid(sids: readonly number[], other: Finding): boolean {
+export function listenAtOtherAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
 }
 
 /** Whether those that do not hear each other are on different sides of a network that has parted. */
-export function isParted(
+export function isSilentAcrossPartition(
   { sids, peers }: { readonly sids: readonly number[]; readonly peers: readonly number[] },
   { groups }: Extract<Finding, { kind: "partition" }>,
 ): boolean {
@@ -117,23 +117,26 @@ export function isParted(
 }
 
 /** Whether a port that a server cannot listen on is one that its configuration gives to another use, too. */
-export function isGivenTwice({ port, sids }: Extract<Finding, { kind: "cannot-bind" }>, { uses }: Collision): boolean {
+export function isPortAssignedTwice(
+  { port, sids }: Extract<Finding, { kind: "cannot-bind" }>,
+  { uses }: Collision,
+): boolean {
   return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
 }
 
 /** Servers whose host name does not resolve, as logs have it. */
-export function namelessIn(one: Finding): readonly number[] {
+export function unresolvedServers(one: Finding): readonly number[] {
   if (one.kind === "unresolved") return one.peers;
   return one.kind === "cannot-follow" && one.cause === "unresolved" && one.leader !== null ? [one.leader] : [];
 }
 
 /** Whether it is about a myid file, in the same log. */
-export function isIdIn({ kind, first }: Finding, one: Finding): boolean {
+export function isMyidProblemInSameLog({ kind, first }: Finding, one: Finding): boolean {
   return (kind === "myid-missing" || kind === "myid-not-number") && first?.file === one.first?.file;
 }
 
 /** Whether the lines of servers that are not in a list are there, and read as those of others, or not at all. */
-export function isLineLost({ ids }: Extract<Finding, { kind: "not-in-list" }>, other: Finding): boolean {
+export function isServerLineMisread({ ids }: Extract<Finding, { kind: "not-in-list" }>, other: Finding): boolean {
   if (other.kind === "id-twice")
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);
   if (other.kind === "members-differ")
@@ -143,7 +146,7 @@ export function isLineLost({ ids }: Extract<Finding, { kind: "not-in-list" }>, o
 }
 
 /** Whether a server's own list does not have it among those that vote. */
-export function isStrangerToItself(one: Finding): boolean {
+export function isMissingFromOwnList(one: Finding): boolean {
   return one.kind === "members-disagree" && one.sids.every((sid) => sid === one.stranger);
 }
 
@@ -153,7 +156,7 @@ export function isProbeRefused(one: Finding): boolean {
 }
 
 /** Whether it is the election port, or that for clients, of the servers of which the other has the quorum port. */
-export function isOther(one: Collision, other: Collision): boolean {
+export function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>
     uses.every((use) => use.what === what) ? uses.map(({ id }) => id).join() : undefined;
   const own = ids(one, "election") ?? ids(one, "client");
@@ -161,7 +164,7 @@ export function isOther(one: Collision, other: Collision): boolean {
 }
 
 /** Servers whose containers do not run: neither do they have a name. */
-export function neverRan(findings: readonly Finding[]): readonly number[] {
+export function serversNeverStarted(findings: readonly Finding[]): readonly number[] {
   return findings.flatMap((one) => (one.kind === "killed" && one.by !== "probe" ? one.sids : []));
 }
 
@@ -179,7 +182,7 @@ export function waitsForPod(host: string, findings: readonly Finding[]): boolean
   });
 }
 
-export function isOnce({ count }: Finding): boolean {
+export function occurredOnce({ count }: Finding): boolean {
   return count === 1;
 }
 
@@ -201,32 +204,32 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 }
 
 /** Whether those that a server does not hear are a leader without a quorum, and who follows it: its voters went over to others. */
-export function isDeserted({ peers }: Extract<Finding, { kind: "one-way" }>, other: Finding): boolean {
+export function isDesertedLeader({ peers }: Extract<Finding, { kind: "one-way" }>, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;
   return peers.every((peer) => other.sids.includes(peer) || other.late.includes(peer));
 }
 
 /** Whether a server that is not heard is told with the election that lacks it. */
-export function isToldWith(silence: Finding, election: Finding): boolean {
+export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
   return silence.peers.every((peer) => unheard.includes(peer)) && election.looking.includes(silence.sids[0] ?? -1);
 }
 
 /** Whether most configurations do not have that server any more. */
-export function isOnFewLists(sid: number, other: Finding): boolean {
+export function isMissingFromMostConfigs(sid: number, other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "missing" || !other.ids.includes(sid)) return false;
   return other.files.length > other.evidence.length;
 }
 
 /** Whether both are of one server: by its id, or by the log where one of them has none. */
-export function isOfOne(one: Finding, other: Finding): boolean {
+export function isSameServer(one: Finding, other: Finding): boolean {
   if (one.sids.length > 0 && other.sids.length > 0) return one.sids.some((sid) => other.sids.includes(sid));
   return one.first !== null && one.first.file === other.first?.file;
 }
 
 /** What says more than an error after which a server went on: how it ended, or why nobody follows it. */
-const saysMore: Readonly<Record<Mishap, readonly Finding["kind"][]>> = {
+const saysMore: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
   "members-stale": ["members-differ", "members-disagree"],
   "epoch-unwritten": ["disk-failed"],
@@ -254,7 +257,10 @@ const saysMore: Readonly<Record<Mishap, readonly Finding["kind"][]>> = {
   "answer-misread": [],
 };
 
-export function isOfMishap({ what }: Extract<Finding, { kind: "mishap" }>, others: readonly Finding[]): boolean {
+export function isRecoverableErrorExplained(
+  { what }: Extract<Finding, { kind: "mishap" }>,
+  others: readonly Finding[],
+): boolean {
   return others.some(
     (other) =>
       saysMore[what].includes(other.kind) ||
@@ -270,18 +276,23 @@ export function hasNoVote(sid: number, others: readonly Finding[]): boolean {
 }
 
 /** Whether servers are shown to have the ids of others, and their addresses with these. */
-export function isOfIds(other: Finding): boolean {
+export function showsSwappedIds(other: Finding): boolean {
   return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
 }
 
 /** Whether servers tell what a client only sees from outside: that it gets nowhere, or that nobody has that name. */
-export function isToldByServers(one: Extract<Finding, { kind: "client-log" }>, others: readonly Finding[]): boolean {
+export function isReportedByServers(
+  one: Extract<Finding, { kind: "client-log" }>,
+  others: readonly Finding[],
+): boolean {
   const ofServers = others.filter(({ kind }) => kind !== "client-log");
   if (one.trouble === "unknown-user")
     return ofServers.some((other) => other.kind === "client-refused" || (other.kind === "mishap" && isOfLogin(other)));
   // Who does not run has no name in the network of its containers.
   if (one.trouble === "unresolved")
-    return ofServers.some(({ kind, severity }) => severity === "error" && (ended.has(kind) || kind === "not-running"));
+    return ofServers.some(
+      ({ kind, severity }) => severity === "error" && (processDownKinds.has(kind) || kind === "not-running"),
+    );
   const isSeen = ofServers.some(
     ({ kind, severity, first }) => severity === "error" || first !== null || kind === "killed-by-hand",
   );
@@ -302,13 +313,13 @@ export function hasLostThread(sid: number, other: Finding): boolean {
 }
 
 /** Whether one of two leaders that lead at once has another list of members than the rest: there are two ensembles for it. */
-export function isSecondList({ sids }: Extract<Finding, { kind: "members-differ" }>, other: Finding): boolean {
+export function hasSecondMemberList({ sids }: Extract<Finding, { kind: "members-differ" }>, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));
 }
 
 /** Whether the lines of several servers have that id: their myid files say the same. */
-export function isNumberedSo(sid: number, other: Finding): boolean {
+export function isSharedId(sid: number, other: Finding): boolean {
   if (other.kind === "id-twice") return other.id === sid;
   return other.kind === "members-differ" && other.how === "id" && other.ids.includes(sid);
 }

@@ -3,18 +3,20 @@
  * no votes to others meanwhile. One follows before the other leads, gives up, and it begins anew.
  */
 
-import { lookedFor } from "../evidence/server-log/looking-period.ts";
+import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import { type Case, graceMs } from "../facts/facts.ts";
-import { isGone } from "../facts/leadership.ts";
+import { type Facts, graceMs } from "../facts/facts.ts";
+import { isServerGone } from "../facts/leadership.ts";
 
 /** So often it is called at least, each time until the time for an answer is over. */
 const fewCalls = 2;
 
 /** Those that find no leader that stays though they would be a quorum, since they wait for another one; else none. */
-export function heldUp(current: readonly ServerLog[], about: Case): ServerLog[] {
+export function findServersStalledByPeer(current: readonly ServerLog[], about: Facts): ServerLog[] {
   const { members } = about;
-  const up = current.filter((log) => !log.exit && !isGone(log.sid, about) && members.participants.includes(log.sid));
+  const up = current.filter(
+    (log) => !log.exit && !isServerGone(log.sid, about) && members.participants.includes(log.sid),
+  );
   if (up.some(({ service, isRecent }) => service.isDone || isRecent) || !up.some((log) => isInVain(log, about)))
     return [];
   const silent = members.participants.filter((sid) =>
@@ -30,7 +32,7 @@ export function heldUp(current: readonly ServerLog[], about: Case): ServerLog[] 
 }
 
 /** Whether it has looked for a leader, or led without followers, for longer than that takes. */
-function isInVain({ looking, state, foundMs, service }: ServerLog, { endMs }: Case): boolean {
-  if (looking) return lookedFor(looking) >= graceMs || service.neverSynchronised !== undefined;
+function isInVain({ looking, state, foundMs, service }: ServerLog, { endMs }: Facts): boolean {
+  if (looking) return lookingDurationMs(looking) >= graceMs || service.neverSynchronised !== undefined;
   return state === "LEADING" && endMs - foundMs >= graceMs;
 }

@@ -1,6 +1,6 @@
 /** What a file shows and the log of its server says, too, as one finding. */
 
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Finding } from "../model/finding.ts";
 import type { DatabaseProblem } from "../model/findings/startup.ts";
 
@@ -13,7 +13,7 @@ export function withFiles(findings: readonly Finding[]): Finding[] {
     const same = shown.filter((other) => isOfOneServer(one, other) && isSame(one, other));
     if (same.length === 0) return one;
     for (const other of same) joined.add(other);
-    const sids = ascending(new Set([one, ...same].flatMap((other) => other.sids)));
+    const sids = sortUnique(new Set([one, ...same].flatMap((other) => other.sids)));
     const evidence = [...same.flatMap((other) => other.evidence).slice(0, 3), ...one.evidence].slice(0, 4);
     // A file may show more: which logs are empty, or where a wrong id comes from.
     const parts: readonly object[] = [...same, one, { sids, evidence }];

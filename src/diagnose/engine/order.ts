@@ -1,4 +1,4 @@
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Evidence, Finding, Severity } from "../model/finding.ts";
 
@@ -8,7 +8,7 @@ const severities: readonly Severity[] = ["error", "warning", "note"];
  * Two leaders and lost data first; then by severity, what keeps servers from running before what comes of it, and in time;
  * what several files say alike is one finding.
  */
-export function ordered(findings: readonly Finding[]): Finding[] {
+export function sortFindings(findings: readonly Finding[]): Finding[] {
   return merged(findings).sort(reportOrder(findings));
 }
 
@@ -76,7 +76,7 @@ function merged(findings: readonly Finding[]): Finding[] {
   return groupBy(findings, keyOf).map((group) => {
     const [first] = group;
     if (group.length === 1) return first;
-    const sids = ascending(group.flatMap((one) => one.sids));
+    const sids = sortUnique(group.flatMap((one) => one.sids));
     const evidence = linesOfEach(group).slice(0, 4);
     // How often it came is told of the first server.
     const ofFirst = sids.length > 1 ? first.count : group.reduce((sum, one) => sum + one.count, 0);
@@ -98,14 +98,14 @@ function linesOfEach(group: readonly Finding[]): Evidence[] {
 }
 
 /** What whole ensembles have in common: one image, one chart, one mistake. */
-export const shared: ReadonlySet<Finding["kind"]> = new Set([
+export const ensembleWideKinds: ReadonlySet<Finding["kind"]> = new Set([
   ...(["invalid-config", "aborted", "database", "disk-failed", "key-store", "myid-missing", "ended"] as const),
   "out-of-memory",
 ]);
 
 /** All that a finding says but where: other findings from logs stay apart. */
 function keyOf({ sids, evidence, count, first, last, ...detail }: Finding): string {
-  const isOfOne = first !== null && !shared.has(detail.kind);
+  const isOfOne = first !== null && !ensembleWideKinds.has(detail.kind);
   return isOfOne ? `${first.file}:${first.line} ${detail.kind} ${sids}` : JSON.stringify(mistakeOf(detail));
 }
 

@@ -1,9 +1,9 @@
 /** Faults that are over when the logs end. What kept servers from their start is then a note: nothing is left to do. */
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import type { Case } from "../facts/facts.ts";
-import { closingAnswers, isGone, lastLogs, leadershipOf } from "../facts/leadership.ts";
+import type { Facts } from "../facts/facts.ts";
+import { closingResponses, determineLeadership, isServerGone, lastLogs } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
-import { awayIn, namedIn } from "../whom.ts";
+import { absentServers, involvedServers } from "../whom.ts";
 
 /** What somebody mended, as the later start shows. A disk may be full again, and so may memory. */
 const mended: ReadonlySet<Finding["kind"]> = new Set([
@@ -19,8 +19,8 @@ const mended: ReadonlySet<Finding["kind"]> = new Set([
   ] as const),
 ]);
 
-export function withPast(findings: readonly Finding[], about: Case): Finding[] {
-  const { leader, following } = leadershipOf(about);
+export function withPast(findings: readonly Finding[], about: Facts): Finding[] {
+  const { leader, following } = determineLeadership(about);
   const serves = (sid: number) => sid === leader || following.includes(sid);
   const startedAfter = (sid: number, ms: number) =>
     about.logs.some((log) => log.sid === sid && (log.start?.ms ?? Number.NEGATIVE_INFINITY) > ms);
@@ -40,7 +40,7 @@ const refused: ReadonlySet<Finding["kind"]> = new Set([
 const serving = /^(?:leader|follower|observer|standalone)$/;
 
 /** The same where a terminal shows further down that the very server serves: then what kept it from its start was mended. */
-export function withCured(findings: readonly Finding[], { answers }: Case): Finding[] {
+export function withCured(findings: readonly Finding[], { answers }: Facts): Finding[] {
   // Where nothing says on which machine that is, only who is alone can be no other.
   const up = answers.filter(({ mode, host }) => serving.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((one) => {
@@ -68,13 +68,13 @@ const between: ReadonlySet<Finding["kind"]> = new Set([
 const few = 3;
 
 /** The same where a text ends with servers that lead and follow, below all its logs: it tells how the trouble was mended. */
-export function withAnswered(findings: readonly Finding[], about: Case): Finding[] {
-  const answers = closingAnswers(about);
+export function withAnswered(findings: readonly Finding[], about: Facts): Finding[] {
+  const answers = closingResponses(about);
   if (answers.length === 0) return [...findings];
   const nameless = answers.filter(({ sid }) => sid === undefined).length;
   return findings.map((one) => {
     if (one.severity === "note" || !(mended.has(one.kind) || between.has(one.kind))) return one;
-    const touched = new Set([...namedIn(one), ...awayIn(one)]);
+    const touched = new Set([...involvedServers(one), ...absentServers(one)]);
     const silent = [...touched].filter((sid) => !answers.some((answer) => answer.sid === sid)).length;
     // One that was not asked may be as ill as before.
     if (silent > nameless || (touched.size === 0 && answers.length < few)) return one;
@@ -83,8 +83,8 @@ export function withAnswered(findings: readonly Finding[], about: Case): Finding
 }
 
 /** Whom it is about; which follower was ahead a leader does not say. */
-function touchedBy(one: Finding, about: Case): readonly number[] {
-  if (one.kind === "ahead-of-leader") return sidsOf(about.logs).filter((sid) => !isGone(sid, about));
+function touchedBy(one: Finding, about: Facts): readonly number[] {
+  if (one.kind === "ahead-of-leader") return sidsOf(about.logs).filter((sid) => !isServerGone(sid, about));
   return one.kind === "one-way" ? [...one.sids, ...one.peers] : one.sids;
 }
 
@@ -96,8 +96,8 @@ function lastedMs({ first, last }: Finding): number {
 }
 
 /** Those whose servers all serve at the end: still worth a warning, and no error any more. */
-export function withOver(findings: readonly Finding[], about: Case): Finding[] {
-  const { leader, following } = leadershipOf(about);
+export function withOver(findings: readonly Finding[], about: Facts): Finding[] {
+  const { leader, following } = determineLeadership(about);
   const synchronised = new Set(sidsOf(lastLogs(about.logs).filter(({ service }) => service.isDone)));
   const serves = (sid: number) => synchronised.has(sid) && (sid === leader || following.includes(sid));
   const ledSince = Math.min(...about.logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));

@@ -1,12 +1,12 @@
 /** Logs of several ensembles, given together: what one of them shows is no proof against another. */
 import type { LogRecord } from "../../logs/model/record.ts";
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { copiesAmong } from "../copies.ts";
+import { findDuplicateLogs } from "../copies.ts";
 import { ServerLog } from "../evidence/server-log/server-log.ts";
-import { partsOf } from "../parse/ensemble-names.ts";
-import { stemOf } from "../rolled.ts";
-import { doubles } from "../starting.ts";
+import { splitFileName } from "../parse/ensemble-names.ts";
+import { rolledLogStem } from "../rolled.ts";
+import { findDuplicateServerLogs } from "../starting.ts";
 
 /** What a log is counted with: those of one ensemble have the same. */
 type Way = (file: string) => string;
@@ -15,9 +15,9 @@ type Way = (file: string) => string;
  * The files of each ensemble, where there are several: sids come twice, in files of other names or folders, at the same time or
  * with other addresses; or none of one names any of the other. One sid that comes twice at the same addresses is a wrong myid.
  */
-export function ensemblesIn(logs: readonly ServerLog[]): string[][] | undefined {
+export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
   if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return strangersIn(logs);
-  const pairs = doubles(logs);
+  const pairs = findDuplicateServerLogs(logs);
   const parted = waysToPart(logs.map(({ first }) => first.file)).flatMap((way) => {
     const nameOf = ({ first }: ServerLog) => way(first.file);
     // The pairs within each set and between each two sets, where they are of more than one sid.
@@ -55,7 +55,7 @@ function strangersIn(logs: readonly ServerLog[]): string[][] | undefined {
 }
 
 /** The same by the first records of all logs. */
-export function ensemblesAmong(records: readonly LogRecord[]): string[][] | undefined {
+export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][] | undefined {
   const logs = new Map<string, ServerLog>();
   for (const record of records) {
     if (record.sid < 0 || record.tickMs === Number.POSITIVE_INFINITY) continue;
@@ -64,27 +64,27 @@ export function ensemblesAmong(records: readonly LogRecord[]): string[][] | unde
     logs.set(key, log);
     log.add(record);
   }
-  const copied = new Set(copiesAmong([...logs.values()]).map(({ copy }) => copy));
-  return ensemblesIn([...logs.values()].filter((log) => !copied.has(log)));
+  const copied = new Set(findDuplicateLogs([...logs.values()]).map(({ copy }) => copy));
+  return groupLogsByEnsemble([...logs.values()].filter((log) => !copied.has(log)));
 }
 
 /** What the names of logs of one ensemble have in common: all but their numbers, and what rolling and packing add. */
-export function setOf(file: string): string {
-  return stemOf(file)
+export function ensembleKeyOf(file: string): string {
+  return rolledLogStem(file)
     .replace(/\d+/g, "")
     .replace(/[-_.]+$/, "");
 }
 
 /** By each part of the names in which some differ, from the first folder on; and by all but the numbers. */
 function waysToPart(files: readonly string[]): Way[] {
-  const most = Math.max(...files.map((file) => partsOf(file).length));
+  const most = Math.max(...files.map((file) => splitFileName(file).length));
   const byPart = Array.from(
     { length: most },
     (_, at): Way =>
       (file) =>
-        partsOf(file)[at] ?? "",
+        splitFileName(file)[at] ?? "",
   );
-  return [...byPart, setOf];
+  return [...byPart, ensembleKeyOf];
 }
 
 /** What a set of logs shows of its ensemble. */
@@ -98,13 +98,13 @@ interface Summary {
 }
 
 function summarize(logs: readonly ServerLog[]): Summary {
-  const sids = ascending([...new Set(logs.map(({ sid }) => sid))]);
+  const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
   // A server that has begun an election has named all members.
   const isKnown = sids.length > 1 && logs.some(({ callsAll }) => callsAll);
   return {
     sids,
     hosts: new Map(logs.flatMap(({ hosts }) => [...hosts])),
-    members: isKnown ? String(ascending(logs.flatMap(({ sid, named }) => [sid, ...named]))) : undefined,
+    members: isKnown ? String(sortUnique(logs.flatMap(({ sid, named }) => [sid, ...named]))) : undefined,
     beginMs: Math.min(...logs.map(({ first }) => first.ms ?? 0)),
     endMs: Math.max(...logs.map(({ until }) => until)),
   };

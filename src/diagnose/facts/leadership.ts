@@ -1,17 +1,17 @@
 /** Who leads as the logs end, who follows, and what shows it. */
 
-import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { lookedFor } from "../evidence/server-log/looking-period.ts";
+import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { Answer } from "../evidence/status/status-response.ts";
+import type { StatusResponse } from "../evidence/status/status-response.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import type { Evidence } from "../model/finding.ts";
-import { isNamed } from "../model/server-id.ts";
-import { movedTo } from "../moved.ts";
-import { syncedSids } from "../parse/java-errors.ts";
-import { type Case, graceMs } from "./facts.ts";
-import { goneFor, ranUnreached } from "./liveness.ts";
+import { isKnownSid } from "../model/server-id.ts";
+import { findChangedAddress } from "../moved.ts";
+import { parseSyncedSids } from "../parse/java-errors.ts";
+import { type Facts, graceMs } from "./facts.ts";
+import { findServerAbsence, wasLookingWhileUnreachable } from "./liveness.ts";
 
 /** How far the clocks of servers may differ, in ms. */
 const slackMs = 60_000;
@@ -34,10 +34,10 @@ function isSecond({ exit, lastErrors }: ServerLog): boolean {
 }
 
 /** Whether others have lost it, or can no longer connect to it, or it has said itself that it ended. */
-export function isGone(sid: number, about: Case): boolean {
+export function isServerGone(sid: number, about: Facts): boolean {
   const { logs } = about;
   // Where nobody calls it any more, broken connections are all that the others have to say.
-  const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : goneFor(sid, about);
+  const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, about);
   if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, about) || hasLeft(sid, about))) return true;
   const keeps = logs.filter(
     ({ state, service, broken }) =>
@@ -49,11 +49,13 @@ export function isGone(sid: number, about: Case): boolean {
     // Its leader would have lost it, too.
     if (keeps.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
     // Who calls another address says nothing of that one.
-    if (refused && (isCutOff(log, sid, logs) || movedTo(sid, refused.address, about) !== null)) return false;
+    if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, about) !== null)) return false;
     // Where its own log goes on behind that, the way to it is what is broken.
     return (
       refused !== undefined &&
-      !logs.some((own) => own.sid === sid && (isBehind(own, refused.seen.last) || ranUnreached(own, refused.seen)))
+      !logs.some(
+        (own) => own.sid === sid && (isBehind(own, refused.seen.last) || wasLookingWhileUnreachable(own, refused.seen)),
+      )
     );
   });
 }
@@ -64,12 +66,12 @@ function isBehind({ until, last }: ServerLog, { ms, file, line }: Evidence): boo
 }
 
 /** Whether all that go on have lost their connections to it, and not one alone that cannot talk to others. */
-function isLostByAll(sid: number, sinceMs: number, { logs }: Case): boolean {
+function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
   return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
 }
 
 /** Whether its leader lost it and leads on; that its own log ends by then is known. */
-function hasLeft(sid: number, { logs }: Case): boolean {
+function hasLeft(sid: number, { logs }: Facts): boolean {
   const isLogged = logs.some((log) => log.sid === sid);
   return isLogged && logs.some(({ state, service }) => state === "LEADING" && service.departed.has(sid));
 }
@@ -93,14 +95,14 @@ function isParted({ sid, looking }: ServerLog, { service }: ServerLog, logs: rea
   const before = logs.find((log) => log.sid === silent?.leader)?.service.quorumLost;
   if (!silent || !before || !looking) return false;
   const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < slackMs;
-  return isNear && syncedSids(before.reason)?.includes(sid) === true;
+  return isNear && parseSyncedSids(before.reason)?.includes(sid) === true;
 }
 
 /**
  * What servers say of themselves below all logs in one text, where all is well by then: how a story ends that tells of a
  * trouble and of its cure. Else none.
  */
-export function closingAnswers({ logs, answers }: Pick<Case, "logs" | "answers">): readonly Answer[] {
+export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
   const [first] = logs;
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
@@ -111,7 +113,7 @@ export function closingAnswers({ logs, answers }: Pick<Case, "logs" | "answers">
 }
 
 /** Whether one of these leads, for which it needs a quorum, and all others follow as far as they say. */
-function areLed(answers: readonly Answer[]): boolean {
+function areLed(answers: readonly StatusResponse[]): boolean {
   const leading = answers.filter(({ mode }) => mode === "leader");
   return leading.length === 1 && answers.every(({ mode }) => /^(?:leader|follower|observer|alive|running)$/.test(mode));
 }
@@ -120,27 +122,27 @@ function areLed(answers: readonly Answer[]): boolean {
  * What servers say of themselves where no log says otherwise: there is none, or it has nothing of servers that are gone and
  * do not answer, or that look for a leader for long; or the answers come after all. Else none.
  */
-export function answersInForce(about: Pick<Case, "logs" | "answers" | "members">): readonly Answer[] {
+export function currentResponses(about: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = about;
   if (logs.length === 0) return answers;
   const isCalm = logs.every((log) => !log.exit && !isSearching(log, answers) && !hasLost(log, answers));
   if (isCalm && areLed(answers)) return answers;
-  const closing = closingAnswers(about);
-  return closing.length > 0 ? closing : answersOfOthers(about);
+  const closing = closingResponses(about);
+  return closing.length > 0 ? closing : responsesOfServingPeers(about);
 }
 
 /**
  * What others say that lead or follow, where all logs are of servers that look for a leader: none where something in these
  * shows that it is old.
  */
-export function answersOfOthers(about: Pick<Case, "logs" | "answers" | "members">): readonly Answer[] {
+export function responsesOfServingPeers(about: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = about;
   const led = answers.filter(({ mode }) => mode === "leader" || mode === "follower" || mode === "observer");
   const isLooking = logs.length > 0 && lastLogs(logs).every(({ looking, exit }) => looking && !exit);
   const leaders = new Set(led.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
-  if (!isLooking || led.length === 0 || leaders.size > 1 || closingAnswers(about).length > 0) return [];
+  if (!isLooking || led.length === 0 || leaders.size > 1 || closingResponses(about).length > 0) return [];
   // What was asked before they began to look, or of a server that is gone since, does not hold.
-  const isOld = ({ sid, host, evidence }: Answer) =>
+  const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
       if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
       return [...log.unreachable].some(
@@ -154,23 +156,23 @@ export function answersOfOthers(about: Pick<Case, "logs" | "answers" | "members"
 }
 
 /** Whether it looks for a leader for longer than that takes, or does not say that it has one. */
-function isSearching({ sid, looking }: ServerLog, answers: readonly Answer[]): boolean {
-  return looking !== undefined && (lookedFor(looking) >= graceMs || !areAnswering([sid], answers));
+function isSearching({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
+  return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
 /** Whether others were there and are no longer, or do not answer: whoever starts first calls others that are not there yet. */
-function hasLost({ unreachable, heard }: ServerLog, answers: readonly Answer[]): boolean {
+function hasLost({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
   return gone.some((peer) => heard.has(peer)) || !areAnswering(gone, answers);
 }
 
-function areAnswering(sids: readonly number[], answers: readonly Answer[]): boolean {
+function areAnswering(sids: readonly number[], answers: readonly StatusResponse[]): boolean {
   const silent = sids.filter((sid) => !answers.some((answer) => answer.sid === sid));
   return silent.length <= answers.filter(({ sid }) => sid === undefined).length;
 }
 
 /** Whether a leader has its quorum, by the line that says so, or by each of those that came. */
-function hasFollowers({ sid, service }: ServerLog, about: Case): boolean {
+function hasFollowers({ sid, service }: ServerLog, about: Facts): boolean {
   return service.isDone || (service.synchronised.size > 0 && hasQuorum(about, [sid, ...service.synchronised]));
 }
 
@@ -187,11 +189,11 @@ function foundBy({ sid, service, together, foundMs, servedMs }: ServerLog): numb
  * The leader that a quorum is shown to follow to the end: by its own log, which says when it loses them, or by those of at
  * least two that follow it.
  */
-export function leadershipOf(about: Case): Leadership {
+export function determineLeadership(about: Facts): Leadership {
   const { members, answers, quiet } = about;
-  const current = lastLogs(about.logs).filter(({ sid }) => isNamed(sid));
+  const current = lastLogs(about.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = current
-    .filter((log) => log.state === "LEADING" && hasFollowers(log, about) && !isGone(log.sid, about))
+    .filter((log) => log.state === "LEADING" && hasFollowers(log, about) && !isServerGone(log.sid, about))
     .sort((a, b) => b.until - a.until)[0];
   // Who logged last before that followed another one; clocks may differ.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
@@ -201,7 +203,7 @@ export function leadershipOf(about: Case): Leadership {
       (state === "FOLLOWING" || state === "OBSERVING") &&
       (service.isDone || (leading !== undefined && service.failures < manyFailures)) &&
       until >= sinceMs &&
-      !isGone(sid, about) &&
+      !isServerGone(sid, about) &&
       (leading !== undefined || isMissed(sid, current)),
   );
   const byLeader = groupBy(
@@ -220,18 +222,18 @@ export function leadershipOf(about: Case): Leadership {
   const come = current.filter(
     ({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid),
   );
-  const found = leading ? [] : own.flatMap(foundBy).filter((sid) => sid !== led && !isGone(sid, about));
+  const found = leading ? [] : own.flatMap(foundBy).filter((sid) => sid !== led && !isServerGone(sid, about));
   const logged = new Set(current.map(({ sid }) => sid));
-  const shown = ascending(new Set([...sidsOf([...own, ...come]), ...found.filter((sid) => !logged.has(sid))]));
+  const shown = sortUnique(new Set([...sidsOf([...own, ...come]), ...found.filter((sid) => !logged.has(sid))]));
   const named = leading ? keptBy(leading) : [];
-  const kept = named.filter((sid) => !logged.has(sid) && !isGone(sid, about));
-  const following = ascending(new Set([...shown, ...kept]));
+  const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, about));
+  const following = sortUnique(new Set([...shown, ...kept]));
   // Whoever has no vote may follow a leader that has lost its quorum.
   const heard = following.filter((sid) => !about.lists.lacks(sid));
   const isShown = leading !== undefined || (led !== null && heard.length > 1 && hasQuorum(about, [led, ...heard]));
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
   // Whoever answers that it leads has a quorum: before that it does not serve.
-  const given = current.length === 0 ? answers : answersInForce(about);
+  const given = current.length === 0 ? answers : currentResponses(about);
   const told = given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
   // What servers answer is newer than the log of a leader alone.
   const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosing(leading, about);
@@ -244,7 +246,7 @@ export function leadershipOf(about: Case): Leadership {
       leader: told,
       elected: null,
       isSeen: true,
-      following: ascending(others),
+      following: sortUnique(others),
       missing: told === null ? [] : missing,
       missingSince: sinceOf(missing, about),
       unlogged: away.filter((sid) => !missing.includes(sid)),
@@ -259,7 +261,7 @@ export function leadershipOf(about: Case): Leadership {
     following,
     missing: isShown ? missing : [],
     missingSince: isShown ? sinceOf(missing, about) : null,
-    unlogged: ascending(new Set([...members.sids, ...kept].filter((sid) => !known.has(sid)))),
+    unlogged: sortUnique(new Set([...members.sids, ...kept].filter((sid) => !known.has(sid)))),
   };
 }
 
@@ -271,7 +273,7 @@ function keptBy({ sid, service }: ServerLog): number[] {
 }
 
 /** Whether a leader has lost so many followers that it will have to give up, as far as its log goes. */
-function isLosing(leading: ServerLog | undefined, about: Case): boolean {
+function isLosing(leading: ServerLog | undefined, about: Facts): boolean {
   const { present, departed } = leading?.service ?? {};
   if (!leading || !present || !departed || departed.size === 0) return false;
   return !hasQuorum(about, [leading.sid, ...present]);
@@ -301,22 +303,22 @@ function isOfBefore({ sid, service, until }: ServerLog, leading: ServerLog): boo
   return isOther && present.size > 0 && !present.has(sid) && until < (terms.at(-1)?.from.ms ?? 0);
 }
 
-function sinceOf(missing: readonly number[], about: Case): string | null {
+function sinceOf(missing: readonly number[], about: Facts): string | null {
   const wasThere = (sid: number) => about.logs.some((log) => log.sid === sid && log.state !== undefined);
-  const since = missing.map((sid) => (wasThere(sid) ? goneFor(sid, about)?.since : undefined));
+  const since = missing.map((sid) => (wasThere(sid) ? findServerAbsence(sid, about)?.since : undefined));
   const [first] = since.toSorted((a, b) => (a?.ms ?? 0) - (b?.ms ?? 0));
   return since.includes(undefined) ? null : (first?.at ?? null);
 }
 
-function electedOf(current: readonly ServerLog[], about: Case): number | null {
-  const up = current.filter(({ sid }) => !isGone(sid, about));
+function electedOf(current: readonly ServerLog[], about: Facts): number | null {
+  const up = current.filter(({ sid }) => !isServerGone(sid, about));
   const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.foundMs - a.foundMs);
   // One whose log had ended by then is the leader that the others lost.
   const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.foundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
 }
 
-function hasQuorum({ members }: Case, sids: readonly number[]): boolean {
+function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
   const { have, need } = members.supportOf(sids);
   return have >= need;
 }
@@ -325,7 +327,7 @@ function hasQuorum({ members }: Case, sids: readonly number[]): boolean {
  * Those of these servers that may serve without the others for all that is known: no log of theirs says that they do not,
  * and they would be a quorum; else none.
  */
-export function elsewhere(sids: readonly number[], about: Case): number[] {
+export function serversPossiblyServingElsewhere(sids: readonly number[], about: Facts): number[] {
   const silent = sids.filter((sid) => !about.logs.some((log) => log.sid === sid && (log.looking || log.exit)));
   const ended = new Set(about.lives.filter(({ isOver }) => isOver).map(({ sid }) => sid));
   const perhaps = silent.filter((sid) => !ended.has(sid));

@@ -1,14 +1,14 @@
 /** Servers that are gone, by what the others say of them. */
-import { goesOnMs } from "../../logs/membership/departures.ts";
+import { minSurvivalMs } from "../../logs/membership/departures.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
-import type { Case } from "./facts.ts";
+import type { Facts } from "./facts.ts";
 
 /** Threads of a server log some ms out of order, and clocks differ. */
 const slackMs = 1000;
 
-export interface Gone {
+export interface ServerAbsence {
   /** When others first could not reach it; undefined when it was never there. */
   readonly since: Evidence | undefined;
   /** When they last could not, where their logs would not show that it is back; undefined where it is gone to the end. */
@@ -20,12 +20,15 @@ export interface Gone {
 const unreachedMs = 10_000;
 
 /** Whether it looked for a leader while nobody could call it: its next line may come after a wait of a minute. */
-export function ranUnreached({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
+export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= unreachedMs;
 }
 
 /** Whether a server ended, or was never there: others could not connect to it any more, or lost it as its log ends. */
-export function goneFor(sid: number, { logs, endMs }: Pick<Case, "logs" | "endMs">): Gone | undefined {
+export function findServerAbsence(
+  sid: number,
+  { logs, endMs }: Pick<Facts, "logs" | "endMs">,
+): ServerAbsence | undefined {
   const last = logs
     .filter((log) => log.sid === sid)
     .sort((a, b) => a.until - b.until)
@@ -50,15 +53,15 @@ export function goneFor(sid: number, { logs, endMs }: Pick<Case, "logs" | "endMs
   const lost = broken.length === 0 || broken.some(isOver) ? departed : broken;
   const seen = refused.length > 0 ? refused : lost;
   if (seen.length === 0 || seen.some(isOver)) return undefined;
-  if (last && refused.some((one) => ranUnreached(last, one))) return undefined;
+  if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
   // Whoever was heard after its last connection broke is there.
-  if (endMs - fromMs < goesOnMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
+  if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const missed = latestOf(inOrder);
   // Once they have a leader they call nobody, and those that log only warnings do not tell whom they hear.
-  const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= goesOnMs;
+  const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
   // What it wrote itself may stand between two times at which it was missed.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;

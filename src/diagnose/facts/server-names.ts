@@ -1,23 +1,27 @@
 /** What people call servers of which nothing shows the id: a number in a name may count from 0, or mean nothing. */
 
-import { calledIn, sidOfName } from "../../logs/identity/id-from-name.ts";
+import { serverLabelFromName, sidFromName } from "../../logs/identity/id-from-name.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { plainName } from "../evidence/document/workload-names.ts";
+import { stripDeploymentSuffix } from "../evidence/document/workload-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
-import type { Case } from "./facts.ts";
+import type { Facts } from "./facts.ts";
 
 /** The names of those whose ids no line of theirs, no myid file and no configuration shows. */
-export function namesAmong(about: Case): ServerName[] {
+export function collectServerNames(about: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = about;
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
   const sure = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
   // Where the log zk-1 is that of S1, zk-2 is that of S2.
   const counts = new Set(sure.map(({ first, sid }) => countOf(first.file, sid)));
   const shown = new Set([...sure.map(({ sid }) => sid), ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])]]);
-  const hosts = answers.flatMap(({ host, sid }) => (sid === undefined ? [] : [{ sid, name: plainName(host) }]));
-  const killed = kills.flatMap(({ name, sid }) => (sid === undefined ? [] : [{ sid, name: plainName(name) }]));
+  const hosts = answers.flatMap(({ host, sid }) =>
+    sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
+  );
+  const killed = kills.flatMap(({ name, sid }) =>
+    sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
+  );
   const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
-    const called = calledIn(name);
+    const called = serverLabelFromName(name);
     const isKnown = shown.has(sid) || counts.has(countOf(name, sid)) || isListed(called ?? "", sid, about);
     return called === undefined || isKnown ? [] : [{ sid, name: called }];
   });
@@ -26,12 +30,12 @@ export function namesAmong(about: Case): ServerName[] {
 
 /** From where names like this one count the ids; one that has no number is like no other. */
 function countOf(name: string, sid: number): string {
-  const number = sidOfName(name, false);
-  return `${number === undefined ? name : (calledIn(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
+  const number = sidFromName(name, false);
+  return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
 }
 
 /** Whether a configuration has the id beside that name. */
-function isListed(name: string, id: number, { configs }: Case): boolean {
+function isListed(name: string, id: number, { configs }: Facts): boolean {
   return configs.some(({ servers }) =>
     servers.get(id)?.endpoints.some(({ host }) => host === name || host.startsWith(`${name}.`)),
   );
@@ -44,6 +48,6 @@ function together(all: readonly ServerName[]): string {
 }
 
 /** A sentence with those names in place of the ids. */
-export function named(text: string, names: readonly ServerName[]): string {
+export function replaceIdsWithNames(text: string, names: readonly ServerName[]): string {
   return names.reduce((said, { sid, name }) => said.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
 }

@@ -1,59 +1,66 @@
 /** The files given to a diagnosis, told apart by what is in them. */
 
-import type { Fault } from "../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { keeperFault } from "../../scenario/importers/config/detect-kraft.ts";
+import { detectKeeperConfig } from "../../scenario/importers/config/detect-kraft.ts";
 import { hasServerLines } from "../evidence/clients/client-log.ts";
-import { dataFileNamed, printedDataIn } from "../evidence/data-dir/data-files.ts";
-import { podsIn } from "../evidence/document/workload-names.ts";
-import { Tail } from "../evidence/server-log/tail-summary.ts";
-import { type Add, adderOf, headOf, type Near, partsOf, wholeText } from "./read-input.ts";
+import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";
+import { readPodNames } from "../evidence/document/workload-names.ts";
+import { TailBuffer } from "../evidence/server-log/tail-summary.ts";
+import {
+  createInputAdder,
+  decodeAllText,
+  findEmbeddedInputs,
+  type InputAdder,
+  readFileHead,
+  type SiblingFileReader,
+} from "./read-input.ts";
 
 /** Files by what is in them. */
 interface Inputs {
-  readonly sources: readonly { readonly source: LogSource; readonly tail: Tail }[];
+  readonly sources: readonly { readonly source: LogSource; readonly tail: TailBuffer }[];
   readonly besides: readonly Beside[];
   /** Names of pods that are told anywhere. */
   readonly pods: ReadonlySet<string>;
   /** Files that have something beside a log. */
   readonly ofUse: ReadonlySet<string>;
   /** Of those that cannot be read. */
-  readonly faults: readonly PlacedFault[];
+  readonly faults: readonly LocatedError[];
   /** Of snapshots and transaction logs, which somebody may take for logs of servers. */
-  readonly data: readonly PlacedFault[];
+  readonly data: readonly LocatedError[];
   /** Of those among them that are called otherwise, and of templates. */
-  readonly misnamed: readonly PlacedFault[];
+  readonly misnamed: readonly LocatedError[];
 }
 
 /** A file that is no log, and how it is added to what is known of an ensemble. */
 interface Beside {
   readonly file: string;
-  readonly add: Add;
+  readonly add: InputAdder;
 }
 
-export async function toldApart(
+export async function classifyFiles(
   files: readonly string[],
   open: (file: string) => LogSource,
   guessed: ReadonlySet<string>,
 ): Promise<Inputs> {
-  const sources: { readonly source: LogSource; readonly tail: Tail }[] = [];
+  const sources: { readonly source: LogSource; readonly tail: TailBuffer }[] = [];
   const besides: Beside[] = [];
   const pods = new Set<string>();
   const ofUse = new Set<string>();
-  const [faults, data, misnamed]: [PlacedFault[], PlacedFault[], PlacedFault[]] = [[], [], []];
+  const [faults, data, misnamed]: [LocatedError[], LocatedError[], LocatedError[]] = [[], [], []];
   const isOnlyGuessed = files.every((file) => guessed.has(file));
   for (const file of files) {
-    const head = await headOf(open(file).chunks).catch(refusal);
+    const head = await readFileHead(open(file).chunks).catch(refusal);
     if ("faults" in head) {
       const isData = head.faults.some(({ fault: [kind] }) => kind === "isData");
-      const named = isData ? dataFileNamed(file, false) : undefined;
+      const named = isData ? parseDataFileName(file, false) : undefined;
       if (named) besides.push({ file, add: (diagnoser) => diagnoser.given.addDataFile(named) });
       (named ? data : isData ? misnamed : faults).push(...head.faults);
       continue;
     }
-    for (const pod of podsIn(head.head)) pods.add(pod);
-    const add = await adderOf(file, head, nearTo(file, open));
+    for (const pod of readPodNames(head.head)) pods.add(pod);
+    const add = await createInputAdder(file, head, nearTo(file, open));
     if (add?.template) {
       const { line, text } = add.template;
       misnamed.push({ file, line, fault: ["isTemplate", text] });
@@ -63,14 +70,14 @@ export async function toldApart(
       await head.close();
     } else {
       // Of what was copied from a terminal, or into an issue, some may be a log, and some answers or configurations.
-      const parts = await partsOf(file, head.head);
+      const parts = await findEmbeddedInputs(file, head.head);
       if (parts.length === 0 && guessed.has(file) && !isOnlyGuessed && !hasServerLines(head.head)) {
         await head.close();
         continue;
       }
       besides.push(...parts.map((add) => ({ file, add })));
       if (parts.length > 0) ofUse.add(file);
-      const tail = new Tail();
+      const tail = new TailBuffer();
       sources.push({ source: { file, chunks: tail.watch(head.rest) }, tail });
     }
   }
@@ -78,12 +85,12 @@ export async function toldApart(
 }
 
 /** Texts of files in the folder of another one, as docker compose reads them. */
-function nearTo(file: string, open: (file: string) => LogSource): Near {
+function nearTo(file: string, open: (file: string) => LogSource): SiblingFileReader {
   const folder = file.replace(/[^/\\]*$/, "");
   return async (name) => {
     if (file === "-") return undefined;
     try {
-      return await wholeText(open(`${folder}${name}`).chunks);
+      return await decodeAllText(open(`${folder}${name}`).chunks);
     } catch {
       return undefined;
     }
@@ -91,18 +98,18 @@ function nearTo(file: string, open: (file: string) => LogSource): Near {
 }
 
 /** What is wrong with a file that cannot be read: the others are looked at all the same. */
-function refusal(error: unknown): { readonly faults: readonly PlacedFault[] } {
+function refusal(error: unknown): { readonly faults: readonly LocatedError[] } {
   if (error instanceof InputError) return error;
   throw error;
 }
 
 /** Why a file has nothing to do with a diagnosis. */
-export async function otherFault(file: string, { text, isWhole }: Tail): Promise<Fault> {
+export async function unrelatedFileErrorCode(file: string, { text, isWhole }: TailBuffer): Promise<ErrorCode> {
   // The tail of a file that ends with a very long line is empty, too.
   if (text === "" && isWhole) return ["emptyFile"];
-  const printed = printedDataIn(text);
+  const printed = detectDataDump(text);
   if (printed) return ["isData", printed];
-  const ofKeeper = keeperFault(text);
+  const ofKeeper = detectKeeperConfig(text);
   if (ofKeeper) return ofKeeper;
   if (!isWhole) return ["notLog"];
   const { readScenario } = await import("../../app/protocols/scenarios.ts");

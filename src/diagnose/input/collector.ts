@@ -1,50 +1,50 @@
 import { parseServerAddress } from "../../deployment/server-address.ts";
-import { MemberWatch } from "../../logs/membership/member-tracker.ts";
+import { MemberTracker } from "../../logs/membership/member-tracker.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
-import { Steady } from "../../logs/time/monotonic-clock.ts";
+import { MonotonicClock } from "../../logs/time/monotonic-clock.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { allBesides, type Besides } from "../besides.ts";
-import { copiesAmong } from "../copies.ts";
+import { mergeObservations, type Observations } from "../besides.ts";
+import { findDuplicateLogs } from "../copies.ts";
 import { withComplaints } from "../engine/merge.ts";
-import { ordered } from "../engine/order.ts";
+import { sortFindings } from "../engine/order.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
-import { type Expired, expiredIn } from "../evidence/clients/expired-sessions.ts";
-import { inForce } from "../evidence/config/zoo-cfg.ts";
-import { Tallies } from "../evidence/server-log/failure-counts.ts";
-import { Lives } from "../evidence/server-log/process-tracker.ts";
+import { type ExpiredSession, readExpiredSessions } from "../evidence/clients/expired-sessions.ts";
+import { selectActiveConfigs } from "../evidence/config/zoo-cfg.ts";
+import { FailureCounts } from "../evidence/server-log/failure-counts.ts";
+import { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { ServerLog } from "../evidence/server-log/server-log.ts";
-import { signsOf, type Tail } from "../evidence/server-log/tail-summary.ts";
-import { DataWatch } from "../evidence/server-log/zxid-tracker.ts";
-import { assigned, readAnswers } from "../evidence/status/four-letter-words.ts";
-import type { Answer } from "../evidence/status/status-response.ts";
-import { ensemblesIn } from "../facts/ensemble-groups.ts";
-import { type Case, graceMs, isBare } from "../facts/facts.ts";
-import { isGone, leadershipOf } from "../facts/leadership.ts";
-import { namesAmong } from "../facts/server-names.ts";
-import { allMachines, filesOf, type Machines } from "../machines.ts";
+import { summarizeTail, type TailBuffer } from "../evidence/server-log/tail-summary.ts";
+import { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
+import { assignResponsesToServers, readStatusResponses } from "../evidence/status/four-letter-words.ts";
+import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { groupLogsByEnsemble } from "../facts/ensemble-groups.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
+import { determineLeadership, isServerGone } from "../facts/leadership.ts";
+import { collectServerNames } from "../facts/server-names.ts";
+import { type HostObservations, mergeHostObservations, sourceFilesOf } from "../machines.ts";
 import type { Member, Members } from "../members.ts";
-import { latestList, membersBy } from "../members-by.ts";
+import { determineMembers, findLatestMemberList } from "../members-by.ts";
 import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { isNamed, unnamedSid } from "../model/server-id.ts";
+import { isKnownSid, placeholderSid } from "../model/server-id.ts";
 import { withMuteLeader } from "../mute-leader.ts";
-import { findingsOf } from "../pipeline.ts";
-import { judgedFiles } from "../pod-names.ts";
-import { variablesAmong } from "../report/env-variable-names.ts";
-import { leaderChanges } from "../report/leader-changes.ts";
-import { verdictOf } from "../report/verdict.ts";
-import { beginsProcess, goesOnFrom, repeats } from "../rolled.ts";
+import { runRules } from "../pipeline.ts";
+import { findCheckableManifests } from "../pod-names.ts";
+import { envVariablesBySetting } from "../report/env-variable-names.ts";
+import { findLeaderChanges } from "../report/leader-changes.ts";
+import { decideVerdict } from "../report/verdict.ts";
+import { beginsProcess, continuesLog, repeatsPreviousFile } from "../rolled.ts";
 import { harmlessFindings } from "../rules/general/harmless.ts";
-import { errorsOfQuiet } from "../rules/general/unknown-error.ts";
+import { errorsInLogsWithoutElections } from "../rules/general/unknown-error.ts";
 import { withOneName } from "../same-servers.ts";
-import { doubles } from "../starting.ts";
-import { GivenFiles } from "./config-store.ts";
+import { findDuplicateServerLogs } from "../starting.ts";
+import { ConfigStore } from "./config-store.ts";
 
 /** The ids in what stands before messages. */
-function writersIn({ text }: Tail): Set<number> {
+function writersIn({ text }: TailBuffer): Set<number> {
   return new Set(Array.from(text.matchAll(/\[myid[:=](\d{1,15})\]/g), ([, id]) => Number(id)));
 }
 
@@ -53,7 +53,7 @@ function writersIn({ text }: Tail): Set<number> {
  * lines it keeps the first and the last of each kind, so that logs may be of any length. Records of one server must
  * come in the order in which it wrote them; those of several may come in any.
  */
-export class Diagnoser {
+export class Collector {
   /** Of a piece of a rolled log the stream of its first piece; of all others their own. */
   readonly #streams = new Map<number, number>();
   /** By stream, as the lives and the clocks are. */
@@ -62,28 +62,28 @@ export class Diagnoser {
   readonly #latest = new Map<number, ServerLog>();
   /** The logs by the file in which they end; built on demand, and dropped when a record is added. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
-  readonly #lives = new Map<number, Lives>();
-  readonly #clocks = new Map<number, Steady>();
+  readonly #lives = new Map<number, ProcessTracker>();
+  readonly #clocks = new Map<number, MonotonicClock>();
   readonly #files = new Set<string>();
-  readonly #tallies = new Tallies();
-  readonly #data = new Map<number, DataWatch>();
+  readonly #tallies = new FailureCounts();
+  readonly #data = new Map<number, ZxidTracker>();
   readonly #echoed = new Map<number, Member>();
-  readonly #lists = new MemberWatch();
+  readonly #lists = new MemberTracker();
   /** What was given beside logs. */
-  readonly given = new GivenFiles();
-  readonly #answers: Answer[] = [];
+  readonly given = new ConfigStore();
+  readonly #answers: StatusResponse[] = [];
   readonly #clients: ClientLog[] = [];
-  readonly #expired: Expired[] = [];
-  readonly #besides: Besides[] = [];
+  readonly #expired: ExpiredSession[] = [];
+  readonly #besides: Observations[] = [];
   /** Lines that no server wrote: of a program beside it, or of a shell that went on. */
   readonly #foreign = new Set<string>();
   #isFromWindows = false;
-  readonly #machines: Machines[] = [];
+  readonly #machines: HostObservations[] = [];
   readonly #assumed: Assumed[] = [];
   /** Logs in which nothing is said of elections, and their ends. */
-  readonly #quiet: { readonly file: string; readonly tail: Tail; readonly sid: number | undefined }[] = [];
+  readonly #quiet: { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[] = [];
   /** The ends of all other logs. */
-  readonly #tails: { readonly file: string; readonly tail: Tail; readonly sid: undefined }[] = [];
+  readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
   /** Servers that write in a log, whatever they say. */
   readonly #writers = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
@@ -101,11 +101,11 @@ export class Diagnoser {
     this.#files.add(read.file);
     if (this.#foreign.size > 0 && this.#foreign.has(`${read.file}:${read.line}`)) return;
     const ms = this.#steady(stream, read);
-    const sid = isNamed(read.sid) ? read.sid : unnamedSid(read.stream);
+    const sid = isKnownSid(read.sid) ? read.sid : placeholderSid(read.stream);
     const record = sid === read.sid && ms === read.ms && stream === read.stream ? read : { ...read, stream, sid, ms };
     const log = this.#logs.get(stream) ?? this.#begin(record);
     this.#latest.set(sid, log);
-    if (repeats(read, log)) return;
+    if (repeatsPreviousFile(read, log)) return;
     this.#lives.get(stream)?.add(record);
     log.add(record);
     this.#tallies.add(record, log.last);
@@ -121,7 +121,9 @@ export class Diagnoser {
   /** With which stream the one is counted that begins with this record. */
   #streamOf(first: LogRecord, isRival: boolean): number {
     const before =
-      isRival || beginsProcess(first) ? undefined : [...this.#logs.values()].findLast((log) => goesOnFrom(log, first));
+      isRival || beginsProcess(first)
+        ? undefined
+        : [...this.#logs.values()].findLast((log) => continuesLog(log, first));
     this.#streams.set(first.stream, before?.stream ?? first.stream);
     return before?.stream ?? first.stream;
   }
@@ -131,8 +133,8 @@ export class Diagnoser {
     const { stream, sid } = record;
     const log = new ServerLog(record, this.#latest.get(sid));
     this.#logs.set(stream, log);
-    this.#lives.set(stream, new Lives(record));
-    if (!this.#data.has(sid)) this.#data.set(sid, new DataWatch());
+    this.#lives.set(stream, new ProcessTracker(record));
+    if (!this.#data.has(sid)) this.#data.set(sid, new ZxidTracker());
     return log;
   }
 
@@ -141,7 +143,7 @@ export class Diagnoser {
     const before = this.#clocks.get(stream);
     const goesOn = entry.kind === "unreachable" || entry.kind === "timeout";
     const isBack = before !== undefined && ms + before.putBackMs < before.last - graceMs;
-    const clock = before && (goesOn || !isBack) ? before : new Steady(graceMs);
+    const clock = before && (goesOn || !isBack) ? before : new MonotonicClock(graceMs);
     if (clock !== before) this.#clocks.set(stream, clock);
     clock.last = clock.next(ms);
     return ms + clock.putBackMs;
@@ -153,18 +155,18 @@ export class Diagnoser {
   }
 
   addAnswers(file: string, text: string): void {
-    this.#answers.push(...readAnswers(file, text));
+    this.#answers.push(...readStatusResponses(file, text));
   }
 
   /** What a text shows beside logs. */
-  addBesides(besides: Besides): void {
+  addBesides(besides: Observations): void {
     this.#besides.push(besides);
     for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
       this.#foreign.add(`${evidence.file}:${evidence.line}`);
   }
 
   /** What a terminal showed of the machines that servers run on. */
-  addMachines(machines: Machines): void {
+  addMachines(machines: HostObservations): void {
     this.#machines.push(machines);
   }
 
@@ -179,11 +181,11 @@ export class Diagnoser {
   }
 
   /** A log of a server that says nothing of elections. */
-  addQuiet(file: string, tail: Tail): void {
+  addQuiet(file: string, tail: TailBuffer): void {
     const [sid, ...others] = writersIn(tail);
     this.#isFromWindows ||= tail.text.includes("\r\n");
     this.#quiet.push({ file, tail, sid: others.length === 0 ? sid : undefined });
-    this.#expired.push(...expiredIn(file, tail));
+    this.#expired.push(...readExpiredSessions(file, tail));
   }
 
   /**
@@ -191,17 +193,17 @@ export class Diagnoser {
    *
    * @param isCut whether there was more of it
    */
-  async addTail(file: string, tail: Tail, zone: Zone, isCut: boolean): Promise<void> {
+  async addTail(file: string, tail: TailBuffer, zone: Zone, isCut: boolean): Promise<void> {
     this.#byLastFile ??= new Map(
       groupBy([...this.#logs.values()], ({ last }) => last.file).map((logs) => [logs[0].last.file, logs]),
     );
     const logs = this.#byLastFile.get(file) ?? [];
     this.#tails.push({ file, tail, sid: undefined });
     for (const sid of writersIn(tail)) this.#writers.add(sid);
-    this.#expired.push(...expiredIn(file, tail));
+    this.#expired.push(...readExpiredSessions(file, tail));
     this.#isFromWindows ||= tail.text.includes("\r\n");
     if (logs.length === 0) return;
-    for (const { log, signs } of await signsOf(file, tail, zone, logs)) {
+    for (const { log, signs } of await summarizeTail(file, tail, zone, logs)) {
       log.addSigns(signs);
       log.isCut = isCut;
       this.#endMs = Math.max(this.#endMs, signs.ms);
@@ -218,18 +220,18 @@ export class Diagnoser {
     isTold: (finding: Finding, lasts: () => boolean) => boolean = () => true,
   ): Diagnosis {
     for (const lives of this.#lives.values()) lives.finish();
-    const copies = copiesAmong([...this.#logs.values()]);
+    const copies = findDuplicateLogs([...this.#logs.values()]);
     const copied = new Set(copies.map(({ copy }) => copy));
     const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
     // Who seeks a word seeks it in all logs.
     if (logs.every(({ isSought }) => isSought)) for (const log of logs) log.leavesOut();
-    const ensembles = ensemblesIn(logs);
+    const ensembles = groupLogsByEnsemble(logs);
     const repeated = new Set(copies.map(({ copy }) => copy.stream));
     const misnamed = this.#misnamedIn(logs);
-    const machines = allMachines(this.#machines);
-    const besides = allBesides(this.#besides);
-    const answers = assigned([...this.#answers, ...besides.processes], this.given.configs, logs);
-    const about: Case = {
+    const machines = mergeHostObservations(this.#machines);
+    const besides = mergeObservations(this.#besides);
+    const answers = assignResponsesToServers([...this.#answers, ...besides.processes], this.given.configs, logs);
+    const about: Facts = {
       logs,
       lives: [...this.#lives.values()].filter(({ stream }) => !repeated.has(stream)),
       tallies: this.#tallies.without(repeated),
@@ -239,7 +241,7 @@ export class Diagnoser {
       assumed: this.#assumed,
       members: this.#members(),
       lists: this.#lists,
-      configs: inForce(this.given.configs),
+      configs: selectActiveConfigs(this.given.configs),
       formerMembers: this.given.formerMembers,
       myids: this.given.myids,
       containers: this.given.containers,
@@ -257,16 +259,16 @@ export class Diagnoser {
       isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
       endMs: this.#endMs,
     };
-    const servers = sidsOf(logs).filter((sid) => isNamed(sid) && !misnamed.has(sid));
-    const { causes, explained } = ensembles ? { causes: [], explained: [] } : findingsOf(about);
+    const servers = sidsOf(logs).filter((sid) => isKnownSid(sid) && !misnamed.has(sid));
+    const { causes, explained } = ensembles ? { causes: [], explained: [] } : runRules(about);
     const told = (found: Finding[]) =>
-      ordered(found)
+      sortFindings(found)
         .filter((one) => isTold(one, () => lasts(one, about)))
         .map(this.#renamed, this)
         .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
-    const service = leadershipOf(about);
+    const service = determineLeadership(about);
     const isWell = causes.every(({ severity }) => severity === "note");
-    const unknown = isWell && !service.isSeen ? errorsOfQuiet(this.#quiet) : [];
+    const unknown = isWell && !service.isSeen ? errorsInLogsWithoutElections(this.#quiet) : [];
     // What happened to its session a client's own log tells.
     const isHarmless = isWell && !ensembles && unknown.length === 0 && this.#clients.length === 0;
     const worries = isHarmless ? harmlessFindings([...this.#quiet, ...this.#tails], service.isSeen, causes) : [];
@@ -282,34 +284,36 @@ export class Diagnoser {
         ...besides.vainStarts,
         ...besides.refusedCommands,
       ].map(fileOf),
-      ...filesOf(about.machines),
+      ...sourceFilesOf(about.machines),
     ]);
-    const variables = variablesAmong(about);
+    const variables = envVariablesBySetting(about);
     // Who has which address counts where there is nothing that it could be read with.
     const starts = besides.thrown.filter(({ from }) => from === "start");
     const addressed = new Set([...besides.ownNames, ...about.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
         ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
-        : verdictOf(about, findings, service, quiet),
+        : decideVerdict(about, findings, service, quiet),
       service,
-      names: namesAmong(about),
+      names: collectServerNames(about),
       ...(variables && { variables }),
       looked: {
         logs: new Set([
           ...this.#files,
           ...[...this.#quiet, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
         ]).size,
-        configs: this.given.configs.length + judgedFiles(this.given.objects, this.given.configs).size,
+        configs: this.given.configs.length + findCheckableManifests(this.given.objects, this.given.configs).size,
         myids: this.given.myids.length,
-        answers: this.#answers.length + (isBare(about) && telling.size + quiet.length === 0 ? addressed : telling).size,
+        answers:
+          this.#answers.length +
+          (hasNoServerEvidence(about) && telling.size + quiet.length === 0 ? addressed : telling).size,
         dataFiles: this.given.epochs.length + this.given.dataFiles.length,
-        servers: ascending([...servers, ...about.quiet]),
+        servers: sortUnique([...servers, ...about.quiet]),
         elections: elections.length,
       },
       findings,
       explained: followed,
-      changes: ensembles ? [] : leaderChanges(elections, new Set(servers)),
+      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers)),
     };
   }
 
@@ -329,7 +333,7 @@ export class Diagnoser {
   #misnamedIn(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
       this.#assumed.some((one) => one.file === first.file && one.sid === sid);
-    const twins = doubles(logs).filter((pair) => pair.every(isAssumed));
+    const twins = findDuplicateServerLogs(logs).filter((pair) => pair.every(isAssumed));
     return new Set(twins.map(([{ sid }]) => sid));
   }
 
@@ -347,11 +351,11 @@ export class Diagnoser {
     // That there are groups or weights, logs say; which, they do not.
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
     const known = { echoed: this.#echoed, lists: this.#lists, logs, quiet: this.#quietOnes, isWeighted };
-    return membersBy(latestList(this.given.configs), known);
+    return determineMembers(findLatestMemberList(this.given.configs), known);
   }
 }
 
 /** Whether it took a server away that has not come back. */
-function lasts({ severity, past, sids }: Finding, about: Case): boolean {
-  return severity !== "note" && !past && sids.some((sid) => isGone(sid, about));
+function lasts({ severity, past, sids }: Finding, about: Facts): boolean {
+  return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, about));
 }

@@ -1,22 +1,28 @@
 /** Configurations, myid files and whatever else tells how servers are set up, as it was given. */
 import type { ComposeServer } from "../../deployment/compose.ts";
-import type { Objects } from "../../deployment/kubernetes-workloads.ts";
+import type { KubernetesWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { type Container, containerOf, lineOf } from "../evidence/config/container-setup.ts";
 import { type MyidFile, readMyidFile } from "../evidence/config/myid.ts";
-import { type ConfigFile, configOf, inForce, membersOf, readConfigFile } from "../evidence/config/zoo-cfg.ts";
+import {
+  type ConfigFile,
+  membersOf,
+  parseConfig,
+  readConfigFile,
+  selectActiveConfigs,
+} from "../evidence/config/zoo-cfg.ts";
 import type { DataFile } from "../evidence/data-dir/data-files.ts";
 import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import type { Passage } from "../evidence/document/embedded-files.ts";
-import type { GivenObjects } from "../evidence/kubernetes/manifests.ts";
+import type { EmbeddedFile } from "../evidence/document/embedded-files.ts";
+import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import type { Member } from "../members.ts";
-import { latestList } from "../members-by.ts";
-import { type Among, ownConfigs } from "./configs-by-ensemble.ts";
+import { findLatestMemberList } from "../members-by.ts";
+import { type EnsembleRecords, selectEnsembleConfigs } from "./configs-by-ensemble.ts";
 
-export class GivenFiles {
+export class ConfigStore {
   readonly configs: ConfigFile[] = [];
   readonly myids: MyidFile[] = [];
   readonly containers: Container[] = [];
-  readonly objects: GivenObjects[] = [];
+  readonly objects: ManifestFile[] = [];
   readonly epochs: EpochFile[] = [];
   readonly dataFiles: DataFile[] = [];
 
@@ -25,15 +31,15 @@ export class GivenFiles {
   }
 
   /** One that stands in a longer text: its place tells it apart from others there. */
-  addShownConfig(file: string, { text, line, shown }: Passage): void {
+  addShownConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const { host = "" } = shown ?? {};
     const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
     this.configs.push({ ...readConfigFile(file, text), file: label, shown });
   }
 
   /** Drops the configurations of others, where there are several ensembles. */
-  keepConfigsOf(among: Among): void {
-    this.configs.splice(0, this.configs.length, ...ownConfigs(this.configs, among));
+  keepConfigsOf(among: EnsembleRecords): void {
+    this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, among));
   }
 
   addMyid(file: string, text: string): void {
@@ -41,7 +47,7 @@ export class GivenFiles {
   }
 
   /** One that was shown at a terminal: its host tells it apart from others in the same text. */
-  addShownMyid(file: string, { text, line, host = "" }: Passage): void {
+  addShownMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
     const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
     this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
   }
@@ -60,7 +66,7 @@ export class GivenFiles {
       const image = version && { version: version.text, evidence: lineOf(file, version.line, text) };
       const ignored = unread.map((one) => ({ ...one, evidence: lineOf(file, one.line, text) }));
       const network = { neighbours, published, forwarded, isOpen: server.isOpen === true };
-      this.configs.push({ ...configOf(label, file, settings, text), origin, ...network, image, ignored });
+      this.configs.push({ ...parseConfig(label, file, settings, text), origin, ...network, image, ignored });
       if (!myid) continue;
       const own = {
         ...readMyidFile(label, myid.text),
@@ -76,13 +82,13 @@ export class GivenFiles {
   }
 
   /** Kubernetes objects; what they set is a configuration. */
-  addObjects(file: string, text: string, objects: Objects): void {
+  addObjects(file: string, text: string, objects: KubernetesWorkloads): void {
     this.objects.push({ ...objects, file, lines: text.split(/\r\n|\r|\n/) });
     for (const { name, settings } of objects.sets) {
       const label = `${file} (${name})`;
       const isKnown = this.configs.some(({ origin, file: other }) => (origin ?? other) === file);
       if (settings.length > 0 && !isKnown)
-        this.configs.push({ ...configOf(label, file, settings, text), origin: file });
+        this.configs.push({ ...parseConfig(label, file, settings, text), origin: file });
     }
   }
 
@@ -96,13 +102,13 @@ export class GivenFiles {
 
   /** The members by the configurations so far. */
   get configured(): Member[] {
-    const list = latestList(this.configs);
+    const list = findLatestMemberList(this.configs);
     return list ? membersOf(list) : [];
   }
 
   /** Those of configurations that are no longer in force. */
   get formerMembers(): Set<number> {
-    const current = new Set(inForce(this.configs));
+    const current = new Set(selectActiveConfigs(this.configs));
     return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
   }
 }

@@ -3,13 +3,13 @@ import type { LogRecord } from "../../logs/model/record.ts";
 import { type ConfigFile, isWildcard } from "../evidence/config/zoo-cfg.ts";
 
 /** The first records of one of several ensembles, and those of the others. */
-export interface Among {
+export interface EnsembleRecords {
   readonly own: readonly LogRecord[];
   readonly others: readonly LogRecord[];
 }
 
 /** Without those that have none of its servers, or whose addresses are those of another one alone. */
-export function ownConfigs(configs: readonly ConfigFile[], { own, others }: Among): ConfigFile[] {
+export function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
   const sids = new Set(own.map(({ sid }) => sid));
   const [here, there] = [placesIn(own), placesIn(others)];
   return configs.filter((config) => {

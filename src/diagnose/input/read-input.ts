@@ -1,41 +1,41 @@
 /** What a file given to a diagnosis is: a log, or something that stands beside one. */
 
 import { looksLikeCompose, readCompose } from "../../deployment/compose.ts";
-import { dockerRunsIn } from "../../deployment/docker-run.ts";
-import { environmentsIn } from "../../deployment/env-dump.ts";
-import { envFilesNamedIn } from "../../deployment/env-files.ts";
+import { parseDockerRunCommands } from "../../deployment/docker-run.ts";
+import { parseEnvDumps } from "../../deployment/env-dump.ts";
+import { findEnvFileNames } from "../../deployment/env-files.ts";
 import { readManifest } from "../../deployment/kubernetes-servers.ts";
-import { readObjects } from "../../deployment/kubernetes-workloads.ts";
+import { readWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { shortenLongRuns } from "../../logs/model/long-runs.ts";
-import { unmarkedText } from "../../logs/repair/strip-markup.ts";
-import { wideEncodingOf } from "../../text/encoding.ts";
-import { besidesIn } from "../besides.ts";
-import { isMyid } from "../evidence/config/myid.ts";
-import { type Unfilled, unfilledIn } from "../evidence/config/unrendered-templates.ts";
+import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
+import { detectUtf16 } from "../../text/encoding.ts";
+import { readObservations } from "../besides.ts";
+import { isMyidFile } from "../evidence/config/myid.ts";
+import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
 import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
-import { dataFileNamed } from "../evidence/data-dir/data-files.ts";
+import { parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import { emptyLogsIn } from "../evidence/data-dir/ls-listing.ts";
-import { hasSeveral, isLetter, passagesIn } from "../evidence/document/embedded-files.ts";
-import { hasAnswers, looksLikeAnswers } from "../evidence/status/four-letter-words.ts";
-import { machinesIn } from "../machines.ts";
-import { unlogged } from "../unlogged.ts";
-import type { Diagnoser } from "./collector.ts";
+import { findEmptyTransactionLogs } from "../evidence/data-dir/ls-listing.ts";
+import { findEmbeddedFiles, hasMultipleConfigs, hasSurroundingText } from "../evidence/document/embedded-files.ts";
+import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
+import { readHostObservations } from "../machines.ts";
+import { blankOutLogLines } from "../unlogged.ts";
+import type { Collector } from "./collector.ts";
 
 /** How a file that is no log, or a part of one, is added to what is known of an ensemble. */
-export interface Add {
-  (diagnoser: Diagnoser): void;
+export interface InputAdder {
+  (diagnoser: Collector): void;
   /** A variable that nothing here sets, and without which there is nothing to add. */
   readonly unfilled?: string;
   /** Of a configuration that no server can read as it is: there is nothing to add either. */
-  readonly template?: Unfilled;
+  readonly template?: UnrenderedPlaceholder;
 }
 
 /** Gives the text of a file beside another one; undefined where there is none. */
-export type Near = (name: string) => Promise<string | undefined>;
+export type SiblingFileReader = (name: string) => Promise<string | undefined>;
 
 /** A file as it begins, and all of it. */
-export interface Head {
+export interface FileHead {
   readonly head: string;
   readonly rest: AsyncIterable<Uint8Array>;
   /** Lets go of a file of which no more is wanted. */
@@ -46,41 +46,46 @@ export interface Head {
 const isChart = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +servers *: *\d/m;
 
 /** How to add a file that is no log; undefined where it is one. */
-export async function adderOf(file: string, { head, rest }: Head, near: Near): Promise<Add | undefined> {
-  const adderWith = async (add: (diagnoser: Diagnoser, text: string) => void) => {
-    const text = await wholeText(rest);
-    return (diagnoser: Diagnoser) => add(diagnoser, text);
+export async function createInputAdder(
+  file: string,
+  { head, rest }: FileHead,
+  near: SiblingFileReader,
+): Promise<InputAdder | undefined> {
+  const adderWith = async (add: (diagnoser: Collector, text: string) => void) => {
+    const text = await decodeAllText(rest);
+    return (diagnoser: Collector) => add(diagnoser, text);
   };
-  if (isMyid(file)) return adderWith((diagnoser, text) => diagnoser.given.addMyid(file, text));
+  if (isMyidFile(file)) return adderWith((diagnoser, text) => diagnoser.given.addMyid(file, text));
   if (isEpochFile(file)) return adderWith((diagnoser, text) => diagnoser.given.addEpoch(file, text));
-  const data = head === "" ? dataFileNamed(file, true) : undefined;
+  const data = head === "" ? parseDataFileName(file, true) : undefined;
   if (data) return (diagnoser) => diagnoser.given.addDataFile(data);
   // A setting that a zoo.cfg has twice is a mistake in it.
-  if (isLetter(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasSeveral(head))) return undefined;
-  if (looksLikeAnswers(head)) {
+  if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
+    return undefined;
+  if (looksLikeStatusOutput(head)) {
     // A terminal may have shown more than answers.
-    const parts = await partsOf(file, await wholeText(rest));
+    const parts = await findEmbeddedInputs(file, await decodeAllText(rest));
     return (diagnoser) => {
       for (const add of parts) add(diagnoser);
     };
   }
   if (looksLikeCompose(head) && (await readCompose(head)).length > 0) {
-    const text = await wholeText(rest);
+    const text = await decodeAllText(rest);
     const files = new Map<string, string>();
-    for (const name of envFilesNamedIn(text).slice(0, mostNear)) {
+    for (const name of findEnvFileNames(text).slice(0, mostNear)) {
       const found = await near(name);
       if (found !== undefined) files.set(name, found);
     }
     const servers = await readCompose(text, files);
-    const add = (diagnoser: Diagnoser) => diagnoser.given.addContainers(file, text, servers);
+    const add = (diagnoser: Collector) => diagnoser.given.addContainers(file, text, servers);
     const [, unfilled] = /SERVERS["']?\s*[=:]\s*["']?\$\{?(\w+)/.exec(text) ?? [];
     return unfilled === undefined ? add : Object.assign(add, { unfilled });
   }
   if (looksLikeConfig(head) || isChart.test(head) || (head.trim() === "" && isConfigName(file))) {
-    const text = await wholeText(rest);
-    const template = unfilledIn(text);
+    const text = await decodeAllText(rest);
+    const template = findUnrenderedPlaceholder(text);
     if (template) return Object.assign(() => {}, { template });
-    const parts = [(diagnoser: Diagnoser) => diagnoser.given.addConfig(file, text), ...(await objectsOf(file, text))];
+    const parts = [(diagnoser: Collector) => diagnoser.given.addConfig(file, text), ...(await objectsOf(file, text))];
     return (diagnoser) => {
       for (const add of parts) add(diagnoser);
     };
@@ -92,37 +97,38 @@ export async function adderOf(file: string, { head, rest }: Head, near: Near): P
 const mostNear = 20;
 
 /** How to add the pods and Services of a Kubernetes manifest; what Helm makes of its values stands there, too. */
-async function objectsOf(file: string, text: string): Promise<Add[]> {
-  const objects = await readObjects(text);
+async function objectsOf(file: string, text: string): Promise<InputAdder[]> {
+  const objects = await readWorkloads(text);
   if (objects.sets.length + objects.services.length > 0)
     return [(diagnoser) => diagnoser.given.addObjects(file, text, objects)];
   return /^replicaCount *:/m.test(text) ? [() => {}] : [];
 }
 
 /** How to add what a text has in it beside a log: answers, and configurations that were pasted into an issue. */
-export async function partsOf(file: string, copied: string): Promise<Add[]> {
+export async function findEmbeddedInputs(file: string, copied: string): Promise<InputAdder[]> {
   if (!/\S/.test(copied)) return [];
-  const text = unmarkedText(copied);
-  const unloggedText = unlogged(text);
+  const text = stripMarkupFromText(copied);
+  const unloggedText = blankOutLogLines(text);
   // A plain log leaves only empty lines, which the readers below need not look at.
   const rest = /\S/.test(unloggedText) ? unloggedText : "";
-  const parts: Add[] = [];
-  if (hasAnswers(rest)) parts.push((diagnoser) => diagnoser.addAnswers(file, text));
-  const besides = besidesIn(file, text, rest);
+  const parts: InputAdder[] = [];
+  if (hasStatusResponses(rest)) parts.push((diagnoser) => diagnoser.addAnswers(file, text));
+  const besides = readObservations(file, text, rest);
   if (besides) parts.push((diagnoser) => diagnoser.addBesides(besides));
-  for (const data of emptyLogsIn(file, rest)) parts.push((diagnoser) => diagnoser.given.addDataFile(data));
-  const machines = machinesIn(file, rest);
+  for (const data of findEmptyTransactionLogs(file, rest)) parts.push((diagnoser) => diagnoser.given.addDataFile(data));
+  const machines = readHostObservations(file, rest);
   if (machines) parts.push((diagnoser) => diagnoser.addMachines(machines));
-  const runs = dockerRunsIn(rest);
+  const runs = parseDockerRunCommands(rest);
   if (runs.length > 0) parts.push((diagnoser) => diagnoser.given.addContainers(file, text, runs));
-  const passages = passagesIn(rest);
+  const passages = findEmbeddedFiles(rest);
   const isAlone = runs.length === 0 && !passages.some(({ kind }) => kind === "compose" || kind === "manifest");
-  const environments = isAlone && text.includes("ZOO") ? environmentsIn(rest) : [];
+  const environments = isAlone && text.includes("ZOO") ? parseEnvDumps(rest) : [];
   if (environments.length > 0) parts.push((diagnoser) => diagnoser.given.addContainers(file, text, environments));
   for (const passage of passages) {
     if (passage.kind === "myid") parts.push((diagnoser) => diagnoser.given.addShownMyid(file, passage));
     else if (passage.kind === "config") {
-      if (!unfilledIn(passage.text)) parts.push((diagnoser) => diagnoser.given.addShownConfig(file, passage));
+      if (!findUnrenderedPlaceholder(passage.text))
+        parts.push((diagnoser) => diagnoser.given.addShownConfig(file, passage));
     } else {
       const isManifest = passage.kind === "manifest" && /ZOO_MY_ID|\bimage:.*zookeeper/i.test(passage.text);
       const compose = looksLikeCompose(passage.text) ? await readCompose(passage.text) : [];
@@ -140,7 +146,7 @@ export async function partsOf(file: string, copied: string): Promise<Add[]> {
 const headBytes = 1 << 16;
 
 /** How a text begins, and all of it from the beginning. */
-export async function headOf(chunks: AsyncIterable<Uint8Array>): Promise<Head> {
+export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
   const pieces = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   for (let bytes = 0; bytes < headBytes; ) {
@@ -177,10 +183,10 @@ export const maxConfig = 1 << 20;
 
 /** For the encoding that a file begins with. A byte-order mark stays: the server reads it, too. */
 function decoderOf(head: Uint8Array) {
-  return new TextDecoder(wideEncodingOf(head) ?? "utf-8", { ignoreBOM: true });
+  return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
 }
 
-export async function wholeText(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+export async function decodeAllText(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   let decoder: ReturnType<typeof decoderOf> | undefined;
   let text = "";
   for await (const chunk of chunks) {

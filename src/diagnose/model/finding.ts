@@ -6,11 +6,11 @@ import type { ConnectionFinding } from "./findings/connections.ts";
 import type { DataFinding } from "./findings/data.ts";
 import type { MachineFinding } from "./findings/hosts.ts";
 import type { LeaderFinding } from "./findings/leaders.ts";
-import type { PlaceFinding } from "./findings/listeners-and-auth.ts";
+import type { ListenerOrAuthFinding } from "./findings/listeners-and-auth.ts";
 import type { ProcessFinding, SupervisedFinding } from "./findings/processes.ts";
-import type { ServiceFinding } from "./findings/replication.ts";
-import type { StartFinding } from "./findings/startup.ts";
-import type { AnswerFinding } from "./findings/status.ts";
+import type { ReplicationFinding } from "./findings/replication.ts";
+import type { StartupFinding } from "./findings/startup.ts";
+import type { StatusFinding } from "./findings/status.ts";
 
 /** A line that shows something. */
 export interface Evidence {
@@ -47,17 +47,17 @@ export interface Common {
 export type Detail =
   | DataFinding
   | ConnectionFinding
-  | StartFinding
-  | ServiceFinding
+  | StartupFinding
+  | ReplicationFinding
   | ConfigFinding
   | ProcessFinding
   | MachineFinding
   | LeaderFinding
-  | PlaceFinding
+  | ListenerOrAuthFinding
   | AheadFinding
   | ClientFinding
   | CutOffFinding
-  | AnswerFinding
+  | StatusFinding
   | ProbeFinding
   | SupervisedFinding
   | HarmlessFinding;

@@ -1,8 +1,8 @@
-import { remembered } from "../../logs/model/memoize.ts";
+import { memoize } from "../../logs/model/memoize.ts";
 import type { Entry, LogRecord } from "../../logs/model/record.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "./finding.ts";
-import { isNamed } from "./server-id.ts";
+import { isKnownSid } from "./server-id.ts";
 
 /** How often something was seen, first and last; of all between nothing is kept. */
 export interface Occurrence {
@@ -26,7 +26,7 @@ export function evidenceOf(record: LogRecord): Evidence {
   return { file, line, at, ms, text: cause === undefined ? text : `${withoutColon(text)}: ${cause}` };
 }
 
-const withoutColon = remembered((text) => text.replace(/:? *$/, ""));
+const withoutColon = memoize((text) => text.replace(/:? *$/, ""));
 
 /** A line that is no record of a log, by its place from 0, as evidence. */
 export function evidenceAt(file: string, at: number, text = ""): Evidence {
@@ -39,7 +39,7 @@ function textOf(entry: Entry, sid: number): string {
     case "failure":
       return entry.args["text"] ?? entry.signature;
     case "start":
-      return isNamed(sid) ? `Starting quorum peer, myid=${sid}` : "Starting quorum peer";
+      return isKnownSid(sid) ? `Starting quorum peer, myid=${sid}` : "Starting quorum peer";
     case "look":
       return entry.zxid === null ? "LOOKING" : `New election. My id = ${sid}, proposed zxid=${hexZxid(entry.zxid)}`;
     case "timeout":
@@ -53,7 +53,7 @@ function textOf(entry: Entry, sid: number): string {
     case "exit":
       return entry.code === null ? "QuorumPeer main thread exited" : `Exiting JVM with code ${entry.code}`;
     case "broken":
-      return `Connection broken for id ${entry.to}${isNamed(sid) ? `, my id = ${sid}` : ""}`;
+      return `Connection broken for id ${entry.to}${isKnownSid(sid) ? `, my id = ${sid}` : ""}`;
     case "quorum":
       return `Have quorum of supporters, sids: [[${entry.sids.join(", ")}]]`;
     case "phase":

@@ -1,7 +1,7 @@
 /** Which of several ensembles a file is of, by names alone; and what to call them. */
 
 /** Folders, and the words of a name without what is added when logs are rolled or packed. */
-export function partsOf(file: string): string[] {
+export function splitFileName(file: string): string[] {
   const folders = file.split(/[/\\]/);
   const name = folders.pop() ?? "";
   return [...folders, ...name.replace(/\.(?:log|out)\b.*$/, "").split(/[-_.]+/)];
@@ -17,7 +17,7 @@ const pieceWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
  * "prod2-zk1"), or stands before the server's own ("zk-1-3", "zk-2-3"). A number behind that is of a piece of a log.
  */
 export function differInEnsemble(one: string, other: string, sid: number): boolean {
-  const [here, there] = [one, other].map((file) => partsOf(file.replace(date, ""))) as [string[], string[]];
+  const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];
   return here.some((part, at) => {
     const rival = there[at];
     if (rival === undefined || part === rival) return false;
@@ -31,8 +31,10 @@ export function differInEnsemble(one: string, other: string, sid: number): boole
  * The group of files with which a name has the longest beginning in common, by its place; undefined where several are as
  * near.
  */
-export function nearestOf(file: string, groups: readonly (readonly string[])[]): number | undefined {
-  const near = groups.map((files) => Math.max(...files.map((other) => commonOf(partsOf(file), partsOf(other)))));
+export function findClosestGroup(file: string, groups: readonly (readonly string[])[]): number | undefined {
+  const near = groups.map((files) =>
+    Math.max(...files.map((other) => commonOf(splitFileName(file), splitFileName(other)))),
+  );
   const most = Math.max(...near);
   return near.filter((each) => each === most).length === 1 ? near.indexOf(most) : undefined;
 }
@@ -43,7 +45,7 @@ function commonOf(one: readonly string[], other: readonly string[]): number {
 }
 
 /** Each group as arguments of a command line: its folder, a pattern that fits it alone, or all of its files. */
-export function namesOf(groups: readonly (readonly string[])[]): string[][] {
+export function groupsToArguments(groups: readonly (readonly string[])[]): string[][] {
   return groups.map((files, at) => {
     const others = groups.flatMap((group, other) => (other === at ? [] : group));
     const [first = ""] = files;

@@ -1,5 +1,5 @@
 /** What somebody speaks who does not speak ZooKeeper: the server takes the first bytes for a number, and logs that. */
-import type { Speech } from "../model/findings/connections.ts";
+import type { ForeignProtocol } from "../model/findings/connections.ts";
 
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 
@@ -7,7 +7,7 @@ const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
  * @param number of 4 or 8 bytes, as a server logs it: signed, in decimal digits
  * @returns undefined where it may be a number after all
  */
-export function speechIn(number: string, bytes: 4 | 8): Speech | undefined {
+export function detectProtocol(number: string, bytes: 4 | 8): ForeignProtocol | undefined {
   if (!/^-?\d{1,20}$/.test(number)) return undefined;
   const begin = Number(BigInt.asUintN(bytes * 8, BigInt(number)) >> BigInt((bytes - 4) * 8));
   const all = [24, 16, 8, 0].map((shift) => (begin >>> shift) & 0xff);

@@ -1,17 +1,17 @@
 /** What the exceptions in logs say. */
 
-import { remembered } from "../../logs/model/memoize.ts";
-import { ascending } from "../../trace/cluster/sids.ts";
+import { memoize } from "../../logs/model/memoize.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { ConnectCause } from "../model/findings/connections.ts";
 import type { DiskProblem, FollowCause } from "../model/findings/replication.ts";
 import type { DatabaseProblem } from "../model/findings/startup.ts";
 
 /** Why a connection could not be opened: by the exception, and by the address, which may show that it has no number. */
-export function connectCause(cause: string, address: string): ConnectCause | "unresolved" | "tls" {
+export function classifyConnectError(cause: string, address: string): ConnectCause | "unresolved" | "tls" {
   return address.includes("<unresolved>") ? "unresolved" : thrownCause(cause);
 }
 
-const thrownCause = remembered((cause): ReturnType<typeof connectCause> => {
+const thrownCause = memoize((cause): ReturnType<typeof classifyConnectError> => {
   if (/UnknownHost|UnresolvedAddress|Unresolved address/.test(cause)) return "unresolved";
   if (/SSL|X509|certificate/i.test(cause)) return "tls";
   if (/timed? ?out|SocketTimeoutException|连接超时|連線逾時/i.test(cause)) return "timeout";
@@ -23,7 +23,7 @@ const thrownCause = remembered((cause): ReturnType<typeof connectCause> => {
 });
 
 /** Why a follower gave up. */
-export function followCause(reason: string): FollowCause {
+export function classifyFollowError(reason: string): FollowCause {
   if (/<unresolved>|UnknownHost|UnresolvedAddress/.test(reason)) return "unresolved";
   if (/connect timed out/i.test(reason)) return "unreachable";
   if (/read timed out|SocketTimeoutException/i.test(reason)) return "read-timeout";
@@ -39,7 +39,7 @@ export function followCause(reason: string): FollowCause {
 }
 
 /** The host of the leader that an exception names, "" where it names none. */
-export function calledHost(reason: string): string {
+export function leaderHostOf(reason: string): string {
   return /Failed connect to ([^\s/:]+)|UnknownHostException: ([\w.-]+)/.exec(reason)?.slice(1).find(Boolean) ?? "";
 }
 
@@ -47,7 +47,7 @@ export function calledHost(reason: string): string {
 const longestTxn = 1 << 29;
 
 /** What of the data on disk does not fit (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
-export function databaseProblem(reason: string): DatabaseProblem {
+export function classifyDatabaseError(reason: string): DatabaseProblem {
   // 3.4.3 and 3.5.0 name the two epochs of the second check the wrong way round.
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
@@ -83,21 +83,21 @@ const damages: readonly (readonly [DatabaseProblem, RegExp])[] = [
 ];
 
 /** Whether it is the data on disk that keep a server from its start, though no line says that they are read. */
-export function isOfData(reason: string): boolean {
-  return databaseProblem(reason) !== "other";
+export function isDataError(reason: string): boolean {
+  return classifyDatabaseError(reason) !== "other";
 }
 
 /** Folders that a container has from its image, or mounted from a ConfigMap. */
 const ofImage = /^(?!.*(?:version-2|\/data\b)).*[\s'"‘(]\/(?:conf|config|etc|opt|usr|docker-entrypoint[\w.]*)\//;
 
 /** Whether something is wrong with a port: who may not have one is refused in the same words as who may not write a file. */
-export function isOfPort(reason: string): boolean {
+export function isPortError(reason: string): boolean {
   return /\bjava\.net\.(?:Socket|Bind)Exception|\bbind\(\.\.\) failed|: bind(?::|$)|\blisten tcp/.test(reason);
 }
 
 /** Why the disk does not take what a server writes; undefined where the cause is another. */
-export function diskProblem(reason: string): DiskProblem | undefined {
-  if (isOfPort(reason)) return undefined;
+export function classifyDiskError(reason: string): DiskProblem | undefined {
+  if (isPortError(reason)) return undefined;
   if (/(?:create|write to|Missing) data directory (?![/\\]|[A-Za-z]:|null\b)\S/.test(reason)) return "relative";
   if (/version-2\b.*(?:No such file or directory|cannot find the path|没有那个文件或目录)/.test(reason)) return "gone";
   if (/No space left|quota exceeded|设备上没有空间|磁盘空间不足/i.test(reason)) return "full";
@@ -113,13 +113,13 @@ export function diskProblem(reason: string): DiskProblem | undefined {
 }
 
 /** Whether it is a file of its data that a server may not even read, as it does when it starts; an empty snapshot it writes itself. */
-export function isUnreadable(reason: string): boolean {
+export function isUnreadableDataError(reason: string): boolean {
   const file = /version-2[\\/](?:log\.[\da-f]+|snapshot\.(?!0 )[\da-f]+(?:\.\w+)?|(?:current|accepted)Epoch) \(/;
-  return file.test(reason) && diskProblem(reason) === "denied";
+  return file.test(reason) && classifyDiskError(reason) === "denied";
 }
 
 /** The message of an exception, to stand in a sentence: without its class, unless it is a mere name. */
-export function messageOf(cause: string): string {
+export function exceptionMessageOf(cause: string): string {
   const [, thrown, word] = /^(?:Caused by: )?(?:[\w$]+\.)+([\w$]+): (\S*[./]\S*|-?\d+)$/.exec(cause) ?? [];
   if (thrown && word) return `${thrown}: ${word}`;
   const message = cause.replace(/^(?:Caused by: )?(?:[\w$]+\.)+[\w$]+(?:: |$)/, "") || cause;
@@ -127,9 +127,9 @@ export function messageOf(cause: string): string {
 }
 
 /** The servers in "only synced with sids: [ [1, 2] ]"; null where the text has none. */
-export function syncedSids(reason: string): number[] | null {
+export function parseSyncedSids(reason: string): number[] | null {
   const [, list] = /synced with(?: sids)?: *([\d\s,[\]]*)/.exec(reason) ?? [];
   if (list === undefined) return null;
   // Of a configuration that is being changed there are two sets; those in both are sure.
-  return ascending(list.match(/\d+/g)?.map(Number) ?? []);
+  return sortUnique(list.match(/\d+/g)?.map(Number) ?? []);
 }

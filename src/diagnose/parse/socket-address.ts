@@ -2,6 +2,6 @@
 const names: Readonly<Record<string, number>> = { eforward: 2181, spcsdlobby: 2888, "ciphire-serv": 3888 };
 
 /** Undefined where it is a name of another port. */
-export function portOf(text: string): number | undefined {
+export function parsePort(text: string): number | undefined {
   return /^\d{1,5}$/.test(text) ? Number(text) : names[text];
 }

@@ -43,7 +43,7 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
 ];
 
 /** @param reason what the process, or who was to start it, said last */
-export function abortProblem(reason: string): AbortProblem {
+export function classifyAbort(reason: string): AbortProblem {
   return aborts.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }
 
@@ -66,6 +66,6 @@ const settings: readonly (readonly [SettingProblem, RegExp])[] = [
 ];
 
 /** @param reason why a configuration is not accepted, in the words of the exception */
-export function settingProblem(reason: string): SettingProblem {
+export function classifySettingError(reason: string): SettingProblem {
   return settings.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }

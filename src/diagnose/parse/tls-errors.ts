@@ -14,19 +14,19 @@ const problems: readonly (readonly [TlsProblem, RegExp])[] = [
   ["untrusted", /PKIX|certification path|trusted certificate|trust anchor/i],
 ];
 
-export function tlsProblem(cause: string): TlsProblem {
+export function classifyTlsError(cause: string): TlsProblem {
   return problems.find(([, text]) => text.test(cause))?.[0] ?? "other";
 }
 
 /** Whether it is its own key store or trust store that a server cannot use. */
-export function isOfStore(cause: string): boolean {
+export function isKeyStoreError(cause: string): boolean {
   return cause.includes("X509Exception");
 }
 
 const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /** The day after which a certificate is not valid, or before which, as Java writes them: "NotAfter: Sat Dec 19 13:15:12 UTC 2026". */
-export function validity(cause: string): { readonly ends: string | null; readonly begins: string | null } {
+export function parseValidityDate(cause: string): { readonly ends: string | null; readonly begins: string | null } {
   const dayOf = (which: string) => {
     const [, month = "", day = "", year] =
       new RegExp(`${which}: \\w+ (\\w+) (\\d+) [\\d:]+ \\S+ (\\d{4})`).exec(cause) ?? [];

@@ -1,8 +1,8 @@
 /** Diagnoses of several ensembles, each by itself, as one. */
 
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
-import { namesOf } from "../parse/ensemble-names.ts";
+import { groupsToArguments } from "../parse/ensemble-names.ts";
 
 /** Nobody leads several ensembles. */
 const nobody = {
@@ -19,10 +19,10 @@ const nobody = {
  * @param diagnoses of each ensemble; one at least
  * @param files the logs of each
  */
-export function together(diagnoses: readonly Diagnosis[], files: readonly (readonly string[])[]): Diagnosis {
+export function combineEnsembles(diagnoses: readonly Diagnosis[], files: readonly (readonly string[])[]): Diagnosis {
   const [first] = diagnoses;
   if (first && diagnoses.length === 1) return first;
-  const names = namesOf(files);
+  const names = groupsToArguments(files);
   const sum = (count: (looked: Diagnosis["looked"]) => number) =>
     diagnoses.reduce((all, { looked }) => all + count(looked), 0);
   return {
@@ -36,7 +36,7 @@ export function together(diagnoses: readonly Diagnosis[], files: readonly (reado
       myids: sum(({ myids }) => myids),
       answers: sum(({ answers }) => answers),
       dataFiles: sum(({ dataFiles }) => dataFiles),
-      servers: ascending(diagnoses.flatMap(({ looked }) => looked.servers)),
+      servers: sortUnique(diagnoses.flatMap(({ looked }) => looked.servers)),
       elections: sum(({ elections }) => elections),
     },
     findings: diagnoses.flatMap(({ findings }) => findings),

@@ -1,17 +1,17 @@
 /** What a setting of zoo.cfg is called where an image writes that file from variables. */
-import { settingsOf } from "../../deployment/images.ts";
-import { setupAmong } from "../evidence/config/container-setup.ts";
-import type { Case } from "../facts/facts.ts";
+import { imageSettingsFor } from "../../deployment/images.ts";
+import { findCommonSetup } from "../evidence/config/container-setup.ts";
+import type { Facts } from "../facts/facts.ts";
 
 /** The variables by the settings that they become; none where a zoo.cfg is there, which a person can write. */
-export function variablesAmong(about: Case): Readonly<Record<string, string>> | undefined {
+export function envVariablesBySetting(about: Facts): Readonly<Record<string, string>> | undefined {
   const { configs } = about;
   const isWritten = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);
-  return isWritten ? undefined : settingsOf(setupAmong(about, [])?.id ?? "");
+  return isWritten ? undefined : imageSettingsFor(findCommonSetup(about, [])?.id ?? "");
 }
 
 /** `ZOO_INIT_LIMIT=10` in place of `initLimit=10`; a setting that never has a value keeps its name, with the variable behind it. */
-export function withVariables(text: string, variables: Readonly<Record<string, string>> = {}): string {
+export function replaceSettingsWithVariables(text: string, variables: Readonly<Record<string, string>> = {}): string {
   return Object.entries(variables).reduce((said, [setting, variable]) => {
     const value = new RegExp(`(?<![\\w.])${setting}=`, "g");
     const bare = new RegExp(`(?<![\\w.=])${setting}(?![\\w=])`);

@@ -1,12 +1,12 @@
-import { safeJson } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import { diagnoseMessagesOf } from "../../locales/index.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
-import { annotations } from "./github-annotations.ts";
-import { diagnosisBlocks } from "./render.ts";
+import { renderGithubAnnotations } from "./github-annotations.ts";
+import { buildDiagnosisBlocks } from "./render.ts";
 
 type ToldToPrograms<T> = Omit<T, "findings" | "explained"> & {
   /** Whether all is shown to be well: notes may stand there. */
@@ -29,19 +29,19 @@ export interface DiagnosisDocument extends ToldToPrograms<Omit<Diagnosis, "ensem
 export type DiagnosisFormat = "text" | "markdown" | "json" | "github";
 
 /** A diagnosis as it is printed. */
-export function diagnosisText(diagnosis: Diagnosis, format: DiagnosisFormat, style: () => Style): string {
+export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, style: () => Style): string {
   if (format === "json") {
     const { ensembles, ...all } = diagnosis;
     const document: DiagnosisDocument = {
       ...{ type: "diagnosis", version: 1, ...documentOf(all) },
       ...(ensembles && { ensembles: ensembles.map(documentOf) }),
     };
-    return `${safeJson(JSON.stringify(document, undefined, 2))}\n`;
+    return `${escapeJsonForTerminal(JSON.stringify(document, undefined, 2))}\n`;
   }
   const look = style();
   const words = diagnoseMessagesOf(look.messages.language);
-  if (format === "github") return annotations(diagnosis, words);
-  const blocks = diagnosisBlocks(diagnosis, words);
+  if (format === "github") return renderGithubAnnotations(diagnosis, words);
+  const blocks = buildDiagnosisBlocks(diagnosis, words);
   return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
 }
 

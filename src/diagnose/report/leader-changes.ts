@@ -1,7 +1,7 @@
 /** How long service was gone, and who leads since. */
 
 import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
-import { isAgain } from "../elections.ts";
+import { isReelection } from "../elections.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { LeaderChange } from "../model/diagnosis.ts";
  *
  * @param logged servers whose logs are there: only a leader's own tells when a quorum was synchronised
  */
-export function leaderChanges(elections: readonly ElectionSummary[], logged: ReadonlySet<number>): LeaderChange[] {
+export function findLeaderChanges(elections: readonly ElectionSummary[], logged: ReadonlySet<number>): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
   let lost: LogPoint | undefined;
@@ -22,7 +22,7 @@ export function leaderChanges(elections: readonly ElectionSummary[], logged: Rea
     // Whoever finds a leader loses nobody anything, unless that one had no quorum yet.
     if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !lost)) continue;
     lost ??= start;
-    isLoss ||= isAgain(election);
+    isLoss ||= isReelection(election);
     isUnseen ||= logged.size > 0 && outcome.kind === "elected" && outcome.supporters.some((sid) => !logged.has(sid));
     const { leader } = outcome;
     const isKnown = logged.size === 0 || logged.has(leader);

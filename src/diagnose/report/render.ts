@@ -1,21 +1,21 @@
 import type { Block } from "../../render/blocks.ts";
-import { clean } from "../../text/sanitize.ts";
-import { shared } from "../engine/order.ts";
-import { named } from "../facts/server-names.ts";
+import { sanitize } from "../../text/sanitize.ts";
+import { ensembleWideKinds } from "../engine/order.ts";
+import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { unnamed } from "../model/server-id.ts";
+import { unknownSid } from "../model/server-id.ts";
 import type { DiagnoseMessages } from "./en/index.ts";
-import { withVariables } from "./env-variable-names.ts";
+import { replaceSettingsWithVariables } from "./env-variable-names.ts";
 
 /** A diagnosis as blocks; of several ensembles each has a title of its own. */
-export function diagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
+export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
   const { ensembles } = diagnosis;
   if (!ensembles) return ensembleBlocks(diagnosis, words);
   return [
-    { kind: "line", text: words.ensembles(ensembles.map(({ name }) => clean(name))), tone: "strong" },
+    { kind: "line", text: words.ensembles(ensembles.map(({ name }) => sanitize(name))), tone: "strong" },
     ...ensembles.flatMap((one): Block[] => [
-      { kind: "title", text: words.ensemble(clean(one.name)) },
+      { kind: "title", text: words.ensemble(sanitize(one.name)) },
       ...ensembleBlocks(one, words),
     ]),
   ];
@@ -35,9 +35,9 @@ function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] 
     closing(diagnosis, problems.length, words),
     ...changeBlocks(changes, words),
   ];
-  const names = cleaned(diagnosis.names);
+  const names = sanitizeDeep(diagnosis.names);
   return blocks.map((block) =>
-    "text" in block && !isQuoted(block) ? { ...block, text: named(block.text, names) } : block,
+    "text" in block && !isQuoted(block) ? { ...block, text: replaceIdsWithNames(block.text, names) } : block,
   );
 }
 
@@ -53,7 +53,7 @@ function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): B
   const [first, last] = [changes[0], changes.at(-1)];
   if (!first || !last) return [];
   const isOneDay = dayOf(first.at) === dayOf(last.at);
-  const when = (at: string) => (isOneDay ? timeOf(at) : clean(at).replace(/(\d{2}:\d{2}:\d{2}).*$/, "$1"));
+  const when = (at: string) => (isOneDay ? timeOf(at) : sanitize(at).replace(/(\d{2}:\d{2}:\d{2}).*$/, "$1"));
   if (changes.length <= mostChanges) {
     return changes.map((change) => ({ kind: "entry", text: words.change(when(change.at), change) }));
   }
@@ -64,7 +64,7 @@ function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): B
 /** Where nothing is wrong and yet not all is shown: why, and how to get what is missing. */
 function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): Block[] {
   if (verdict.kind !== "undecided") return [];
-  const { why, get } = words.doubt(cleaned(verdict.doubt), service);
+  const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
   return [
     { kind: "heading", text: words.undecided(why) },
     { kind: "entry", text: get },
@@ -83,9 +83,9 @@ function closing({ verdict, looked, service, findings }: Diagnosis, problems: nu
 }
 
 function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {
-  const finding = cleaned(raw);
-  const { what, effect, cure: told } = sentencesOf(finding, words);
-  const cure = withVariables(told, variables);
+  const finding = sanitizeDeep(raw);
+  const { what, effect, cure: told } = describeFinding(finding, words);
+  const cure = replaceSettingsWithVariables(told, variables);
   const { evidence, first, last, count, sids, severity } = finding;
   const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
   const others = namesFirst.has(finding.kind) ? sids.slice(1) : [];
@@ -95,7 +95,7 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
 }
 
 /** Findings that are told of the first server alone: that others report the same is told behind. */
-const namesFirst: ReadonlySet<Finding["kind"]> = new Set([...shared, "unreachable", "unresolved", "tls"]);
+const namesFirst: ReadonlySet<Finding["kind"]> = new Set([...ensembleWideKinds, "unreachable", "unresolved", "tls"]);
 
 /** Longest text of a line that is shown. */
 const maxText = 160;
@@ -126,7 +126,7 @@ function cutTo(length: number, text: string): string {
   return text.length <= length ? text : `${text.slice(0, length)}…`;
 }
 
-export function sentencesOf(
+export function describeFinding(
   finding: Finding,
   { findings, nameless, past, over }: DiagnoseMessages,
 ): Record<"what" | "effect" | "cure", string> {
@@ -144,18 +144,18 @@ export function sentencesOf(
 
 /** A finding of a log that does not tell whose it is, with an id that no server has: `nameless` finds it again. */
 function withNobody(finding: Finding): Finding {
-  const nobody = { sids: [unnamed] };
+  const nobody = { sids: [unknownSid] };
   return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
 }
 
 /** The time of day, with the day where the two are not of one day. */
 function timesOf(first: string, last: string): [string, string] {
   const [from, to] = [dayOf(first), dayOf(last)];
-  return from === to ? [timeOf(first), timeOf(last)] : [clean(first), clean(last)];
+  return from === to ? [timeOf(first), timeOf(last)] : [sanitize(first), sanitize(last)];
 }
 
 function timeOf(at: string): string {
-  return /\d{2}:\d{2}:\d{2}/.exec(at)?.[0] ?? clean(at);
+  return /\d{2}:\d{2}:\d{2}/.exec(at)?.[0] ?? sanitize(at);
 }
 
 function dayOf(at: string): string {
@@ -163,9 +163,9 @@ function dayOf(at: string): string {
 }
 
 /** The same with every text fit for a terminal: they come from files. */
-export function cleaned<T>(value: T): T {
-  if (typeof value === "string") return clean(value) as T;
-  if (Array.isArray(value)) return value.map(cleaned) as T;
+export function sanitizeDeep<T>(value: T): T {
+  if (typeof value === "string") return sanitize(value) as T;
+  if (Array.isArray(value)) return value.map(sanitizeDeep) as T;
   if (value === null || typeof value !== "object") return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, cleaned(inner)])) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, sanitizeDeep(inner)])) as T;
 }

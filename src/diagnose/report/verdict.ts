@@ -1,15 +1,15 @@
 /** What a diagnosis comes to: whether all is well, and where that cannot be said, why not. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import { fewLines } from "../evidence/server-log/fragments.ts";
+import { maxFragmentLines } from "../evidence/server-log/fragments.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { Tail } from "../evidence/server-log/tail-summary.ts";
-import { type Case, graceMs, isBare } from "../facts/facts.ts";
-import { answersInForce, isGone, lastLogs } from "../facts/leadership.ts";
-import { filesOf, isOfUnits } from "../machines.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
+import { currentResponses, isServerGone, lastLogs } from "../facts/leadership.ts";
+import { hasOnlyServiceUnits, sourceFilesOf } from "../machines.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
-import { listeningLeader } from "../port-findings.ts";
+import { findLeaderByOpenPort } from "../port-findings.ts";
 
 /**
  * Nothing wrong is not enough: what was given must show a leader that a quorum follows to the end. Configurations alone are
@@ -17,11 +17,11 @@ import { listeningLeader } from "../port-findings.ts";
  *
  * @param quiet logs of servers in which nothing is said of elections
  */
-export function verdictOf(
-  about: Case,
+export function decideVerdict(
+  about: Facts,
   findings: readonly Finding[],
   service: Leadership,
-  quiet: readonly Tail[],
+  quiet: readonly TailBuffer[],
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = about;
@@ -35,23 +35,23 @@ export function verdictOf(
     const serves = about.supervised.some(({ event }) => event === "serves");
     return { kind: "undecided", doubt: { why: "supervisor", by: supervised.by, serves } };
   }
-  const isAside = about.configs.length > 0 && isOfUnits(about.machines);
-  const shown = isAside ? 0 : filesOf(about.machines).size;
-  if (isSilent && (shown + about.kills.length > 0 || isBare(about)))
-    return { kind: "undecided", doubt: { why: "machines", leader: listeningLeader(about) } };
+  const isAside = about.configs.length > 0 && hasOnlyServiceUnits(about.machines);
+  const shown = isAside ? 0 : sourceFilesOf(about.machines).size;
+  if (isSilent && (shown + about.kills.length > 0 || hasNoServerEvidence(about)))
+    return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(about) } };
   const hasData =
     about.epochs.length + about.dataFiles.length > 0 || (about.configs.length === 0 && about.myids.length > 0);
   if (isSilent && hasData) return { kind: "undecided", doubt: { why: "data" } };
   const isConfigured = isSilent;
   const isAlone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
   if (findings.some(({ kind }) => kind === "other-times")) return { kind: "undecided", doubt: { why: "times" } };
-  const isAnswered = logs.length > 0 && answersInForce(about).length > 0;
+  const isAnswered = logs.length > 0 && currentResponses(about).length > 0;
   if (!isAnswered && about.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
   // One that has only just begun to may join the others yet, or never.
   const isOut = ({ sid, exit, until }: ServerLog) =>
-    isGone(sid, about) && (exit !== undefined || about.endMs - until >= graceMs);
+    isServerGone(sid, about) && (exit !== undefined || about.endMs - until >= graceMs);
   const searching = lastLogs(logs).filter((log) => log.looking && service.missing.includes(log.sid) && !isOut(log));
   if (service.isSeen && !isAnswered && searching.length > 0)
     return { kind: "undecided", doubt: { why: "joining", sids: sidsOf(searching) } };
@@ -69,7 +69,7 @@ export function verdictOf(
 /** Whoever was called in vain up to a line after which all logs were cut: their first lines are as many. */
 function awaitedIn(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));
-  const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= fewLines;
+  const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;
   if (!isCut || !current.every(({ start }) => start)) return [];
   return unlogged.filter((sid) => current.some(({ unreachable }) => unreachable.has(sid)));
 }
@@ -83,25 +83,25 @@ const mute = /No appenders could be found for logger|SLF4J: (?:Failed to load cl
 /** What a client says of a server that runs, beside what was typed there to start it. */
 const served = /Session establishment complete on server /;
 
-function quietDoubt(quiet: readonly Tail[]): Doubt {
+function quietDoubt(quiet: readonly TailBuffer[]): Doubt {
   if (quiet.some(({ text }) => mute.test(text))) return { why: "no-log" };
   if (quiet.some(({ text }) => served.test(text))) return { why: "served" };
   if (quiet.length > 0 && quiet.every(({ text }) => begins.test(text))) return { why: "starting" };
   const lines = new Set(quiet.map(({ linesOfEach }) => linesOfEach));
   const [count] = lines;
   const isFew =
-    quiet.length > 0 && quiet.every(({ linesOfEach: each }) => each !== undefined && (each ?? 0) <= fewLines);
+    quiet.length > 0 && quiet.every(({ linesOfEach: each }) => each !== undefined && (each ?? 0) <= maxFragmentLines);
   return isFew ? { why: "few-lines", lines: lines.size === 1 ? (count ?? null) : null } : { why: "no-states" };
 }
 
-function doubtOf({ logs }: Case, { leader, following }: Leadership): Doubt {
+function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
   if (logs.length === 0) return { why: "answers" };
   if (leader !== null) return { why: "one-view", leader };
   const current = lastLogs(logs);
   // What a log says of its state counts, however short it is; and one that has warnings alone is short by nature.
   const pieces = current.filter(
     ({ state, start, length, isFull }) =>
-      state === undefined && !start && isFull && length !== undefined && length <= fewLines,
+      state === undefined && !start && isFull && length !== undefined && length <= maxFragmentLines,
   );
   const [first] = pieces;
   if (first && pieces.length === current.length) {

@@ -1,16 +1,25 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../../trace/format/events.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
-import { linkNames } from "../shared/links.ts";
+import { parseLinkNames } from "../shared/links.ts";
 import { serverLabel } from "../shared/lists.ts";
-import { isEnough, type Span, spanText } from "../shared/numbers.ts";
-import { momentOf, numbers, written } from "../shared/steps.ts";
-import { amount, capital, duration, form, list, plural, shortServers, unknownNeed } from "./grammar.ts";
-import { linksText, networkText } from "./links.ts";
+import { formatSpan, isEnough, type Span } from "../shared/numbers.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/steps.ts";
+import {
+  capitalize,
+  duration,
+  explainUnknownQuorum,
+  formatSupport,
+  list,
+  plural,
+  pluralForm,
+  shortServers,
+} from "./grammar.ts";
+import { formatLinks, formatNetwork } from "./links.ts";
 import { en as service } from "./outages.ts";
 
 const writes = (count: number) => plural(count, "write");
-const them = (count: number) => form(count, "it", "them");
+const them = (count: number) => pluralForm(count, "it", "them");
 
 /** Writes by their zxids: "9 and 10". */
 interface Written {
@@ -31,18 +40,18 @@ interface Doubt {
 }
 
 function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
-  const told = `told that ${form(count, "it", "they")} succeeded`;
+  const told = `told that ${pluralForm(count, "it", "they")} succeeded`;
   switch (why) {
     case "observer":
       return `An observer gets only committed writes, so clients were ${told}: no running ensemble comes to such a start.`;
     case "quorum":
       return `A quorum had ${them(count)}, so clients may have been ${told}.${isOddStart ? " No running ensemble comes to such a start, but for a fault like ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `If ${shortServers(empty)}, which had no data, ${form(empty, "is a new member", "are new members")}, ${form(count, "it was", "they were")} committed before that, and clients were told so.`;
+      return `If ${shortServers(empty)}, which had no data, ${pluralForm(empty, "is a new member", "are new members")}, ${pluralForm(count, "it was", "they were")} committed before that, and clients were told so.`;
   }
 }
 
-const write = ({ text, count }: Written) => `write${form(count, "", "s")} ${text}`;
+const write = ({ text, count }: Written) => `write${pluralForm(count, "", "s")} ${text}`;
 
 const moments = {
   "epoch-accepted": ", new epoch accepted",
@@ -62,32 +71,33 @@ interface VainChoice {
 
 function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
   const who = shortServers(sids);
-  if (leader === undefined) return `${who} ${form(sids, "looks", "look")} for a leader again`;
-  if (sids.includes(leader)) return `${who} ${form(sids, "is", "are")} elected, but too few come to follow`;
-  const begins = `${form(sids, "begins", "begin")} again`;
+  if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
+  if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few come to follow`;
+  const begins = `${pluralForm(sids, "begins", "begin")} again`;
   if (reason !== "leader-unreachable") {
-    return `${who} ${form(sids, "follows", "follow")} S${leader}, ${form(sids, "loses", "lose")} it, and ${begins}`;
+    return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} it, and ${begins}`;
   }
   const why = isCutOff ? `which hears too few votes to lead` : `which does not answer as its leader`;
-  return `${who} ${form(sids, "counts", "count")} enough votes for S${leader}, ${why}, and ${begins}`;
+  return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, ${why}, and ${begins}`;
 }
 
 /** @param leader who takes the writes */
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
   const act = (value: unknown, one: string, many: string) =>
-    `${shortServers(numbers(value))} ${form(numbers(value), one, many)}`;
+    `${shortServers(extractNumbers(value))} ${pluralForm(extractNumbers(value), one, many)}`;
   if (start) return act(start, "starts", "start");
-  if (fail) return `${act(fail, "fails", "fail")}${momentOf(at, moments)}`;
+  if (fail) return `${act(fail, "fails", "fail")}${formatCrashPoint(at, moments)}`;
   if (restart) return act(restart, "is back", "are back");
   if (pause) return act(pause, "pauses", "pause");
   if (resume) return act(resume, "continues", "continue");
-  if (wipe) return `${shortServers(numbers(wipe))} ${form(numbers(wipe), "gets an empty disk", "get empty disks")}`;
-  if (cut) return `messages ${linksText(linkNames(cut))} stop`;
+  if (wipe)
+    return `${shortServers(extractNumbers(wipe))} ${pluralForm(extractNumbers(wipe), "gets an empty disk", "get empty disks")}`;
+  if (cut) return `messages ${formatLinks(parseLinkNames(cut))} stop`;
   if (heal) return "the network is whole";
   if (wait !== undefined) return `${Number(wait)} ms pass`;
   if (write !== undefined) {
-    const { count, reach } = written(write);
+    const { count, reach } = parseWriteStep(write);
     if (!reach || leader === undefined) return writes(count);
     return `${writes(count)}, on ${shortServers([leader, ...reach])}${reach.length === 0 ? " alone" : ""}`;
   }
@@ -120,7 +130,7 @@ export const en = {
     const isDecided = sides.some(isEnough);
     const texts = sides.map((support, at) => {
       if (support.guessed || (!isDecided && at < sides.length - 1)) return String(support.have);
-      return `${amount(support)}${isEnough(support) ? ` ${check}` : ""}`;
+      return `${formatSupport(support)}${isEnough(support) ? ` ${check}` : ""}`;
     });
     return texts.join(" | ");
   },
@@ -135,11 +145,11 @@ export const en = {
   step: stepText,
   /** @param same whether the text is about them */
   joins: (text: string, sids: readonly number[], same: boolean) =>
-    `${text}${same ? "," : `: ${shortServers(sids)}`} ${form(sids, "joins", "join")}`,
+    `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
   /** @param at the time of day, in a real log */
   looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
   /** They cannot follow their leader. */
-  ahead: (sids: readonly number[]) => `${shortServers(sids)} ${form(sids, "is", "are")} ahead of the leader`,
+  ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
   /** A story that is folded into one row. */
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
@@ -148,7 +158,7 @@ export const en = {
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,
   joined: (sids: readonly number[], leader: number | undefined) =>
-    `${shortServers(sids)} ${leader === undefined ? form(sids, "decides", "decide") : `${form(sids, "chooses", "choose")} S${leader}`}`,
+    `${shortServers(sids)} ${leader === undefined ? pluralForm(sids, "decides", "decide") : `${pluralForm(sids, "chooses", "choose")} S${leader}`}`,
   nobody: "nobody is elected",
   /** In the middle of an election. */
   logsEnd: "the logs end",
@@ -166,15 +176,15 @@ export const en = {
   // Above the board.
   headline: (subject: string | undefined, outcome: string) =>
     subject === undefined
-      ? `${capital(outcome)}.`
-      : `${subject.replace(/[.:]\s*$/, "")}${/[?!]$/.test(subject) ? ` ${capital(outcome)}` : `: ${outcome}`}.`,
-  subject: capital,
+      ? `${capitalize(outcome)}.`
+      : `${subject.replace(/[.:]\s*$/, "")}${/[?!]$/.test(subject) ? ` ${capitalize(outcome)}` : `: ${outcome}`}.`,
+  subject: capitalize,
   sentences: (texts: readonly string[]) => texts.join(" "),
   failsWithLeader: (leader: number, others: readonly number[]) =>
     others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails, and ${shortServers(others)} with it`,
   /** Why there is an election, in real logs. */
   startsUp: (sids: readonly number[], again: boolean) =>
-    `${shortServers(sids)} ${again ? form(sids, "restarts", "restart") : form(sids, "starts", "start")}`,
+    `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
   /** `down`: whether it crashed or was stopped, logs do not say. */
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
@@ -193,10 +203,10 @@ export const en = {
     `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
   /** @param voters since the members changed last */
   neededSince: (voters: readonly number[], { need }: Support) =>
-    `Since the members changed, ${shortServers(voters)} ${form(voters, "votes", "vote")}, so ${need} vote${form(need, " is", "s are")} needed.`,
+    `Since the members changed, ${shortServers(voters)} ${pluralForm(voters, "votes", "vote")}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
   /** Servers that run, and are on no list. */
   strangers: (sids: readonly number[]) =>
-    `${shortServers(sids)} ${form(sids, "is no member, and has", "are no members, and have")} no vote.`,
+    `${shortServers(sids)} ${pluralForm(sids, "is no member, and has", "are no members, and have")} no vote.`,
   /**
    * @param others who has no vote that counts
    * @param groups who is in which, of hierarchical quorums
@@ -208,16 +218,16 @@ export const en = {
     groups: readonly (readonly number[])[],
   ) => {
     const who = plural(voters, "server");
-    if (guessed) return unknownNeed(voters, guessed);
+    if (guessed) return explainUnknownQuorum(voters, guessed);
     const aside = [
       observers > 0 ? `, and ${plural(observers, "observer")} without a vote` : "",
       weightless.length > 0 ? `, and ${shortServers(weightless)} with weight 0, which cannot lead or elect` : "",
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(of, "group")} (${which})${aside}: the votes of ${form(need, "this group", `${need} groups`)} are needed, ${need === 1 ? "" : "each "}by more than half of its weight.`;
+      return `${who} in ${plural(of, "group")} (${which})${aside}: the votes of ${pluralForm(need, "this group", `${need} groups`)} are needed, ${need === 1 ? "" : "each "}by more than half of its weight.`;
     }
-    return `${who}${aside}, so ${need} vote${form(need, " is", "s are")} needed.`;
+    return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
   /** @param isWrite whether a write has that zxid */
   vote: (vote: string, leader: number, zxid: string | undefined, epoch: number | undefined, isWrite: boolean) =>
@@ -234,7 +244,7 @@ export const en = {
       : "The newer last write (zxid) wins; of equals, the larger server id (sid).",
 
   /** What the description says of single links of its network; empty where it says nothing. */
-  network: networkText,
+  network: formatNetwork,
 
   // Below the board.
   changed: "* changed its vote",
@@ -276,46 +286,46 @@ export const en = {
     `${shortServers(sids)} lacked up to ${writes(most)} and got them from S${leader}.`,
   /** Somebody's newer election: what its number is, and what it is not. */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
-    `${there === undefined ? "Another server" : `S${there}`} is in election ${epoch} already, so ${shortServers(sids)} ${form(sids, "begins", "begin")} anew in it. That is only its number (electionEpoch; n.round in logs): nobody wins by it.`,
+    `${there === undefined ? "Another server" : `S${there}`} is in election ${epoch} already, so ${shortServers(sids)} ${pluralForm(sids, "begins", "begin")} anew in it. That is only its number (electionEpoch; n.round in logs): nobody wins by it.`,
   /** A step that comes to no end. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
     `Left alone, this goes on for ever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
-    `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${form(sids, "it", "they")} joined.`,
+    `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${pluralForm(sids, "it", "they")} joined.`,
   /** @param epoch in which nobody has written anything @param wins who would have won the last election otherwise */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `Had a client written anything in epoch ${epoch}, all would have the same last write, and S${wins} would win${isSame ? ", too," : ""} by its larger id.`,
   deleted: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
-    const deletes = `${shortServers(sids)} ${form(sids, "deletes", "delete")} ${write(what)}`;
+    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(what)}`;
     return doubt
       ? `${deletes}. ${doubtText(doubt, what.count)}`
-      : `${deletes}: no other server ever had ${them(what.count)}, and no client was told that ${form(what.count, "it", "they")} succeeded.`;
+      : `${deletes}: no other server ever had ${them(what.count)}, and no client was told that ${pluralForm(what.count, "it", "they")} succeeded.`;
   },
   /** Of a TRUNC (ZOOKEEPER-1549). */
   staysInTree: (what: Written, sids: readonly number[]) =>
-    `${shortServers(sids)} ${form(sids, "cuts", "cut")} ${write(what)} off ${form(sids, "its log", "their logs")}, but not out of the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Whoever reads from ${shortServers(sids)} sees ${them(what.count)} for good.`,
+    `${shortServers(sids)} ${pluralForm(sids, "cuts", "cut")} ${write(what)} off ${pluralForm(sids, "its log", "their logs")}, but not out of the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Whoever reads from ${shortServers(sids)} sees ${them(what.count)} for good.`,
   /** QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: its last write is ${zxid}, and its epoch (the file currentEpoch) is older than that. It ends at once, and has no vote.`,
   /** Such a write on its way to others. */
   comesBack: (what: Written, leader: number, sids: readonly number[]) =>
-    `${capital(write(what))}, which ${form(what.count, "was", "were")} never committed, ${form(what.count, "comes", "come")} back: S${leader} still had ${them(what.count)} in its data, and sends that to ${shortServers(sids)} as a snapshot.`,
+    `${capitalize(write(what))}, which ${pluralForm(what.count, "was", "were")} never committed, ${pluralForm(what.count, "comes", "come")} back: S${leader} still had ${them(what.count)} in its data, and sends that to ${shortServers(sids)} as a snapshot.`,
   lost: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
-    const lost = `${capital(write(what))} ${form(what.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(what.count)}`;
+    const lost = `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(what.count)}`;
     return doubt
       ? `${lost}. ${doubtText(doubt, what.count)}`
-      : `${lost}, and no client was told that ${form(what.count, "it", "they")} succeeded.`;
+      : `${lost}, and no client was told that ${pluralForm(what.count, "it", "they")} succeeded.`;
   },
   /** Of a write that had been committed. */
   undone: (what: Written, leader: number, left: readonly number[]) =>
-    `${capital(write(what))} ${form(what.count, "is", "are")} lost, though clients were told that ${form(what.count, "it", "they")} succeeded: S${leader} leads without ${them(what.count)}, since the newer epoch wins first. A server had written that epoch and crashed before it wrote its data, as ZooKeeper up to 3.8.4 and 3.9.1 can (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${form(left, "has", "have")} ${them(what.count)}.` : ""}`,
+    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: S${leader} leads without ${them(what.count)}, since the newer epoch wins first. A server had written that epoch and crashed before it wrote its data, as ZooKeeper up to 3.8.4 and 3.9.1 can (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(what.count)}.` : ""}`,
   survived: (what: Written, leader: number, sids: readonly number[]) =>
-    `${capital(write(what))} ${form(what.count, "is", "are")} not lost: ${shortServers(sids)} had logged ${them(what.count)} by then, and S${leader}, one of them, leads.`,
+    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not lost: ${shortServers(sids)} had logged ${them(what.count)} by then, and S${leader}, one of them, leads.`,
   open: (what: Written, sids: readonly number[]) =>
-    `${capital(write(what))} ${form(what.count, "is", "are")} not committed: only ${shortServers(sids)} ${form(sids, "has", "have")} ${them(what.count)}, and no client has been told that ${form(what.count, "it", "they")} succeeded.`,
+    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(what.count)}, and no client has been told that ${pluralForm(what.count, "it", "they")} succeeded.`,
   /** @param wiped who had them on a disk that was replaced by an empty one */
   committedLost: (what: Written, wiped: readonly number[]) =>
-    `${capital(write(what))} ${form(what.count, "is", "are")} lost, though clients were told that ${form(what.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(what.count)}, and got ${form(wiped, "an empty disk", "empty disks")}.`,
+    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(what.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
   kept: "No write is lost that more than half of the servers had.",
   late: (sid: number, leader: number, isNewer: boolean) =>
     `Why not S${sid}, ${isNewer ? "which came with the newest write" : "whose id is the largest"}? It started when S${leader} led already, and a leader stays until it fails or loses its majority.`,
@@ -326,20 +336,20 @@ export const en = {
     `Why not S${sid}, ${isNewer ? "which came back with the newest write" : "whose id is the largest"}? S${leader} led already when it came back, and a leader stays until it fails or loses its majority.`,
   /** @param latency how long its vote took to that leader, in ms */
   slowVote: (sid: number, leader: number, isNewer: boolean, latency: Span) =>
-    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? Its vote took ${spanText(latency, " to ")} ms to S${leader}, which was elected by then.`,
+    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? Its vote took ${formatSpan(latency, " to ")} ms to S${leader}, which was elected by then.`,
   earlyVote: (sid: number, leader: number, isNewer: boolean) =>
     `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? It voted when the others still had a leader, and they did not count that. It sends its vote again only after a wait; S${leader} was elected by then.`,
   /** @param side how many votes there are where it can be heard */
   cutOff: (sid: number, isNewer: boolean, side: Support) =>
-    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? It was cut off: its side of the network has only ${amount(side)}${side.unit === "votes" ? " votes" : ""}.`,
+    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? It was cut off: its side of the network has only ${formatSupport(side)}${side.unit === "votes" ? " votes" : ""}.`,
   weightless: (sid: number, isNewer: boolean) =>
     `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? Its weight is 0, and such a server cannot lead.`,
-  ends: (text: string) => `${capital(text)}.`,
+  ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) => `Expected was ${leader === null ? "no leader" : `S${leader}`}.`,
-  noService: (outages: readonly Outage[]) => `${capital(service.noService(outages))}.`,
+  noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
   /** At the end of a step that is shown alone. */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };
 
-export type BoardWords = typeof en;
+export type BoardMessages = typeof en;

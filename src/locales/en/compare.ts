@@ -1,12 +1,14 @@
-import type { Group, ToldDifference } from "../../compare/difference.ts";
+import type { Group, NarratedDifference } from "../../compare/difference.ts";
 import type { Row, Runs } from "../../compare/row.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
-import { herdAndLine } from "../shared/watch-patterns.ts";
-import { apart } from "../shared/write-outcomes.ts";
+import { groupByWatchPattern } from "../shared/watch-patterns.ts";
+import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
 import { list, plural } from "./grammar.ts";
 
 /** Words for each kind of difference that is told; the type holds all languages to it. */
-type Told = { readonly [K in ToldDifference["kind"]]: (difference: Extract<ToldDifference, { kind: K }>) => string };
+type Told = {
+  readonly [K in NarratedDifference["kind"]]: (difference: Extract<NarratedDifference, { kind: K }>) => string;
+};
 
 const fates = {
   kept: "kept",
@@ -46,7 +48,7 @@ const difference: Told = {
         : []),
     ].join(" "),
   writes: ({ fates: groups }) => {
-    const { uncommitted, committed } = apart(groups);
+    const { uncommitted, committed } = splitWriteOutcomes(groups);
     return [
       ...(uncommitted.length > 0
         ? [`Writes not committed when the leader failed: ${under(uncommitted, (fate) => fates[fate])}.`]
@@ -57,7 +59,7 @@ const difference: Told = {
   chance: ({ protocols }) =>
     `Who leads is chance under ${list(protocols.map(({ protocol }) => protocol))}: see how often, below.`,
   watches: ({ groups }) => {
-    const [herd, line] = herdAndLine(groups);
+    const [herd, line] = groupByWatchPattern(groups);
     return `Under ${list(herd)} all servers watch one znode, and all wake when it goes (herd effect); under ${list(line)} each watches the one before it.`;
   },
 };

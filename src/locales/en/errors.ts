@@ -1,19 +1,19 @@
-import type { Sids } from "../../errors/error-codes.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
-import { type Problems, textOf } from "../shared/error-catalog.ts";
+import type { SidSummary } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { type ErrorMessages, formatByCode } from "../shared/error-catalog.ts";
 import { flagExample } from "../shared/flag-example.ts";
-import { form, list, plural, servers } from "./grammar.ts";
+import { list, plural, pluralForm, servers } from "./grammar.ts";
 import { phrases } from "./message-parts.ts";
 
-const say = (phrase: Phrase) => textOf(phrases, phrase);
-const sidsText = (sids: Sids) =>
+const say = (phrase: MessagePart) => formatByCode(phrases, phrase);
+const sidsText = (sids: SidSummary) =>
   "from" in sids ? `${sids.from} to ${sids.to}` : `${sids.first.join(", ")}${sids.more ? ", …" : ""}`;
 const havingServers = (sids: readonly number[]) =>
-  `${form(sids, "server", "servers")} ${list(sids)} ${form(sids, "has", "have")}`;
+  `${pluralForm(sids, "server", "servers")} ${list(sids)} ${pluralForm(sids, "has", "have")}`;
 const near = (words: readonly string[]) => `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
 
 /** Everything that can be wrong with what the user gave, in English. */
-export const en: Problems = {
+export const en: ErrorMessages = {
   // A file as a whole.
   emptyFile: "is empty",
   empty: "is empty; expected a cluster description (JSON, YAML or zoo.cfg)",
@@ -105,7 +105,7 @@ export const en: Problems = {
   noStep: (step, of) => `no step ${step}; ${of === 0 ? "the story has none" : `the last one is ${of}`}`,
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
-    `no server ${sid}; ${"first" in known ? form(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
+    `no server ${sid}; ${"first" in known ? pluralForm(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
   noOtherZxid: '"-" stands for the highest zxid of the others, and none of them has one',
   sameId: (id, containers, variable, isUnset) =>
     `${list(containers)} have the same id, ${id}${isUnset ? `, as without ${variable}` : ""}: give each its own ${variable}`,
@@ -119,7 +119,7 @@ export const en: Problems = {
   onlyObservers: "every server is an observer; expected at least one participant",
   observerWith: (sid, field) => `server ${sid} is an observer; only participants have a ${field}`,
   groupless: (sids) =>
-    `${form(sids, "server", "servers")} ${sids.join(", ")} ${form(sids, "has", "have")} no group; when one server names a group, every participant must`,
+    `${pluralForm(sids, "server", "servers")} ${sids.join(", ")} ${pluralForm(sids, "has", "have")} no group; when one server names a group, every participant must`,
   weightAlone: "a weight counts only with groups; give every participant a group",
   acceptedBehind: (accepted, current) =>
     `the accepted epoch, ${accepted}, is less than the current epoch, ${current}; a server accepts an epoch before it serves in it`,
@@ -176,9 +176,9 @@ export const en: Problems = {
   resumeInstead: (sid, word = "resume") => `server ${sid} has not crashed; use ${word}`,
   restartCrashed: (sid, word = "restart") => `server ${sid} has crashed; use ${word}`,
   failFirst: (sids, flags) =>
-    `${havingServers(sids)} not crashed; let ${form(sids, "it", "them")} fail first: ${flags}`,
+    `${havingServers(sids)} not crashed; let ${pluralForm(sids, "it", "them")} fail first: ${flags}`,
   pauseFirst: (sids, flags) =>
-    `${havingServers(sids)} not been paused; pause ${form(sids, "it", "them")} first: ${flags}`,
+    `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
   momentOfMany: (sids) => `only one server can fail in the middle of the step before, and ${sids.length} are named`,
   reachObserver: (sid, participants) =>
     `server ${sid} is an observer and gets no proposals; they go to participants: ${sidsText(participants)}`,
@@ -260,7 +260,7 @@ export const en: Problems = {
   flagWithValue: (option, value) => `option ${option} takes no value, found ${value}`,
   valuesApart: (option) => `several values of an option are joined without blanks: ${option}`,
   optionOf: (option, commands) =>
-    `unknown option ${option}; ${commands.join(", ")} ${form(commands, "has", "have")} it`,
+    `unknown option ${option}; ${commands.join(", ")} ${pluralForm(commands, "has", "have")} it`,
   formatAsFile: (name, format) =>
     `${name} is a format, not a file; say --format ${format}, or ./${name} for a file of that name`,
   noCommand: (name) => `unknown command ${name}; zk-elect help lists the commands`,

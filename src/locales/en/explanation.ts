@@ -14,4 +14,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type ExplanationWords = typeof en;
+export type ExplanationMessages = typeof en;

@@ -281,6 +281,6 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type HelpTexts = Omit<typeof en, "commands"> & {
+export type HelpMessages = Omit<typeof en, "commands"> & {
   readonly commands: Readonly<Record<keyof typeof en.commands, CommandHelp>>;
 };

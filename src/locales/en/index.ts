@@ -5,7 +5,7 @@ import { en as board } from "./board.ts";
 import { en as compare } from "./compare.ts";
 import { en as problems } from "./errors.ts";
 import { en as explanation } from "./explanation.ts";
-import { type HelpTexts, en as help } from "./help.ts";
+import { type HelpMessages, en as help } from "./help.ts";
 import { en as logs } from "./logs.ts";
 import { en as hints } from "./notices.ts";
 import { en as protocol } from "./other-protocols.ts";
@@ -19,7 +19,7 @@ export const texts = {
   compare,
   diagnose,
   explanation,
-  help: help as HelpTexts,
+  help: help as HelpMessages,
   hints,
   logs,
   page,
@@ -31,4 +31,4 @@ export const texts = {
 };
 
 /** What a language must provide. */
-export type Texts = typeof texts;
+export type SharedMessages = typeof texts;

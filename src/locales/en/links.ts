@@ -1,9 +1,9 @@
-import { type LinkName, linksOf, type SlowLinks } from "../shared/links.ts";
-import { spanText } from "../shared/numbers.ts";
-import { capital, list } from "./grammar.ts";
+import { type LinkName, parseNetworkLinks, type SlowLinks } from "../shared/links.ts";
+import { formatSpan } from "../shared/numbers.ts";
+import { capitalize, list } from "./grammar.ts";
 
 /** "from S1 to S2" */
-export function linkText({ from, to, both }: LinkName): string {
+export function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;
   // Both directions of all links of one server.
   if (both) return `from and to S${from ?? to}`;
@@ -13,19 +13,19 @@ export function linkText({ from, to, both }: LinkName): string {
 /** Of so many links each is named. */
 const most = 4;
 
-export function linksText(links: readonly LinkName[]): string {
-  return links.length > most ? `over ${links.length} links` : list(links.map(linkText));
+export function formatLinks(links: readonly LinkName[]): string {
+  return links.length > most ? `over ${links.length} links` : list(links.map(formatLink));
 }
 
 function slowText({ links, latency, loss }: SlowLinks): string {
-  const takes = latency && `take ${spanText(latency, " to ")} ms`;
+  const takes = latency && `take ${formatSpan(latency, " to ")} ms`;
   const gets = loss === undefined ? undefined : `get lost with a probability of ${loss}`;
-  return `messages ${linksText(links)} ${[takes, gets].filter((text) => text !== undefined).join(", and ")}`;
+  return `messages ${formatLinks(links)} ${[takes, gets].filter((text) => text !== undefined).join(", and ")}`;
 }
 
 /** What is said of single links; empty where nothing is. */
-export function networkText(network: unknown): string {
-  const { slow, cut } = linksOf(network);
-  const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`messages ${linksText(cut)} never arrive`] : [])];
-  return texts.map((text) => `${capital(text)}.`).join(" ");
+export function formatNetwork(network: unknown): string {
+  const { slow, cut } = parseNetworkLinks(network);
+  const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`messages ${formatLinks(cut)} never arrive`] : [])];
+  return texts.map((text) => `${capitalize(text)}.`).join(" ");
 }

@@ -1,9 +1,9 @@
 import type { LogWarning } from "../../logs/model/record.ts";
-import { zonesApart } from "../shared/numbers.ts";
-import { anyServer, form, plural, servers } from "./grammar.ts";
+import { formatZoneDifference } from "../shared/numbers.ts";
+import { anyServer, plural, pluralForm, servers } from "./grammar.ts";
 
 /** What a server voted or decided, or that it did neither. */
-export type ActText =
+export type FormattedAction =
   | { readonly kind: "vote"; readonly vote: string; readonly election: number }
   | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
   | { readonly kind: "none" };
@@ -11,7 +11,7 @@ export type ActText =
 const more = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
 
 /** They say how a log was read, and of nothing that is wrong with it. */
-export const notes: ReadonlySet<LogWarning["kind"]> = new Set([
+export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "guessed",
   "no-time",
   "repeated",
@@ -53,9 +53,9 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
 /** Texts about logs, in English. The other languages have the same keys. */
 export const en = {
   warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
-    `${notes.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
+    `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
   skew: (sid: number, ms: number, other: number) => {
-    const zones = zonesApart(ms);
+    const zones = formatZoneDifference(ms);
     const what =
       zones === undefined
         ? `the clock of S${sid} is ${Math.abs(ms)} ms ${ms > 0 ? "ahead of" : "behind"} that of S${other}`
@@ -66,7 +66,7 @@ export const en = {
     `note: members are those that the logs name: ${servers(sids)}; --config tells exactly`,
   /** Servers that nobody votes for, though votes for them are better. */
   weightless: (sids: readonly number[]) =>
-    `note: nobody else votes for ${anyServer(sids)}, though a vote for ${form(sids, "it", "them")} was the better one: weight 0 in a zoo.cfg with groups; give it with --config, so that quorums are right`,
+    `note: nobody else votes for ${anyServer(sids)}, though a vote for ${pluralForm(sids, "it", "them")} was the better one: weight 0 in a zoo.cfg with groups; give it with --config, so that quorums are right`,
   /** Of which there is the same to say as of those that were named. */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members are those of ${file}`,
@@ -82,7 +82,7 @@ export const en = {
   },
   noElection: "note: these logs have no votes, and so no election to tell",
   diverged: (count: number) =>
-    `note: ${plural(count, "line")} ${form(count, "says", "say")} something else than the protocol would do; --replay tells which`,
+    `note: ${plural(count, "line")} ${pluralForm(count, "says", "say")} something else than the protocol would do; --replay tells which`,
   picked: (shown: number, of: number) =>
     `note: ${shown} of ${plural(of, "election")}; --list names them, --all shows all`,
   /** Of the last election alone. */
@@ -94,11 +94,11 @@ export const en = {
   elected: (leader: number, supporters: readonly number[]) =>
     `S${leader} elected${supporters.length === 0 ? "" : `, counted ${servers(supporters)}`}`,
   joined: (sids: readonly number[], leader: number) =>
-    `${servers(sids)} ${form(sids, "joins", "join")} leader S${leader}`,
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`,
   severalLead: (leaders: readonly number[]) => `${servers(leaders)} lead at the same time!`,
   handedOver: (leader: number) => `S${leader} takes over: the members changed`,
   unknownLeader: (sids: readonly number[]) =>
-    `${servers(sids)} ${form(sids, "follows", "follow")} a leader that no log names`,
+    `${servers(sids)} ${pluralForm(sids, "follows", "follow")} a leader that no log names`,
   none: "no leader",
   alike: (count: number) => `${new Intl.NumberFormat("en").format(count)} more like this`,
   goesOn: "still going on",
@@ -111,12 +111,12 @@ export const en = {
   disagrees: (count: number) => `The protocol disagrees with the logs in ${plural(count, "place")}:`,
   unknown: (count: number) =>
     `${plural(count, "place")} cannot be judged: the logs lack the votes that the server heard, or the members had changed by then and they do not tell which ones it knew.`,
-  divergence: (sid: number, expected: ActText, found: ActText) =>
+  divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
     `S${sid} ${act(found, "does")}; the protocol ${expected.kind === "none" ? "does not" : `expects it to ${act(expected, "to")}`}`,
   because: (line: string) => `last heard before: ${line}`,
 };
 
-function act(text: ActText, form: "does" | "to"): string {
+function act(text: FormattedAction, form: "does" | "to"): string {
   const s = form === "does" ? "s" : "";
   switch (text.kind) {
     case "vote":

@@ -1,7 +1,7 @@
-import type { Phrases } from "../shared/error-catalog.ts";
+import type { MessagePartCatalog } from "../shared/error-catalog.ts";
 
 /** The parts of sentences, in English: what was expected, what was found, what the system said. */
-export const phrases: Phrases = {
+export const phrases: MessagePartCatalog = {
   /** As the user, a parser or the system wrote it. */
   written: (text) => text,
 

@@ -1,4 +1,4 @@
-import { anyServer, form, list, servers } from "./grammar.ts";
+import { anyServer, list, pluralForm, servers } from "./grammar.ts";
 
 /** A zxid `epoch:counter` whose epoch is the sid of its server. */
 interface ZxidPair {
@@ -32,12 +32,12 @@ export const en = {
 `,
   /** Of a description: what its protocol, or each of several, does not look at. */
   ignored: (protocols: readonly string[], what: readonly string[]) =>
-    `note: ${list(protocols)} ${form(protocols, "has", "have")} no use for ${what.join(", ")}`,
+    `note: ${list(protocols)} ${pluralForm(protocols, "has", "have")} no use for ${what.join(", ")}`,
   /** Settings of a zoo.cfg. */
   unsimulated: (settings: readonly string[]) =>
-    `note: ${list(settings)} ${form(settings, "is", "are")} ignored: what ${form(settings, "it turns", "they turn")} on is not simulated`,
+    `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: what ${pluralForm(settings, "it turns", "they turn")} on is not simulated`,
   /** Columns of a table of servers, or fields of these, in quotes. */
-  unread: (columns: readonly string[]) => `note: ${list(columns)} ${form(columns, "is", "are")} not read`,
+  unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} not read`,
   /** Sentences, and the command or the flags that say the same. */
   toldAs: (command: string) => `note: read as: ${command}`,
   /** Votes of three numbers, where nothing says what these are. */
@@ -45,7 +45,7 @@ export const en = {
     `note: ${vote} is read as ${order}; if it is otherwise, write the names above the votes in their order`,
   /** Servers with letters in place of numbers, and the numbers that these have in the alphabet. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
-    `note: ${list(names)} ${form(names, "is", "are")} ${list(sids.map((sid) => `S${sid}`))} here; of equal votes the larger number wins`,
+    `note: ${list(names)} ${pluralForm(names, "is", "are")} ${list(sids.map((sid) => `S${sid}`))} here; of equal votes the larger number wins`,
   /** Above the first of the built-in scenarios. */
   beginWith: "To begin with:",
   /** Servers whose zxid a description leaves open. */
@@ -58,7 +58,7 @@ export const en = {
     `note: a real S${sid} does not start like this: observers beside a single participant are an invalid configuration, unless standaloneEnabled=false`,
   /** A leader that lacks what its followers have. */
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
-    `note: ${list(sids.map((sid) => `S${sid}`))} ${form(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}: no running ensemble comes to this, since followers have all from their leader`,
+    `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}: no running ensemble comes to this, since followers have all from their leader`,
   /** A table that may leave out servers which are down. */
   leftOut: (sids: readonly number[], of: number) =>
     `note: the table has ${sids.length} servers, taken as the whole ensemble; if there are ${of}, and the others are down, add --servers ${of} --start ${sids.join("+")}`,
@@ -85,7 +85,7 @@ export const en = {
   },
   /** Servers that a manifest has in its lists, and does not start. */
   off: (sids: readonly number[]) =>
-    `note: ${servers(sids)} ${form(sids, "is", "are")} in the list of servers, but the file starts no container for ${form(sids, "it", "them")}`,
+    `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
   /** The same where it may be started by another file. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
     `note: no container of the file is ${anyServer(sids)}, taken to run elsewhere; if not: --start ${others.join("+")}`,
@@ -103,4 +103,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type Hints = typeof en;
+export type NoticeMessages = typeof en;

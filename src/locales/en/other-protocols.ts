@@ -1,5 +1,5 @@
 import { list, plural, serverList, servers } from "./grammar.ts";
-import type { ByState } from "./tables.ts";
+import type { ServersByState } from "./tables.ts";
 
 const takes = (sids: readonly number[], office: string) =>
   sids.length === 1
@@ -14,7 +14,7 @@ export const en = {
   /** @param office what the protocol calls the one whom it elects: a leader, a controller, a master */
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
   /** @param others who believe to be in office, and are not the one who is */
-  end: (office: string, leader: number | null, others: readonly number[], states: ByState) => {
+  end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
     const one = leader === null ? `nobody is the ${office}` : `S${leader} is the ${office}`;
     const too = others.length === 0 ? "" : `; ${takes(others, office)}${leader === null ? "" : ", too"}`;
     return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;

@@ -1,8 +1,15 @@
 import type { Outage } from "../../trace/trackers/outages.ts";
-import { type PartWords, type Patience, partedOutages, partTexts, type Revived, totalOf } from "../shared/outages.ts";
+import {
+  formatOutagePhases,
+  type OutagePhaseMessages,
+  type RevivedOutages,
+  type SyncTimeout,
+  splitOutages,
+  sumOutages,
+} from "../shared/outages.ts";
 import { shortServers } from "./grammar.ts";
 
-const parts: PartWords = {
+const parts: OutagePhaseMessages = {
   noticed: (ms, patience) => `${ms} until noticed${patience && ` (${patience})`}`,
   tooFew: (ms) => `${ms} until enough servers were back`,
   vain: (ms) => `${ms} for a leader that never served`,
@@ -12,12 +19,12 @@ const parts: PartWords = {
 };
 
 function timeText(outages: readonly Outage[]): string {
-  const { ms, times, isEach, isMore } = totalOf(outages);
+  const { ms, times, isEach, isMore } = sumOutages(outages);
   const time = `for ${isMore ? "at least " : ""}${ms} ms`;
   return `${time}${times === 1 ? "" : isEach ? `, ${times} times` : ` in all, in ${times} interruptions`}`;
 }
 
-function revivedText({ sids, isServers, ms, times, isEach }: Revived): string {
+function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): string {
   const who = sids.length > 0 ? shortServers(sids) : "enough servers";
   const what = isServers ? "came back" : "reached each other again";
   const after = ms === "0" ? "" : `${isEach ? "" : "up to "}${ms} ms after `;
@@ -27,13 +34,13 @@ function revivedText({ sids, isServers, ms, times, isEach }: Revived): string {
 /** How long there was no service, in English: the same words wherever it is told. */
 export const en = {
   noService: (outages: readonly Outage[]) => {
-    const { timed, revived } = partedOutages(outages);
+    const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
     return `clients could not write ${texts.join(", and again ")}`;
   },
   /** With what the time was spent on. */
-  outage: (outage: Outage, patience?: Patience) =>
-    `${en.noService([outage])}: ${partTexts(outage, patience, parts).join(", ")}`,
+  outage: (outage: Outage, patience?: SyncTimeout) =>
+    `${en.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
 };
 
-export type ServiceWords = typeof en;
+export type OutageMessages = typeof en;

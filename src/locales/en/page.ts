@@ -38,4 +38,4 @@ export const en = {
   nextLesson: "Next lesson",
 };
 
-export type PageWords = typeof en;
+export type PageMessages = typeof en;

@@ -1,43 +1,58 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
-import { linkNames } from "../shared/links.ts";
-import { serverRuns } from "../shared/lists.ts";
+import { parseLinkNames } from "../shared/links.ts";
+import { formatServerRanges } from "../shared/lists.ts";
 import type { Span } from "../shared/numbers.ts";
-import { commandText, type Moments, momentOf, numbers, written } from "../shared/steps.ts";
-import { amount, capital, form, inWords, needed, plural, servers, span } from "./grammar.ts";
-import { linksText } from "./links.ts";
+import {
+  type CrashPointMessages,
+  extractNumbers,
+  formatCrashPoint,
+  formatStepCommand,
+  parseWriteStep,
+} from "../shared/steps.ts";
+import {
+  capitalize,
+  formatNeededSupport,
+  formatSupport,
+  plural,
+  pluralForm,
+  servers,
+  span,
+  spellOutCount,
+} from "./grammar.ts";
+import { formatLinks } from "./links.ts";
 
 /** Who is in which state: sids by state, in sid order. */
-export type ByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
+export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
 /** The same of what servers become; `leader`: whom they follow, where that must be said. */
-export type Becoming = readonly {
+export type StateTransitions = readonly {
   readonly state: ServerState;
   readonly sids: readonly number[];
   readonly leader?: number;
 }[];
 
-const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${form(sids, "is", "are")} ${verb}`;
+const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
 
 /** "S3 fails", "S1 and S2 fail" */
 function does(sids: unknown, verb: string): string {
-  const those = numbers(sids);
-  return `${servers(those)} ${verb}${form(those, "s", "")}`;
+  const those = extractNumbers(sids);
+  return `${servers(those)} ${verb}${pluralForm(those, "s", "")}`;
 }
 
 /** "all five vote for it; 3 were enough", "3 of 5 vote for it" */
 function votedText(voted: Support, { need }: Support): string {
-  if (voted.unit === "groups") return `${amount(voted)} vote for it`;
-  const who = voted.have === voted.of && voted.of > 2 ? `all ${inWords(voted.of)}` : amount(voted);
-  return `${who} ${form(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
+  if (voted.unit === "groups") return `${formatSupport(voted)} vote for it`;
+  const who = voted.have === voted.of && voted.of > 2 ? `all ${spellOutCount(voted.of)}` : formatSupport(voted);
+  return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
 }
 
 /** When in the step before they crash. */
-function momentsAfter(sids: readonly number[]): Moments {
-  const have = ` as soon as ${form(sids, "it has", "they have")}`;
+function momentsAfter(sids: readonly number[]): CrashPointMessages {
+  const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
     "epoch-accepted": `${have} written acceptedEpoch`,
-    "transactions-written": `${have} written what ${form(sids, "it", "they")} got`,
+    "transactions-written": `${have} written what ${pluralForm(sids, "it", "they")} got`,
     "epoch-written": `${have} written currentEpoch`,
     acknowledged: `${have} acknowledged NEWLEADER`,
   };
@@ -46,29 +61,30 @@ function momentsAfter(sids: readonly number[]): Moments {
 /** What a step does, as a clause without a full stop. */
 function stepText(action: StepAction): string {
   if (action.start) return does(action.start, "start");
-  if (action.fail) return `${does(action.fail, "fail")}${momentOf(action.at, momentsAfter(numbers(action.fail)))}`;
+  if (action.fail)
+    return `${does(action.fail, "fail")}${formatCrashPoint(action.at, momentsAfter(extractNumbers(action.fail)))}`;
   if (action.restart) return does(action.restart, "restart");
   if (action.pause) return does(action.pause, "pause");
   if (action.resume) return does(action.resume, "continue");
   if (action.wipe) return `${does(action.wipe, "get")} an empty disk`;
-  if (action.cut) return `messages ${linksText(linkNames(action.cut))} stop`;
+  if (action.cut) return `messages ${formatLinks(parseLinkNames(action.cut))} stop`;
   if (action.heal) return "the network is whole again";
   if (action.write !== undefined) return writeText(action.write);
   if (action.wait !== undefined) return `${Number(action.wait)} ms pass`;
   if (Array.isArray(action.partition)) {
-    return `the network splits: ${action.partition.map((group) => serverRuns(numbers(group), " to ").join(", ")).join(" | ")}`;
+    return `the network splits: ${action.partition.map((group) => formatServerRanges(extractNumbers(group), " to ").join(", ")).join(" | ")}`;
   }
-  if (action.command) return `command ${commandText(action.command)}`;
+  if (action.command) return `command ${formatStepCommand(action.command)}`;
   return "a step";
 }
 
 function writeText(write: unknown): string {
-  const { count, reach } = written(write);
+  const { count, reach } = parseWriteStep(write);
   const text = `${plural(count, "transaction is", "transactions are")} written`;
   if (!reach) return text;
   const them = count === 1 ? "it" : "them";
   if (reach.length === 0) return `${text}; before the next step only the leader has ${them}`;
-  return `${text}; before the next step only ${servers(reach)} ${form(reach, "gets", "get")} ${them}`;
+  return `${text}; before the next step only ${servers(reach)} ${pluralForm(reach, "gets", "get")} ${them}`;
 }
 
 const because: Record<StateReason, string> = {
@@ -109,17 +125,17 @@ export const en = {
 
   /** Sentences one after another. */
   sentences: (texts: readonly string[]) => texts.join(" "),
-  legend: (parts: readonly string[]) => `${capital(parts.join("; "))}.`,
+  legend: (parts: readonly string[]) => `${capitalize(parts.join("; "))}.`,
   /** "LOOKING: 1, 2 (started)" */
   group: (label: string, sids: readonly number[], why: readonly string[]) =>
     `${label}: ${servers(sids)}${why.length === 0 ? "" : ` (${why.join(", ")})`}`,
 
-  amount,
+  amount: formatSupport,
   ensemble: (voters: number, observers: number, support: Support) =>
-    `${plural(voters, "server", "servers")}${observers > 0 ? ` and ${plural(observers, "observer", "observers")}` : ""}, quorum: ${needed(support)}`,
+    `${plural(voters, "server", "servers")}${observers > 0 ? ` and ${plural(observers, "observer", "observers")}` : ""}, quorum: ${formatNeededSupport(support)}`,
   inOffice: (leader: number) => `S${leader} is the leader at the start`,
   step: (number: number, of: number, action: StepAction) =>
-    of === 1 ? capital(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
+    of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
   later: (ms: number) => `After ${ms} ms`,
   at: (ms: number) => `at ${ms} ms`,
   /** @param also what others call it, where it is mentioned first; empty later */
@@ -137,7 +153,7 @@ export const en = {
   stillLooking: "still LOOKING",
   down: "down",
   notStarted: "not started",
-  quorum: (support: Support) => `quorum: ${needed(support)}`,
+  quorum: (support: Support) => `quorum: ${formatNeededSupport(support)}`,
 
   notation: {
     votes: (epochShown: boolean): string =>
@@ -191,17 +207,17 @@ export const en = {
   triedAgain: (sids: readonly number[], from: number, to: number) =>
     `${servers(sids)} heard nothing new for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again.`,
   finalized: (ms: number) => `${ms} ms pass without a better vote.`,
-  become: (becoming: Becoming) =>
+  become: (becoming: StateTransitions) =>
     `${becoming.map(({ state, sids, leader }) => are(sids, leader === undefined ? state : `${state} S${leader}`)).join("; ")}.`,
   joins: (sids: readonly number[], leader: number, told: readonly number[]) =>
-    `${servers(sids)} ${form(sids, "joins", "join")} leader S${leader}, as ${servers(told)} ${form(told, "reports", "report")}.`,
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, as ${servers(told)} ${pluralForm(told, "reports", "report")}.`,
   established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows.`,
   commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
     `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
   nothingCommitted: "No leader serves: nothing is written.",
   nothingHappens: "No server looks for a leader.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
-    `${servers(sids)} ${form(sids, "decides", "decide")} on S${leader}, which is ${state === "DOWN" ? "down" : state}.`,
+    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader}, which is ${state === "DOWN" ? "down" : state}.`,
   /** @param voted who votes for it; `support` is what the leader itself had counted when it decided */
   leads: (
     leader: number,
@@ -215,15 +231,15 @@ export const en = {
     return `S${leader} leads${where}: ${votedText(voted, support)}; ${plural(rounds, "round", "rounds")}, ${ms} ms.`;
   },
   follows: (sids: readonly number[], leader: number, told: readonly number[]) =>
-    `${servers(sids)} ${form(sids, "joins", "join")} leader S${leader}, as ${servers(told)} ${form(told, "reports", "report")}; there is no new election.`,
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, as ${servers(told)} ${pluralForm(told, "reports", "report")}; there is no new election.`,
   undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
-    `${sids ? `${servers(sids)} ${form(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: ${amount(support)} for ${vote}, ${needed(support)} needed.`,
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: ${formatSupport(support)} for ${vote}, ${formatNeededSupport(support)} needed.`,
   pending: (vote: string, support: Support, ms: number, waitMs: number) =>
-    `No decision yet after ${ms} ms: ${amount(support)} for ${vote} are a quorum, but the wait of ${waitMs} ms for a better vote is not over.`,
-  noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${form(sids, "is", "are")} LOOKING.`,
+    `No decision yet after ${ms} ms: ${formatSupport(support)} for ${vote} are a quorum, but the wait of ${waitMs} ms for a better vote is not over.`,
+  noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
   turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
     `S${sid} has accepted epoch ${accepted}; leader S${leader}, which serves in epoch ${epoch}, will turn it away again and again.`,
-  end: (leader: number | null, byState: ByState) =>
+  end: (leader: number | null, byState: ServersByState) =>
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
       .map(({ state, sids }) => `${state} ${servers(sids)}`)
       .join("; ")}.`,
@@ -236,4 +252,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type Tables = typeof en;
+export type TableCatalog = typeof en;

@@ -19,7 +19,7 @@ export interface SlowLinks {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The links of a list; two that are the directions of one are told as one. */
-export function linkNames(value: unknown): LinkName[] {
+export function parseLinkNames(value: unknown): LinkName[] {
   const names: LinkName[] = [];
   for (const { from, to } of objectsIn(value)) {
     const name = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
@@ -32,7 +32,10 @@ export function linkNames(value: unknown): LinkName[] {
 }
 
 /** What `network` says of single links. */
-export function linksOf(network: unknown): { readonly slow: readonly SlowLinks[]; readonly cut: readonly LinkName[] } {
+export function parseNetworkLinks(network: unknown): {
+  readonly slow: readonly SlowLinks[];
+  readonly cut: readonly LinkName[];
+} {
   const [{ slow, cut } = {}] = objectsIn([network]);
   const alike = new Map<string, Fields[]>();
   for (const link of objectsIn(slow)) {
@@ -44,12 +47,12 @@ export function linksOf(network: unknown): { readonly slow: readonly SlowLinks[]
       const [min, max = min] = [links[0]?.["latency"]].flat();
       const loss = links[0]?.["loss"];
       return {
-        links: linkNames(links),
+        links: parseLinkNames(links),
         ...(typeof min === "number" && typeof max === "number" && { latency: [min, max] as const }),
         ...(typeof loss === "number" && { loss }),
       };
     }),
-    cut: linkNames(cut),
+    cut: parseLinkNames(cut),
   };
 }
 

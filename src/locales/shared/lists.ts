@@ -1,13 +1,13 @@
 /** Lists of servers, as every language has them. */
 
 /** "1, 2 and 4", with the language's word before the last. */
-export function joined(items: readonly (string | number)[], last: string): string {
+export function joinList(items: readonly (string | number)[], last: string): string {
   if (items.length < 2) return items.join("");
   return `${items.slice(0, -1).join(", ")}${last}${items.at(-1)}`;
 }
 
 /** Servers as S1, S2; four and more in a row as a range, with the language's word between its ends. */
-export function serverRuns(sids: readonly number[], to: string): string[] {
+export function formatServerRanges(sids: readonly number[], to: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];
   for (let at = 0; at < sorted.length; ) {
@@ -22,12 +22,12 @@ export function serverRuns(sids: readonly number[], to: string): string[] {
 
 /** The same in a cell of a table: S1,S2,S4. */
 export function serverCell(sids: readonly number[]): string {
-  return serverRuns(sids, "-").join(",");
+  return formatServerRanges(sids, "-").join(",");
 }
 
 /** The same in a label: S1-S5 S7. */
 export function serverLabel(sids: readonly number[]): string {
-  return serverRuns(sids, "-").join(" ");
+  return formatServerRanges(sids, "-").join(" ");
 }
 
 /** Servers whose order matters, in that order: S3 S1 S2. */
@@ -36,7 +36,7 @@ export function orderedLabel(sids: readonly number[]): string {
 }
 
 /** One side of a split network, as short as a label wants it: S1-S3, or S4 S5. */
-export function sideText(sids: readonly number[]): string {
+export function formatPartitionSide(sids: readonly number[]): string {
   const sorted = [...sids].sort((a, b) => a - b);
   const isRun = sorted.length > 2 && sorted.every((sid, at) => sid === (sorted[0] ?? 0) + at);
   return isRun ? `S${sorted[0]}-S${sorted.at(-1)}` : serverLabel(sorted);

@@ -1,5 +1,5 @@
 /** 10207 as 10,207. */
-export function grouped(count: number): string {
+export function formatThousands(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
@@ -7,17 +7,17 @@ export function grouped(count: number): string {
 export type Span = readonly [least: number, most: number];
 
 /** "200", or "200 to 208" with the language's word between. */
-export function spanText([least, most]: Span, to: string): string {
+export function formatSpan([least, most]: Span, to: string): string {
   return least === most ? String(least) : `${least}${to}${most}`;
 }
 
 /** What stands where a number must, as Integer.parseInt names it. */
-export function valueIn(reason: string): string {
+export function extractInvalidNumber(reason: string): string {
   return /^For input string: "(.*)"/.exec(reason)?.[1] ?? reason;
 }
 
 /** A whole number that was shortened, as "6e+07", written out; undefined where a text is none. */
-export function writtenOut(text: string): string | undefined {
+export function expandExponent(text: string): string | undefined {
   return /^["']?[\d.]+e\+?\d{1,2}["']?$/i.test(text) ? String(Number(text.replace(/["']/g, ""))) : undefined;
 }
 
@@ -36,7 +36,7 @@ const nearMs = 5000;
  * How far two time zones are apart, as "5 h" or "5 h 30 min", where that is by how much clocks seem to differ: all zones are whole
  * quarters of an hour apart. Undefined where a clock is wrong.
  */
-export function zonesApart(ms: number): string | undefined {
+export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);
   if (quarters === 0 || quarters > mostQuarters || Math.abs(Math.abs(ms) - quarters * quarterMs) > nearMs)
     return undefined;

@@ -1,15 +1,15 @@
 import type { Outage } from "../../trace/trackers/outages.ts";
-import { grouped } from "./numbers.ts";
-import { numbers } from "./steps.ts";
+import { formatThousands } from "./numbers.ts";
+import { extractNumbers } from "./steps.ts";
 
 /** After how long a silent leader is given up: syncLimit ticks of tickTime ms. */
-export interface Patience {
+export interface SyncTimeout {
   readonly syncLimit: number;
   readonly tickTime: number;
 }
 
 /** How a language says what a time without service was spent on; each takes the ms, written as numbers are. */
-export interface PartWords {
+export interface OutagePhaseMessages {
   readonly noticed: (ms: string, patience: string) => string;
   readonly tooFew: (ms: string) => string;
   readonly vain: (ms: string) => string;
@@ -19,7 +19,7 @@ export interface PartWords {
 }
 
 /** Times without service that lasted until a step brought back what was missing. */
-export interface Revived {
+export interface RevivedOutages {
   /** The servers that it brought back; none where there were several such steps. */
   readonly sids: readonly number[];
   /** It was servers that came back each time, not the network. */
@@ -31,26 +31,26 @@ export interface Revived {
 }
 
 /** Those that have a length, and those that have none. */
-export function partedOutages(outages: readonly Outage[]) {
+export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: revivedIn(outages) };
 }
 
-function revivedIn(outages: readonly Outage[]): Revived | undefined {
+function revivedIn(outages: readonly Outage[]): RevivedOutages | undefined {
   const all = outages.flatMap(({ revival }) => revival ?? []);
   const [first, second] = all;
   if (!first) return undefined;
-  const broughtBack = all.map(({ action: { start, restart, resume } }) => numbers(start ?? restart ?? resume));
+  const broughtBack = all.map(({ action: { start, restart, resume } }) => extractNumbers(start ?? restart ?? resume));
   return {
     sids: second ? [] : broughtBack.flat(),
     isServers: broughtBack.every((sids) => sids.length > 0),
-    ms: grouped(Math.max(...all.map(({ ms }) => ms))),
+    ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
     times: all.length,
     isEach: all.every(({ ms }) => ms === first.ms),
   };
 }
 
 /** All times without service together. */
-export interface Total {
+export interface OutageTotal {
   /** Of each where all took the same, else of all; written as numbers are. */
   readonly ms: string;
   readonly times: number;
@@ -59,11 +59,11 @@ export interface Total {
   readonly isMore: boolean;
 }
 
-export function totalOf(outages: readonly Outage[]): Total {
+export function sumOutages(outages: readonly Outage[]): OutageTotal {
   const [first = 0, ...others] = outages.map(({ ms }) => ms);
   const isEach = others.every((ms) => ms === first);
   return {
-    ms: grouped(isEach ? first : others.reduce((sum, ms) => sum + ms, first)),
+    ms: formatThousands(isEach ? first : others.reduce((sum, ms) => sum + ms, first)),
     times: outages.length,
     isEach,
     isMore: outages.some(
@@ -73,7 +73,11 @@ export function totalOf(outages: readonly Outage[]): Total {
 }
 
 /** The parts that took any time, in their order. */
-export function partTexts(outage: Outage, patience: Patience | undefined, words: PartWords): string[] {
+export function formatOutagePhases(
+  outage: Outage,
+  patience: SyncTimeout | undefined,
+  words: OutagePhaseMessages,
+): string[] {
   const limit = patience ? `syncLimit ${patience.syncLimit} × tickTime ${patience.tickTime}` : "";
   const parts: [number, (ms: string) => string][] = [
     [outage.noticedMs, (ms) => words.noticed(ms, limit)],
@@ -83,5 +87,5 @@ export function partTexts(outage: Outage, patience: Patience | undefined, words:
     [outage.waitMs, words.wait],
     [outage.servingMs, (ms) => words.serving(ms, outage.leader)],
   ];
-  return parts.flatMap(([ms, text]) => (ms > 0 ? [text(grouped(ms))] : []));
+  return parts.flatMap(([ms, text]) => (ms > 0 ? [text(formatThousands(ms))] : []));
 }

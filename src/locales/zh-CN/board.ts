@@ -1,10 +1,10 @@
 import type { StepAction } from "../../trace/format/events.ts";
-import type { BoardWords } from "../en/board.ts";
-import { linkNames } from "../shared/links.ts";
+import type { BoardMessages } from "../en/board.ts";
+import { parseLinkNames } from "../shared/links.ts";
 import { serverLabel } from "../shared/lists.ts";
-import { isEnough, spanText } from "../shared/numbers.ts";
-import { momentOf, numbers, written } from "../shared/steps.ts";
-import { duration, list, servers, unknownNeed } from "./grammar.ts";
+import { formatSpan, isEnough } from "../shared/numbers.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/steps.ts";
+import { duration, explainUnknownQuorum, list, servers } from "./grammar.ts";
 import { linksText, networkText } from "./links.ts";
 import { zhCN as service } from "./outages.ts";
 
@@ -17,24 +17,24 @@ const moments = {
 
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
-  if (start) return `${servers(numbers(start))} 启动`;
-  if (fail) return `${servers(numbers(fail))} ${momentOf(at, moments)}宕机`;
-  if (restart) return `${servers(numbers(restart))} 重启`;
-  if (pause) return `${servers(numbers(pause))} 暂停`;
-  if (resume) return `${servers(numbers(resume))} 继续运行`;
-  if (wipe) return `${servers(numbers(wipe))} 换上空磁盘`;
-  if (cut) return `${linksText(linkNames(cut))}的消息中断`;
+  if (start) return `${servers(extractNumbers(start))} 启动`;
+  if (fail) return `${servers(extractNumbers(fail))} ${formatCrashPoint(at, moments)}宕机`;
+  if (restart) return `${servers(extractNumbers(restart))} 重启`;
+  if (pause) return `${servers(extractNumbers(pause))} 暂停`;
+  if (resume) return `${servers(extractNumbers(resume))} 继续运行`;
+  if (wipe) return `${servers(extractNumbers(wipe))} 换上空磁盘`;
+  if (cut) return `${linksText(parseLinkNames(cut))}的消息中断`;
   if (heal) return "网络恢复";
   if (wait !== undefined) return `等待 ${Number(wait)} ms`;
   if (write !== undefined) {
-    const { count, reach } = written(write);
+    const { count, reach } = parseWriteStep(write);
     if (!reach || leader === undefined) return `${count} 次写入`;
     return `${count} 次写入，仅 ${servers([leader, ...reach])} 有`;
   }
   return Array.isArray(partition) ? "网络分区" : "一个步骤";
 }
 
-function vainText({ sids, leader, reason, isCutOff }: Parameters<BoardWords["repeats"]>[1][number]): string {
+function vainText({ sids, leader, reason, isCutOff }: Parameters<BoardMessages["repeats"]>[1][number]): string {
   const who = servers(sids);
   if (leader === undefined) return `${who} 重新寻找 Leader`;
   if (sids.includes(leader)) return `${who} 当选，但跟随它的服务器不够`;
@@ -43,7 +43,7 @@ function vainText({ sids, leader, reason, isCutOff }: Parameters<BoardWords["rep
   return `${who} 数到足够的票投给 S${leader}，${why}，于是重新选举`;
 }
 
-function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<BoardWords["lost"]>[2]>): string {
+function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<BoardMessages["lost"]>[2]>): string {
   switch (why) {
     case "observer":
       return "观察者只会收到已提交的写入，所以客户端已得到确认：正常运行的集群不会有这样的起点。";
@@ -55,7 +55,7 @@ function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<BoardWords
 }
 
 /** The words of the board, in simplified Chinese. */
-export const zhCN: BoardWords = {
+export const zhCN: BoardMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),
   holding: {
@@ -133,7 +133,7 @@ export const zhCN: BoardWords = {
   neededSince: (voters, { need }) => `成员变更后，由 ${servers(voters)} 投票，需要 ${need} 票。`,
   strangers: (sids) => `${servers(sids)} 不是成员，没有投票权。`,
   needed: (voters, { observers, weightless }, { need, unit, of, guessed }, groups) => {
-    if (guessed) return unknownNeed(voters, guessed);
+    if (guessed) return explainUnknownQuorum(voters, guessed);
     const others = [
       ...(observers > 0 ? [`${observers} 台观察者，没有投票权`] : []),
       ...(weightless.length > 0 ? [`${servers(weightless)} 权重为 0，既不能当选，选票也不计`] : []),
@@ -215,7 +215,7 @@ export const zhCN: BoardWords = {
   back: (sid, leader, isNewer) =>
     `S${sid} ${isNewer ? "恢复时写入最新" : "的 ID 最大"}，为什么没有当选？它恢复时 S${leader} 已经是 Leader；只有 Leader 宕机，或它和跟随者合起来不再过半，才会重新选举。`,
   slowVote: (sid, leader, isNewer, latency) =>
-    `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？它的选票要 ${spanText(latency, " 至 ")} ms 才送到 S${leader}，而那时 S${leader} 已经当选。`,
+    `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？它的选票要 ${formatSpan(latency, " 至 ")} ms 才送到 S${leader}，而那时 S${leader} 已经当选。`,
   earlyVote: (sid, leader, isNewer) =>
     `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？它投票时其他服务器还有 Leader，不统计选票；它要等一段时间才重发，而那时 S${leader} 已经当选。`,
   cutOff: (sid, isNewer, { have, of, unit }) =>

@@ -1,8 +1,8 @@
 import type { Group } from "../../compare/difference.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { CompareMessages } from "../en/compare.ts";
-import { herdAndLine } from "../shared/watch-patterns.ts";
-import { apart } from "../shared/write-outcomes.ts";
+import { groupByWatchPattern } from "../shared/watch-patterns.ts";
+import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
 import { list } from "./grammar.ts";
 
 const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "尚无定论" };
@@ -85,7 +85,7 @@ export const zhCN: CompareMessages = {
           : []),
       ].join(""),
     writes: ({ fates: groups }) => {
-      const { uncommitted, committed } = apart(groups);
+      const { uncommitted, committed } = splitWriteOutcomes(groups);
       return [
         ...(uncommitted.length > 0
           ? [`Leader 失效时尚未提交的写入：${under(uncommitted, (fate) => fates[fate])}。`]
@@ -96,7 +96,7 @@ export const zhCN: CompareMessages = {
     chance: ({ protocols }) =>
       `${list(protocols.map(({ protocol }) => protocol))} 由谁当选带有随机性，各自当选的次数见下文。`,
     watches: ({ groups }) => {
-      const [herd, line] = herdAndLine(groups);
+      const [herd, line] = groupByWatchPattern(groups);
       return `${list(herd)} 的服务器都监听同一个 znode，它一消失就全部惊醒（羊群效应）；${list(line)} 的服务器只监听排在自己前面的那一个。`;
     },
   },

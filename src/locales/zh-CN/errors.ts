@@ -1,18 +1,18 @@
-import type { Kind, Sids } from "../../errors/error-codes.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
-import { type Problems, textOf } from "../shared/error-catalog.ts";
+import type { SidSummary, UnknownNameKind } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { type ErrorMessages, formatByCode } from "../shared/error-catalog.ts";
 import { flagExample } from "../shared/flag-example.ts";
-import { after, amid, before, list, servers } from "./grammar.ts";
+import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.ts";
 import { phrasesZhCN } from "./message-parts.ts";
 
-const say = (phrase: Phrase) => textOf(phrasesZhCN, phrase);
-const mustBe = (what: Phrase) => `应为${after(say(what))}`;
-const found = (what: Phrase) => `实际是${after(say(what))}`;
-const sidsText = (sids: Sids) =>
+const say = (phrase: MessagePart) => formatByCode(phrasesZhCN, phrase);
+const mustBe = (what: MessagePart) => `应为${padAfterChinese(say(what))}`;
+const found = (what: MessagePart) => `实际是${padAfterChinese(say(what))}`;
+const sidsText = (sids: SidSummary) =>
   "from" in sids ? `${sids.from} 到 ${sids.to}` : `${list(sids.first)}${sids.more ? "……" : ""}`;
 const near = (words: readonly string[]) => `是否想写 ${list(words)}？`;
 
-const unknown: Record<Kind, string> = {
+const unknown: Record<UnknownNameKind, string> = {
   command: "未知命令",
   field: "未知字段",
   format: "未知格式",
@@ -27,7 +27,7 @@ const unknown: Record<Kind, string> = {
 };
 
 /** Everything that can be wrong with what the user gave, in simplified Chinese. */
-export const zhCN: Problems = {
+export const zhCN: ErrorMessages = {
   emptyFile: "内容为空",
   empty: "内容为空，应为集群描述（JSON、YAML 或 zoo.cfg）",
   notUtf8: "此处不是 UTF-8；请把文件存为 UTF-8",
@@ -122,7 +122,7 @@ export const zhCN: Problems = {
   listsDiffer: (containers, sids) =>
     `${list(containers)} 的服务器列表不一致，差别在 ${servers(sids)}；请改成相同的列表`,
   podsUnlisted: (replicas, listed) => `replicas 是 ${replicas}，而服务器列表里只有其中 ${listed} 个 Pod；请改成一致`,
-  sidTaken: (sid, by) => `sid ${sid} 已被${amid(say(by))}使用`,
+  sidTaken: (sid, by) => `sid ${sid} 已被${padWithinChinese(say(by))}使用`,
   onlyObservers: "所有服务器都是观察者，至少要有一个参与者",
   observerWith: (sid, field) => `服务器 ${sid} 是观察者，只有参与者才有 ${field}`,
   groupless: (sids) => `服务器 ${list(sids)} 没有 group；只要有一台写了 group，所有参与者都要写`,
@@ -181,7 +181,7 @@ export const zhCN: Problems = {
   leaderObserves: (sid) => `服务器 ${sid} 是观察者，不能当 Leader`,
   leaderWeightless: (sid) => `服务器 ${sid} 的权重为 0，不能当 Leader`,
   leaderStarts: (sid, by) =>
-    `服务器 ${sid} 在第一个步骤之前已是 Leader，${before(say(by))}却又启动它；请去掉${amid(say(by))}或 Leader`,
+    `服务器 ${sid} 在第一个步骤之前已是 Leader，${padBeforeChinese(say(by))}却又启动它；请去掉${padWithinChinese(say(by))}或 Leader`,
   unclearSentence: (found) =>
     `没有读懂${found}；请换一种说法，或改用选项。选项的写法示例（与本题无关）：${flagExample}`,
   whichUnsaid: (found) => `${found}没有说明是哪几台服务器；请写明它们的编号`,

@@ -1,8 +1,8 @@
-import type { ExplanationWords } from "../en/explanation.ts";
+import type { ExplanationMessages } from "../en/explanation.ts";
 import { servers } from "./grammar.ts";
 
 /** What frames every explanation, whatever the protocol, in simplified Chinese. */
-export const zhCN: ExplanationWords = {
+export const zhCN: ExplanationMessages = {
   happened: "经过",
   whyNot: "为什么不是其他服务器",
   whyNobody: "为什么无人当选",

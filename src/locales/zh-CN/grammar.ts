@@ -1,6 +1,6 @@
 /** Chinese grammar: how a sentence lists and names things, and what stands between Chinese and Latin letters. */
 import type { Support } from "../../trace/cluster/quorum.ts";
-import { serverRuns } from "../shared/lists.ts";
+import { formatServerRanges } from "../shared/lists.ts";
 
 /** 「1、2、4」 */
 export function list(items: readonly (string | number)[]): string {
@@ -9,31 +9,31 @@ export function list(items: readonly (string | number)[]): string {
 
 /** 「S1、S2、S4」, 「S1-S5」 */
 export function servers(sids: readonly number[]): string {
-  return list(serverRuns(sids, "-"));
+  return list(formatServerRanges(sids, "-"));
 }
 
 /** Servers whose order matters, in that order: 「S3、S1、S2」. */
-export function inOrder(sids: readonly number[]): string {
+export function serversInOrder(sids: readonly number[]): string {
   return list(sids.map((sid) => `S${sid}`));
 }
 
 /** Why it is not known how many votes are needed: a sentence. */
-export function unknownNeed(voters: number, guessed: NonNullable<Support["guessed"]>): string {
+export function explainUnknownQuorum(voters: number, guessed: NonNullable<Support["guessed"]>): string {
   return guessed === "weights"
     ? "服务器设有权重，需要多少票只有配置才能说明。"
     : `日志提到 ${voters} 台服务器；是否还有别的、需要多少票，日志没有说明。`;
 }
 
 /** The votes that there are, or the groups: 「3/5」, 「2/3 组」 */
-export function amount({ have, of, unit, guessed }: Support): string {
+export function formatSupport({ have, of, unit, guessed }: Support): string {
   if (guessed) return `${have} 票`;
   return unit === "votes" ? `${have}/${of}` : `${have}/${of} 组`;
 }
 
 /** The same of those that are needed. */
-export function needed(support: Support): string {
+export function formatNeededSupport(support: Support): string {
   if (support.guessed) return `至少 ${support.need} 票`;
-  return amount({ ...support, have: support.need });
+  return formatSupport({ ...support, have: support.need });
 }
 
 /** Milliseconds as a person says them, from a second on in seconds: 「200 ms」, 「1.5 秒」. */
@@ -44,16 +44,16 @@ export function duration(ms: number): string {
 // A blank stands between Chinese and what begins or ends with a letter, a digit or a mark of another script.
 
 /** What follows Chinese text. */
-export function after(text: string): string {
+export function padAfterChinese(text: string): string {
   return /^[!-~]/.test(text) ? ` ${text}` : text;
 }
 
 /** What Chinese text follows. */
-export function before(text: string): string {
+export function padBeforeChinese(text: string): string {
   return /[!-~]$/.test(text) ? `${text} ` : text;
 }
 
 /** What stands within Chinese text. */
-export function amid(text: string): string {
-  return after(before(text));
+export function padWithinChinese(text: string): string {
+  return padAfterChinese(padBeforeChinese(text));
 }

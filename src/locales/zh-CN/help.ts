@@ -1,11 +1,11 @@
-import type { HelpTexts } from "../en/help.ts";
+import type { HelpMessages } from "../en/help.ts";
 import { list } from "./grammar.ts";
 
 const input = "trace、真实服务器的日志、集群描述文件、内置场景的名称，或 -（标准输入）";
 const scenario = "集群描述文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
 
 /** The help, in simplified Chinese. */
-export const zhCN: HelpTexts = {
+export const zhCN: HelpMessages = {
   titles: { "Usage:": "用法：", "Arguments:": "参数：", "Options:": "选项：", "Commands:": "命令：" },
   examples: "示例：",
   choices: (names) => `可选：${list(names)}`,

@@ -1,7 +1,7 @@
 /** All texts that protocols share, in simplified Chinese. */
 
 import { zhCN as diagnose } from "../../diagnose/report/zh-CN/index.ts";
-import type { Texts } from "../en/index.ts";
+import type { SharedMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { zhCN as compare } from "./compare.ts";
 import { zhCN as problems } from "./errors.ts";
@@ -15,7 +15,7 @@ import { zhCN as page } from "./page.ts";
 import { zhCN as tables } from "./tables.ts";
 import { zhCN as topics } from "./topics.ts";
 
-export const texts: Texts = {
+export const texts: SharedMessages = {
   board,
   compare,
   diagnose,

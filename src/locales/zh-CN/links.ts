@@ -1,5 +1,5 @@
-import { type LinkName, linksOf, type SlowLinks } from "../shared/links.ts";
-import { spanText } from "../shared/numbers.ts";
+import { type LinkName, parseNetworkLinks, type SlowLinks } from "../shared/links.ts";
+import { formatSpan } from "../shared/numbers.ts";
 import { list } from "./grammar.ts";
 
 /** "S1 到 S2" */
@@ -19,14 +19,14 @@ export function linksText(links: readonly LinkName[]): string {
 }
 
 function slowText({ links, latency, loss }: SlowLinks): string {
-  const takes = latency && `需要 ${spanText(latency, " 至 ")} ms`;
+  const takes = latency && `需要 ${formatSpan(latency, " 至 ")} ms`;
   const gets = loss === undefined ? undefined : `丢失的概率为 ${loss}`;
   return `${linksText(links)}的消息${[takes, gets].filter((text) => text !== undefined).join("，")}`;
 }
 
 /** What is said of single links; empty where nothing is. */
 export function networkText(network: unknown): string {
-  const { slow, cut } = linksOf(network);
+  const { slow, cut } = parseNetworkLinks(network);
   const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`${linksText(cut)}的消息无法送达`] : [])];
   return texts.map((text) => `${text}。`).join("");
 }

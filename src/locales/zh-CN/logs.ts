@@ -1,6 +1,6 @@
-import { type ActText, type LogMessages, notes } from "../en/logs.ts";
-import { zonesApart } from "../shared/numbers.ts";
-import { before, servers } from "./grammar.ts";
+import { type FormattedAction, informationalWarningKinds, type LogMessages } from "../en/logs.ts";
+import { formatZoneDifference } from "../shared/numbers.ts";
+import { padBeforeChinese, servers } from "./grammar.ts";
 
 const more = (count: string | number | undefined) => (Number(count) > 1 ? `（此日志中共 ${count} 次）` : "");
 
@@ -33,9 +33,9 @@ const warnings: Record<
 
 /** Texts about logs, in simplified Chinese. */
 export const zhCN: LogMessages = {
-  warning: ({ kind, args }) => `${notes.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
+  warning: ({ kind, args }) => `${informationalWarningKinds.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
   skew: (sid, ms, other) => {
-    const zones = zonesApart(ms);
+    const zones = formatZoneDifference(ms);
     const what =
       zones === undefined
         ? `S${sid} 的时钟比 S${other} ${ms > 0 ? "快" : "慢"} ${Math.abs(ms)} ms`
@@ -50,7 +50,7 @@ export const zhCN: LogMessages = {
   differ: (folder) =>
     `注意：${folder === undefined ? "给出" : `${folder} 里`}的配置写的成员不同；zk-elect diagnose 会指出`,
   alone: (sids, place) =>
-    `${before(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
+    `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
   noElection: "注意：这些日志里没有选票，也就没有选举可讲",
   diverged: (count) => `注意：有 ${count} 行与协议应有的行为不同；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
@@ -82,7 +82,7 @@ export const zhCN: LogMessages = {
   because: (line) => `此前最后收到：${line}`,
 };
 
-function act(text: ActText): string {
+function act(text: FormattedAction): string {
   switch (text.kind) {
     case "vote":
       return `在选举轮次 ${text.election} 中投 ${text.vote}`;

@@ -1,4 +1,4 @@
-import type { Phrases } from "../shared/error-catalog.ts";
+import type { MessagePartCatalog } from "../shared/error-catalog.ts";
 
 /** The types of JSON, as a schema calls them. */
 const types = new Map([
@@ -13,7 +13,7 @@ const suchAs = (example: string) => `（例如 ${example}）`;
 const integer = (min: number, max: number) => `${min} 到 ${max} 的整数`;
 
 /** The parts of sentences, in simplified Chinese. */
-export const phrasesZhCN: Phrases = {
+export const phrasesZhCN: MessagePartCatalog = {
   written: (text) => text,
 
   line: (number) => `第 ${number} 行`,

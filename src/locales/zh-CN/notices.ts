@@ -1,8 +1,8 @@
-import type { Hints } from "../en/notices.ts";
-import { inOrder, list, servers } from "./grammar.ts";
+import type { NoticeMessages } from "../en/notices.ts";
+import { list, servers, serversInOrder } from "./grammar.ts";
 
 /** What the program says of its own accord, in simplified Chinese. */
-export const zhCN: Hints = {
+export const zhCN: NoticeMessages = {
   next: {
     why: (leader, rival) => {
       if (leader === null) return "为什么没有选出 Leader";
@@ -34,13 +34,13 @@ export const zhCN: Hints = {
   beginWith: "从这里开始：",
   observersAlone: (sid) =>
     `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,
-  assumedZxid: (sids, zxid) => `注意：没有给出 ${inOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,
+  assumedZxid: (sids, zxid) => `注意：没有给出 ${serversInOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,
   aheadOfLeader: (sids, leader, by) =>
-    `注意：${inOrder(sids)} 的${by === "epoch" ? " epoch " : "写入"}比 Leader S${leader} 还新；正常运行的集群不会这样，因为跟随者的数据都来自 Leader`,
+    `注意：${serversInOrder(sids)} 的${by === "epoch" ? " epoch " : "写入"}比 Leader S${leader} 还新；正常运行的集群不会这样，因为跟随者的数据都来自 Leader`,
   leftOut: (sids, of) =>
     `注意：表中有 ${sids.length} 台服务器，按整个集群处理；如果集群共有 ${of} 台，其余已宕机，请加上 --servers ${of} --start ${sids.join("+")}`,
   serverOfExample: (sids) =>
-    `注意：--server ${sids.join(",")} 只显示示例中的 ${inOrder(sids)}；要定义自己的集群，请用 --servers`,
+    `注意：--server ${sids.join(",")} 只显示示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
   silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有内容，不再等待；要一直等待，请把名称写成 -`,
   bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自日志文件名），请写成 0x${zxid}`,
   startsTogether: (sids) =>

@@ -1,21 +1,23 @@
 import type { ProtocolMessages } from "../en/other-protocols.ts";
-import { after, list, servers } from "./grammar.ts";
+import { list, padAfterChinese, servers } from "./grammar.ts";
 
 /** What frames the tables and explanations of all protocols but ZooKeeper's own, in simplified Chinese. */
 export const zhCN: ProtocolMessages = {
   leader: "Leader",
   servers: (count) => `${count} 台服务器`,
-  inOffice: (office, sid) => `开始时的${after(office)}：S${sid}`,
+  inOffice: (office, sid) => `开始时的${padAfterChinese(office)}：S${sid}`,
   end: (office, leader, others, states) => {
-    const one = leader === null ? `没有${after(office)}` : `S${leader} 是${after(office)}`;
+    const one = leader === null ? `没有${padAfterChinese(office)}` : `S${leader} 是${padAfterChinese(office)}`;
     const too =
-      others.length === 0 ? "" : `，${servers(others)} ${leader === null ? "" : "也"}自认为是${after(office)}`;
-    return `最终${after(one)}${too}：${states.map(({ state, sids }) => `${state} ${servers(sids)}`).join("；")}。`;
+      others.length === 0
+        ? ""
+        : `，${servers(others)} ${leader === null ? "" : "也"}自认为是${padAfterChinese(office)}`;
+    return `最终${padAfterChinese(one)}${too}：${states.map(({ state, sids }) => `${state} ${servers(sids)}`).join("；")}。`;
   },
   atCut: (office, leading) => {
     const [one, ...more] = leading;
-    const who = one === undefined ? `没有${after(office)}` : `S${one} 是${after(office)}`;
-    return `trace 中断时，${more.length > 0 ? `${servers(leading)} 都自认为是${after(office)}` : who}。`;
+    const who = one === undefined ? `没有${padAfterChinese(office)}` : `S${one} 是${padAfterChinese(office)}`;
+    return `trace 中断时，${more.length > 0 ? `${servers(leading)} 都自认为是${padAfterChinese(office)}` : who}。`;
   },
   upToCut: (at) => (at === undefined ? "到 trace 中断为止" : `${at}，到 trace 中断为止`),
   today: "如今的版本",

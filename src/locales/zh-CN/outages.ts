@@ -1,9 +1,15 @@
 import type { Outage } from "../../trace/trackers/outages.ts";
-import type { ServiceWords } from "../en/outages.ts";
-import { type PartWords, partedOutages, partTexts, type Revived, totalOf } from "../shared/outages.ts";
-import { after, servers } from "./grammar.ts";
+import type { OutageMessages } from "../en/outages.ts";
+import {
+  formatOutagePhases,
+  type OutagePhaseMessages,
+  type RevivedOutages,
+  splitOutages,
+  sumOutages,
+} from "../shared/outages.ts";
+import { padAfterChinese, servers } from "./grammar.ts";
 
-const parts: PartWords = {
+const parts: OutagePhaseMessages = {
   noticed: (ms, patience) => `${ms} ms 后才发现${patience && `（${patience}）`}`,
   tooFew: (ms) => `${ms} ms 等到足够多的服务器恢复`,
   vain: (ms) => `${ms} ms 用于未能开始服务的 Leader`,
@@ -13,23 +19,26 @@ const parts: PartWords = {
 };
 
 function timeText(outages: readonly Outage[]): string {
-  const { ms, times, isEach, isMore } = totalOf(outages);
+  const { ms, times, isEach, isMore } = sumOutages(outages);
   const time = `${isMore ? "至少 " : ""}${ms} ms`;
-  return times === 1 ? `中断${after(time)}` : `中断 ${times} 次，${isEach ? "每次" : "共"}${after(time)}`;
+  return times === 1
+    ? `中断${padAfterChinese(time)}`
+    : `中断 ${times} 次，${isEach ? "每次" : "共"}${padAfterChinese(time)}`;
 }
 
-function revivedText({ sids, isServers, ms, times, isEach }: Revived): string {
+function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): string {
   const who = sids.length > 0 ? ` ${servers(sids)} ` : "足够多的服务器";
   const time = ms === "0" ? "" : `后${isEach ? "" : "最多"} ${ms} ms`;
   return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${isServers ? "" : "连接"}${time}`;
 }
 
 /** How long there was no service, in simplified Chinese. */
-export const zhCN: ServiceWords = {
+export const zhCN: OutageMessages = {
   noService: (outages) => {
-    const { timed, revived } = partedOutages(outages);
+    const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
     return `服务${texts.join("；又")}`;
   },
-  outage: (outage, patience) => `${zhCN.noService([outage])}：${partTexts(outage, patience, parts).join("，")}`,
+  outage: (outage, patience) =>
+    `${zhCN.noService([outage])}：${formatOutagePhases(outage, patience, parts).join("，")}`,
 };

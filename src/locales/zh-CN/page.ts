@@ -1,6 +1,6 @@
-import type { PageWords } from "../en/page.ts";
+import type { PageMessages } from "../en/page.ts";
 
-export const zhCN: PageWords = {
+export const zhCN: PageMessages = {
   name: "简体中文",
   back: "上一步",
   next: "下一步",

@@ -1,10 +1,10 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
-import type { Tables } from "../en/tables.ts";
-import { linkNames } from "../shared/links.ts";
-import { spanText } from "../shared/numbers.ts";
-import { commandText, momentOf, numbers, written } from "../shared/steps.ts";
-import { amount, needed, servers } from "./grammar.ts";
+import type { TableCatalog } from "../en/tables.ts";
+import { parseLinkNames } from "../shared/links.ts";
+import { formatSpan } from "../shared/numbers.ts";
+import { extractNumbers, formatCrashPoint, formatStepCommand, parseWriteStep } from "../shared/steps.ts";
+import { formatNeededSupport, formatSupport, servers } from "./grammar.ts";
 import { linksText } from "./links.ts";
 
 function votedText(voted: Support, { need }: Support): string {
@@ -22,25 +22,25 @@ const moments = {
 
 /** What a step does. */
 function stepText(action: StepAction): string {
-  if (action.start) return `${servers(numbers(action.start))} 启动`;
-  if (action.fail) return `${servers(numbers(action.fail))} ${momentOf(action.at, moments)}宕机`;
-  if (action.restart) return `${servers(numbers(action.restart))} 重新启动`;
-  if (action.pause) return `${servers(numbers(action.pause))} 暂停`;
-  if (action.resume) return `${servers(numbers(action.resume))} 继续运行`;
-  if (action.wipe) return `${servers(numbers(action.wipe))} 换上空磁盘`;
-  if (action.cut) return `${linksText(linkNames(action.cut))}的消息中断`;
+  if (action.start) return `${servers(extractNumbers(action.start))} 启动`;
+  if (action.fail) return `${servers(extractNumbers(action.fail))} ${formatCrashPoint(action.at, moments)}宕机`;
+  if (action.restart) return `${servers(extractNumbers(action.restart))} 重新启动`;
+  if (action.pause) return `${servers(extractNumbers(action.pause))} 暂停`;
+  if (action.resume) return `${servers(extractNumbers(action.resume))} 继续运行`;
+  if (action.wipe) return `${servers(extractNumbers(action.wipe))} 换上空磁盘`;
+  if (action.cut) return `${linksText(parseLinkNames(action.cut))}的消息中断`;
   if (action.heal) return "网络恢复";
   if (action.write !== undefined) return writeText(action.write);
   if (action.wait !== undefined) return `等待 ${Number(action.wait)} ms`;
   if (Array.isArray(action.partition)) {
-    return `网络分区：${action.partition.map((group) => servers(numbers(group))).join(" | ")}`;
+    return `网络分区：${action.partition.map((group) => servers(extractNumbers(group))).join(" | ")}`;
   }
-  if (action.command) return `命令 ${commandText(action.command)}`;
+  if (action.command) return `命令 ${formatStepCommand(action.command)}`;
   return "一个步骤";
 }
 
 function writeText(write: unknown): string {
-  const { count, reach } = written(write);
+  const { count, reach } = parseWriteStep(write);
   const text = `写入 ${count} 个事务`;
   if (!reach) return text;
   return reach.length === 0
@@ -70,7 +70,7 @@ const because: Record<StateReason, string> = {
 };
 
 /** Every text of the tables, in simplified Chinese. */
-export const zhCN: Tables = {
+export const zhCN: TableCatalog = {
   columns: {
     server: "服务器",
     servers: "服务器",
@@ -87,9 +87,9 @@ export const zhCN: Tables = {
   legend: (parts) => `${parts.join("；")}。`,
   group: (label, sids, why) => `${label}：${servers(sids)}${why.length === 0 ? "" : `（${why.join("，")}）`}`,
 
-  amount,
+  amount: formatSupport,
   ensemble: (voters, observers, support) =>
-    `${voters} 台服务器${observers > 0 ? `、${observers} 台观察者` : ""}，过半：${needed(support)}`,
+    `${voters} 台服务器${observers > 0 ? `、${observers} 台观察者` : ""}，过半：${formatNeededSupport(support)}`,
   inOffice: (leader) => `开始时 S${leader} 是 Leader`,
   step: (number, of, action) => (of === 1 ? stepText(action) : `第 ${number}/${of} 步：${stepText(action)}`),
   later: (ms) => `${ms} ms 之后`,
@@ -98,12 +98,12 @@ export const zhCN: Tables = {
   looking: "LOOKING",
   because: (reason, afterMs, detail = "") => {
     const why = reason === "left" && detail === "" ? [] : [`${because[reason] ?? reason}${detail && `：${detail}`}`];
-    return [...why, ...(afterMs[1] > 0 ? [`${spanText(afterMs, " 至 ")} ms 之后`] : [])].join("，");
+    return [...why, ...(afterMs[1] > 0 ? [`${formatSpan(afterMs, " 至 ")} ms 之后`] : [])].join("，");
   },
   stillLooking: "仍在 LOOKING",
   down: "已宕机",
   notStarted: "未启动",
-  quorum: (support) => `过半：${needed(support)}`,
+  quorum: (support) => `过半：${formatNeededSupport(support)}`,
 
   notation: {
     votes: (epochShown) => (epochShown ? "选票写作 (sid, zxid, eN)，eN 是 peerEpoch" : "选票写作 (sid, zxid)"),
@@ -168,9 +168,9 @@ export const zhCN: Tables = {
   follows: (sids, leader, told) =>
     `${servers(sids)} 根据 ${servers(told)} 的答复，加入 Leader S${leader}；没有新的选举。`,
   undecided: (sids, vote, support, ms) =>
-    `${sids ? `${servers(sids)} 找不到 Leader` : `${ms} ms 后仍无 Leader`}：${vote} 得到 ${amount(support)}，需要 ${needed(support)}。`,
+    `${sids ? `${servers(sids)} 找不到 Leader` : `${ms} ms 后仍无 Leader`}：${vote} 得到 ${formatSupport(support)}，需要 ${formatNeededSupport(support)}。`,
   pending: (vote, support, ms, waitMs) =>
-    `${ms} ms 后尚未决定：${vote} 得到 ${amount(support)}，已经过半，但等待更优选票的 ${waitMs} ms 还没有过去。`,
+    `${ms} ms 后尚未决定：${vote} 得到 ${formatSupport(support)}，已经过半，但等待更优选票的 ${waitMs} ms 还没有过去。`,
   turnedAway: (sid, accepted, leader, epoch) =>
     `S${sid} 已接受 epoch ${accepted}，而 Leader S${leader} 在 epoch ${epoch} 中服务：它会一再被拒绝。`,
   noLeader: (sids) => `没有 Leader：${servers(sids)} 仍在 LOOKING。`,

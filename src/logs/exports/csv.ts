@@ -13,7 +13,7 @@ interface Row {
 }
 
 /** What stands between the cells of a table whose first row names a time and a text; undefined for anything else. */
-export function separatorIn(head: string): string | undefined {
+export function detectSeparator(head: string): string | undefined {
   const [first = ""] = head.replace(/^(?:\xef\xbb\xbf|\ufeff)/, "").split("\n", 1);
   if (first.length > 2000) return undefined;
   return [",", "\t", ";"].find((separator) => {
@@ -28,7 +28,7 @@ function cellsOf(line: string, separator: string): readonly string[] {
 }
 
 /** The rows as lines of JSON, and the numbers of the lines where they stand. */
-export function rowsAsLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
+export function csvToJsonLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
   const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
   const names = (head?.cells ?? []).map((cell) => cell.trim());
   const [said, time] = [textNames, timeNames].map((known) => names.findIndex((name) => known.test(name))) as [

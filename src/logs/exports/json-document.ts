@@ -1,26 +1,26 @@
 /** Logs that a console or an API gave as JSON documents: each record becomes a line of its own. */
 import { parseShallowJson } from "../../text/json-depth.ts";
-import { hasText, jsonTime } from "../layout/json-line.ts";
+import { jsonMessageOf, jsonTimeOf } from "../layout/json-line.ts";
 
 /** Larger ones are read line by line, as they are. */
 export const maxLength = 64 << 20;
 const deepest = 12;
 
 /** Whether a text begins as a document does, and not with one object a line. */
-export function isDocument(head: string): boolean {
+export function isJsonDocument(head: string): boolean {
   const [first = "", second = ""] = head.split("\n", 40).filter((line) => /\S/.test(line));
   if (!/^(?:\xef\xbb\xbf)?\s*[{[]\s*(?:["[{]|$)/.test(first)) return false;
   return second === "" || !/^\s*\{.*\}\s*$/.test(first);
 }
 
 /** The records as lines, and for each the number of the line in the text where it stands; undefined where there are none. */
-export interface Records {
+export interface ExportedRecords {
   readonly lines: readonly string[];
   readonly numbers: readonly number[];
 }
 
 /** All pieces as one text; undefined where that is too long, with what has been taken. */
-export async function wholeOf(
+export async function readWholeText(
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly held: Buffer; readonly isWhole: boolean; readonly rest: AsyncIterator<Uint8Array> }> {
   const rest = pieces[Symbol.asyncIterator]();
@@ -35,7 +35,7 @@ export async function wholeOf(
   return { held: Buffer.concat(held), isWhole: false, rest };
 }
 
-export function recordsIn(text: string): Records | undefined {
+export function parseJsonDocument(text: string): ExportedRecords | undefined {
   const found = documentsIn(text.replace(/^\ufeff/, "")).flatMap((document) => [...walk(document, {}, 0)]);
   if (found.length === 0) return undefined;
   const numbers: number[] = [];
@@ -49,12 +49,12 @@ export function recordsIn(text: string): Records | undefined {
     }
     numbers.push(number);
   }
-  return { lines: found.map(({ record }) => recordLine(record)), numbers };
+  return { lines: found.map(({ record }) => recordToLine(record)), numbers };
 }
 
 /** A record as a line: the time first, where lines are put in order by it. */
-export function recordLine(record: Fields): string {
-  const time = jsonTime(record);
+export function recordToLine(record: Fields): string {
+  const time = jsonTimeOf(record);
   return `${time === undefined ? "" : `${time} `}${JSON.stringify(record)}`;
 }
 
@@ -96,7 +96,7 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
     .flatMap(([, each]) => [...walk(each, { ...around, ...labels }, depth + 1)]);
   if (within.length > 0) yield* within;
   else {
-    const text = hasText(fields);
+    const text = jsonMessageOf(fields);
     if (text !== undefined) yield { record: { ...around, ...fields }, text };
   }
 }

@@ -1,27 +1,27 @@
 /** Logs that a console exported as YAML, as `gcloud logging read` and `aws logs --output yaml` do: each record becomes a line of JSON. */
 
-import { hasText } from "../layout/json-line.ts";
-import { type Records, recordLine } from "./json-document.ts";
+import { jsonMessageOf } from "../layout/json-line.ts";
+import { type ExportedRecords, recordToLine } from "./json-document.ts";
 
 const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(?: +(.*))?$/;
 const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;
 const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
 
 /** Whether a text begins as such an export does: with a field, or a list of them, and not with a line of a log. */
-export function isYaml(head: string): boolean {
+export function isYamlExport(head: string): boolean {
   const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
   return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
 }
 
 /** The records, where there are any. */
-export function yamlRecords(text: string): Records | undefined {
+export function parseYamlExport(text: string): ExportedRecords | undefined {
   const lines = text.replace(/^\ufeff/, "").split(/\r?\n/);
   const records: Record<string, string>[] = [];
   const numbers: number[] = [];
   let fields: Record<string, string> = {};
   let first = 1;
   const finish = () => {
-    if (hasText(fields) !== undefined) {
+    if (jsonMessageOf(fields) !== undefined) {
       records.push(fields);
       numbers.push(first);
     }
@@ -60,7 +60,7 @@ export function yamlRecords(text: string): Records | undefined {
     fields[path.map((one) => one.name).join(".")] = scalar(value, more);
   }
   finish();
-  return records.length > 0 ? { lines: records.map(recordLine), numbers } : undefined;
+  return records.length > 0 ? { lines: records.map(recordToLine), numbers } : undefined;
 }
 
 function indentOf(line: string): number {

@@ -1,8 +1,8 @@
 /** Ids of servers in the names of files, hosts, containers and pods. */
 
 /** Whether names of files count servers from 0: one of them is called so, as logs that are saved pod by pod. */
-export function countFromZero(files: readonly string[]): boolean {
-  return files.some((file) => sidOfName(file, false) === 0);
+export function areNamesZeroBased(files: readonly string[]): boolean {
+  return files.some((file) => sidFromName(file, false) === 0);
 }
 
 /**
@@ -16,10 +16,10 @@ const named =
  * The id in a name, such as zookeeper-3.log, zk1/zookeeper.log, zoo3_1; that of a pod, whose names count from 0, is by
  * custom one more.
  */
-export function sidOfName(name: string, pod: boolean): number | undefined {
+export function sidFromName(name: string, pod: boolean): number | undefined {
   // A task of a swarm: the service, its number among those of that service, and an id.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
-  if (service !== undefined) return sidOfName(service, pod) ?? Number(task);
+  if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
     const match = named.exec(part);
     if (match) return Number(match[1]) + (pod ? 1 : 0);
@@ -34,7 +34,7 @@ const collected = /_[\da-f]{8}-?[\da-f]{4,}/;
  * What people call the server whose number `sidOfName` finds in a name: the file, folder, host, container or pod; undefined where
  * it is no name by itself.
  */
-export function calledIn(name: string): string | undefined {
+export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];
   const part = task.split(/[/\\]/).findLast((one) => named.test(one)) ?? "";
   const own = collected.test(part) ? (part.split("_").find((one) => named.test(one)) ?? part) : part;

@@ -1,16 +1,16 @@
 /** Which server wrote a line. */
 
-import { sidOf } from "../layout/layouts.ts";
+import { parseSid } from "../layout/layouts.ts";
 import type { Line } from "../model/line.ts";
-import { Clock } from "../time/year-and-zone.ts";
+import { YearAndZoneResolver } from "../time/year-and-zone.ts";
 import type { Zone } from "../time/zone.ts";
-import { calledIn, sidOfName } from "./id-from-name.ts";
+import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
 
 /** More streams in one log are not told apart: so many names are junk. */
 export const maxWriters = 1000;
 
 /** When a line was written: as it shows it, and as in `LogRecord`. */
-export interface Time {
+export interface LineTime {
   readonly at: string;
   readonly ms: number;
   readonly tickMs: number;
@@ -20,11 +20,11 @@ export interface Time {
 export interface Writer {
   /** As `LogRecord.stream`; undefined while it may be the one before. */
   stream: number | undefined;
-  readonly clock: Clock;
+  readonly clock: YearAndZoneResolver;
   /** Undefined until a line tells it. */
   sid: number | undefined;
   /** The time of its last line that showed one. */
-  last: Time | undefined;
+  last: LineTime | undefined;
   /** Whether its lines have a layout, so that one without is a part of the line before. */
   headed: boolean;
   /** The latest time so far, in ms. */
@@ -60,7 +60,7 @@ const told =
  * Texts of which no pattern need know, longer than the shortest of theirs: with an id, or above an exception that is sought, whose
  * server and time they tell.
  */
-export const idWords: readonly string[] = [
+export const idKeywords: readonly string[] = [
   "my id = ",
   ". myId: ",
   " --> sid:",
@@ -73,11 +73,11 @@ export const idWords: readonly string[] = [
 /** The first that a server says (QuorumPeerConfig.parse), before it knows its id. */
 const beginning = "Reading configuration from: ";
 /** Threads of a server log some ms out of order, so that only more than this is a clock that went backwards. */
-export const backwardsMs = 1000;
+export const maxClockJitterMs = 1000;
 /** What `head` and `tail` write before the lines of each of several files: "==> zk1/zookeeper.log <==". */
 const fileHeading = /^==> (\S.*) <==$/;
 /** Parts of it that are long enough to be sought. */
-export const headingWords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
+export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
 /** The servers that write into one log. */
 export class Writers {
@@ -128,7 +128,7 @@ export class Writers {
     const backMs = ms === undefined ? 0 : writer.latestMs - ms;
     const isBegin = line.message.startsWith(beginning);
     const isOther = isBegin && backMs > 0;
-    if (!isOther && !(writer.sid !== undefined && (isBegin || backMs > backwardsMs))) return writer;
+    if (!isOther && !(writer.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return writer;
     if (this.count >= maxWriters) return writer;
     const group = this.groupOf(line);
     const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : writer.latestMs;
@@ -212,13 +212,13 @@ export class Writers {
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
     // Where one is called 0, they are counted from there, as pods are.
-    const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidOfName(prefix, false) === 0);
+    const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0);
     const all = [...this.groups.values()].flatMap((group) => group.writers.map((writer) => ({ ...group, writer })));
     for (const { prefix, pod, writers, writer: current } of all) {
       if (current.sid !== undefined || !said.has(current)) continue;
       const name = prefix === "" ? file : prefix;
-      const isPod = pods.has(calledIn(name) ?? "");
-      const shown = sidOfName(name, isPod || (prefix === "" ? isFromZero : pod || isZero));
+      const isPod = pods.has(serverLabelFromName(name) ?? "");
+      const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || isZero));
       // A pod whose log stands alone does not show that pods count from 0, unless it calls the one of that number.
       const isNext = shown !== undefined && current.called.has(shown) && !current.called.has(shown + 1);
       const isCalled = shown !== undefined && current.called.has(shown);
@@ -246,7 +246,7 @@ export class Writers {
 
   private add(sid: number | undefined): Writer {
     this.count++;
-    const clock = new Clock(this.zone, this.year);
+    const clock = new YearAndZoneResolver(this.zone, this.year);
     return {
       stream: this.nextStream(),
       clock,
@@ -277,10 +277,10 @@ function noteCalled({ called }: Writer, message: string): void {
 /** The thread that writes to the disk has the id of its server behind it; a stand-alone server's has 0. */
 function idOfThread(text: string): number | undefined {
   const digits = /\bSyncThread:([1-9]\d{0,15})\b/.exec(text)?.[1];
-  return digits ? sidOf(digits) : undefined;
+  return digits ? parseSid(digits) : undefined;
 }
 
 function idIn(message: string): number | undefined {
   const match = told.exec(message);
-  return match ? sidOf((match[1] ?? match[2]) as string) : undefined;
+  return match ? parseSid((match[1] ?? match[2]) as string) : undefined;
 }

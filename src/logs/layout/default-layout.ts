@@ -1,5 +1,5 @@
 import type { Line } from "../model/line.ts";
-import { remembered } from "../model/memoize.ts";
+import { memoize } from "../model/memoize.ts";
 import { daysFromCivil } from "../time/zone.ts";
 
 /** What docker compose puts before a line. */
@@ -16,7 +16,7 @@ const timeLength = 23;
 
 /** Of longer lines nothing is kept. */
 const longest = 2000;
-const knownName = remembered((text) => composeName.exec(text)?.[1]);
+const knownName = memoize((text) => composeName.exec(text)?.[1]);
 
 /** The last day that was asked for, as it stands before a time: lines of one day stand together. */
 let day = { date: "", ms: 0 };
@@ -26,7 +26,7 @@ let day = { date: "", ms: 0 };
  *
  * @returns undefined for any other line
  */
-export function commonLine(text: string): Line | undefined {
+export function parseDefaultLayout(text: string): Line | undefined {
   if (text.length > longest) return undefined;
   let begin = 0;
   let prefix: string | undefined = "";

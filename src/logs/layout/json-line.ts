@@ -1,12 +1,12 @@
 /** Lines that are JSON: of docker's own files, journald, ECS, logstash, log4j2, Loki, filebeat and cloud consoles. */
-import { completed, inUtc, type Stamp, stampsIn } from "../time/timestamp.ts";
+import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs } from "../time/timestamp.ts";
 
 /** What an object on a line says of what a server logged. */
 export interface JsonLine {
   /** What the server wrote, as a rule with a layout of its own; the first line, and those below it. */
   readonly text: string;
   readonly below: readonly string[];
-  readonly stamp: Stamp | undefined;
+  readonly stamp: Timestamp | undefined;
   readonly thread: string;
   readonly myid: string | undefined;
   /** Of the pod, container or host that it is from. */
@@ -41,15 +41,15 @@ const deepest = 6;
  *
  * @returns undefined where there is none, or none that has a message
  */
-export function jsonLine(text: string): JsonLine | undefined {
+export function parseJsonLine(text: string): JsonLine | undefined {
   const from = text.search(/\{\s*"/);
   if (from < 0) return undefined;
   const leaves = leavesOf(parsed(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
   const said = textOf(leaves);
   if (said === undefined) return undefined;
   // A log shipper may have wrapped what was JSON already.
-  const within = said.startsWith("{") ? jsonLine(said) : undefined;
-  const outer = stampsIn(text.slice(0, from)).at(-1)?.stamp;
+  const within = said.startsWith("{") ? parseJsonLine(said) : undefined;
+  const outer = findTimestamps(text.slice(0, from)).at(-1)?.stamp;
   const stamp = completedBy(within?.stamp, completedBy(timeOf(leaves), outer));
   const told = (field: RegExp) => leaves.find(([path]) => field.test(path))?.[1];
   const pod = told(fields.pod);
@@ -68,17 +68,17 @@ export function jsonLine(text: string): JsonLine | undefined {
 }
 
 /** The text of an object that is a record of a log; undefined where it is none. */
-export function hasText(record: object): string | undefined {
+export function jsonMessageOf(record: object): string | undefined {
   return textOf(leavesOf(record, "", 0));
 }
 
 /** When a record was written, as it says. */
-export function jsonTime(record: object): string | undefined {
+export function jsonTimeOf(record: object): string | undefined {
   return timeOf(leavesOf(record, "", 0))?.at;
 }
 
-function completedBy(own: Stamp | undefined, outer: Stamp | undefined): Stamp | undefined {
-  return own ? completed(own, outer) : outer;
+function completedBy(own: Timestamp | undefined, outer: Timestamp | undefined): Timestamp | undefined {
+  return own ? completeTimestamp(own, outer) : outer;
 }
 
 function parsed(text: string): unknown {
@@ -122,14 +122,14 @@ function textOf(leaves: readonly Leaf[]): string | undefined {
   return named.map(([, value]) => String(value)).sort((one, other) => other.length - one.length)[0];
 }
 
-function timeOf(leaves: readonly Leaf[]): Stamp | undefined {
+function timeOf(leaves: readonly Leaf[]): Timestamp | undefined {
   const instant = leaves.find(([path]) => /instant\.epochSecond$/.test(path))?.[1];
   if (instant !== undefined) {
     const nanos = Number(leaves.find(([path]) => /instant\.nanoOfSecond$/.test(path))?.[1] ?? 0);
-    return inUtc(Number(instant) * 1000 + Math.floor(nanos / 1e6), 1);
+    return timestampFromEpochMs(Number(instant) * 1000 + Math.floor(nanos / 1e6), 1);
   }
   for (const [path, value] of leaves) {
-    const stamp = fields.time.test(path) ? stampsIn(String(value))[0]?.stamp : undefined;
+    const stamp = fields.time.test(path) ? findTimestamps(String(value))[0]?.stamp : undefined;
     if (stamp) return stamp;
   }
   return undefined;

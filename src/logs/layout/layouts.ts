@@ -1,10 +1,10 @@
 /** Where in a line what stands, in all the layouts in which servers' logs are found. */
 
 import type { Line } from "../model/line.ts";
-import { inEnglish } from "../os-messages/chinese.ts";
-import { completed, msOfDay, offsetShown, type Stamp } from "../time/timestamp.ts";
+import { translateOsMessages } from "../os-messages/chinese.ts";
+import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../time/timestamp.ts";
 import { daysFromCivil } from "../time/zone.ts";
-import { commonLine } from "./default-layout.ts";
+import { parseDefaultLayout } from "./default-layout.ts";
 
 const escapes =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: what must not reach a terminal is just what is sought
@@ -14,17 +14,17 @@ const escapes =
  * The text without escape sequences, control characters, and those that are invisible or reorder text; what the system
  * says in it is in English.
  */
-export function plain(text: string): string {
+export function sanitizeLine(text: string): string {
   if (isPrintableAscii(text)) return text;
   const shown = text
     .replace(escapes, "")
     .replace(/\t/g, " ")
     .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
-  return /[^\0-\x7f]/.test(shown) ? inEnglish(shown) : shown;
+  return /[^\0-\x7f]/.test(shown) ? translateOsMessages(shown) : shown;
 }
 
 /** What docker compose put before a line that is no JSON; undefined where it put nothing. */
-export function composeNameOf(text: string): string | undefined {
+export function composePrefixOf(text: string): string | undefined {
   const name = matchAt(compose, text, 0)?.[1];
   return name === undefined || text.includes('{"') ? undefined : name;
 }
@@ -77,15 +77,15 @@ const threadId = /\[myid=(\d+)\]/;
  *
  * @param text fit for a terminal
  */
-export function takeApart(text: string): Line {
-  return commonLine(text) ?? takeAnyApart(text);
+export function parseLine(text: string): Line {
+  return parseDefaultLayout(text) ?? takeAnyApart(text);
 }
 
 function takeAnyApart(text: string): Line {
   const { at, prefix, isPod, stamp } = takeFront(text);
   const head = stamp ? takeHead(text, at) : undefined;
   const { thread, message } = head ?? { thread: "", message: text.slice(at).trimEnd() };
-  const myid = head?.myid ? sidOf(head.myid) : sidOfThread(thread);
+  const myid = head?.myid ? parseSid(head.myid) : sidOfThread(thread);
   return {
     prefix,
     pod: isPod,
@@ -101,24 +101,24 @@ function takeAnyApart(text: string): Line {
 /** The id in the name of a thread, such as "QuorumPeer[myid=1]". */
 export function sidOfThread(thread: string): number | undefined {
   const id = threadId.exec(thread)?.[1];
-  return id === undefined ? undefined : sidOf(id);
+  return id === undefined ? undefined : parseSid(id);
 }
 
 /** A sid as a log writes it, undefined when it is none. */
-export function sidOf(digits: string): number | undefined {
+export function parseSid(digits: string): number | undefined {
   const sid = Number(digits);
   return Number.isSafeInteger(sid) ? sid : undefined;
 }
 
 /** What stands before the message's own layout, and the time: ZooKeeper's own goes before that of who forwarded it. */
-function takeFront(text: string): { at: number; prefix: string; isPod: boolean; stamp: Stamp | undefined } {
+function takeFront(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
   let [at, prefix, isPod] = [0, "", false];
-  let stamp: Stamp | undefined;
+  let stamp: Timestamp | undefined;
   for (;;) {
     const own = matchAt(date, text, at);
     if (own) {
       at += own[0].length;
-      stamp = completed(stampOf(own), stamp);
+      stamp = completeTimestamp(stampOf(own), stamp);
       at += matchAt(cri, text, at)?.[0].length ?? 0;
       const tag = prefix === "" && stamp.offset !== undefined ? matchAt(syslogTag, text, at - 1) : undefined;
       if (tag) [at, prefix] = [at - 1 + tag[0].length, tag[1] as string];
@@ -134,7 +134,7 @@ function takeFront(text: string): { at: number; prefix: string; isPod: boolean; 
     if (time) {
       at += time[0].length;
       const ofDay = { local: msOfDay(...time.slice(2)), offset: undefined, yearless: "time", tickMs: 1 } as const;
-      stamp = completed({ at: time[1] as string, ...ofDay }, stamp);
+      stamp = completeTimestamp({ at: time[1] as string, ...ofDay }, stamp);
       return { at, prefix, isPod, stamp };
     }
     if (prefix !== "") return { at, prefix, isPod, stamp };
@@ -191,28 +191,28 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | u
   return pattern.exec(text) ?? undefined;
 }
 
-function stampOf(match: RegExpExecArray): Stamp {
+function stampOf(match: RegExpExecArray): Timestamp {
   const [, at, year, month, day, hour, minute, second, fraction, zone] = match;
   const days = daysFromCivil(Number(year), Number(month), Number(day));
   const local = days * 86_400_000 + msOfDay(hour, minute, second, fraction);
-  const offset = zone === undefined ? undefined : offsetShown(zone);
+  const offset = zone === undefined ? undefined : parseZoneOffset(zone);
   return { at: at as string, local, offset, yearless: undefined, tickMs: fraction === undefined ? 1000 : 1 };
 }
 
 const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-function yearlessStamp([, name, day, ...time]: RegExpExecArray): Stamp {
+function yearlessStamp([, name, day, ...time]: RegExpExecArray): Timestamp {
   const [hour, minute, second] = time;
   const month = months.indexOf(name as string) + 1 || 1;
   return withoutYear(`${name} ${day} ${hour}:${minute}:${second}`, month, Number(day), time);
 }
 
-function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Stamp {
+function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Timestamp {
   return withoutYear(at as string, Number(month), Number(day), time);
 }
 
 /** @param time hour, minute, second, and fraction of a second */
-function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Stamp {
+function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Timestamp {
   const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
   return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };
 }

@@ -5,9 +5,9 @@
 
 import type { Line } from "../model/line.ts";
 import type { Entry, Pattern } from "../model/record.ts";
-import { systemInEnglish } from "../os-messages/glibc.ts";
-import { completed, stampsIn } from "../time/timestamp.ts";
-import { sidOf } from "./layouts.ts";
+import { translateGlibcMessages } from "../os-messages/glibc.ts";
+import { completeTimestamp, findTimestamps } from "../time/timestamp.ts";
+import { parseSid } from "./layouts.ts";
 
 /** What stands before a message, and behind it, is looked at no further. */
 const maxAround = 2000;
@@ -21,7 +21,7 @@ const maxEnds = 48;
 const sought = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
 /** A message in a line, and what it says; `entry` is undefined where only the id in it matters. */
-export interface Found {
+export interface FoundMessage {
   readonly line: Line;
   readonly entry: Entry | undefined;
   /** The exception that stands behind it in the same line. */
@@ -51,11 +51,11 @@ export class MessageFinder {
    * @param patterns those that can know it
    * @param thread where the text is known to begin with the message: the thread that wrote it; an id alone is then of no use
    */
-  find(text: string, patterns: readonly Pattern[], thread?: string): Found | undefined {
+  find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
     // An id alone is no message.
     if (thread === undefined ? sought.test(text) : patterns.length === 0) return undefined;
     let first = Number.POSITIVE_INFINITY;
-    let [longest, reach]: [Found | undefined, number] = [undefined, 0];
+    let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
     for (const { at, pattern } of this.#hits(text, patterns)) {
       if (!pattern) return thread === undefined ? onlyId(text, at) : undefined;
       for (const from of thread === undefined ? startsBefore(text, at) : [0]) {
@@ -105,7 +105,7 @@ function placeOf(word: string, text: string): number {
   return text.endsWith(word.slice(0, -1)) ? text.length - word.length + 1 : -1;
 }
 
-function onlyId(text: string, at: number): Found {
+function onlyId(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
@@ -141,12 +141,12 @@ function messageFrom(
   from: number,
   pattern: Pattern,
   thread = threadIn(text.slice(Math.max(0, from - maxAround), from)) ?? "",
-): (Found & { readonly entry: Entry; readonly end: number }) | undefined {
+): (FoundMessage & { readonly entry: Entry; readonly end: number }) | undefined {
   const whole = text.slice(from).trimEnd();
   for (const end of endsOf(whole)) {
     const entry = pattern.parse(whole.slice(0, end).trimEnd(), thread);
     const to = from + end;
-    if (entry) return { line: lineAround(text, from, to), entry, cause: exceptionIn(whole.slice(end)), end: to };
+    if (entry) return { line: lineAround(text, from, to), entry, cause: findException(whole.slice(end)), end: to };
   }
   return undefined;
 }
@@ -186,18 +186,18 @@ function isFront(before: string): boolean {
 function lineAround(text: string, from: number, to: number): Line {
   const before = text.slice(Math.max(0, from - maxAround), from);
   const after = text.slice(to, to + maxAround);
-  const stamps = stampsIn(before);
-  const behindIt = stamps.length > 0 ? [] : stampsIn(after);
+  const stamps = findTimestamps(before);
+  const behindIt = stamps.length > 0 ? [] : findTimestamps(after);
   const stamp = [...stamps, ...behindIt]
     .map((placed) => placed.stamp)
-    .reduce((outer, own) => completed(own, outer), undefined as Line["stamp"]);
+    .reduce((outer, own) => completeTimestamp(own, outer), undefined as Line["stamp"]);
   const thread = threadIn(before) ?? threadIn(after) ?? "";
   const id = /\bmyid["' ]*[:=]["' ]*(\d{1,16})\b/i.exec(before) ?? /\bmyid["' ]*[:=]["' ]*(\d{1,16})\b/i.exec(after);
   return {
     prefix: nameIn(blanked(before, stamps), stamps[0]?.from ?? 0),
     pod: /\bpod\b|\bk8s\b|kubernetes/i.test(before),
     stamp,
-    myid: id ? sidOf(id[1] as string) : undefined,
+    myid: id ? parseSid(id[1] as string) : undefined,
     thread,
     message: text.slice(from, to).trimEnd(),
     headed: levels.test(before),
@@ -275,10 +275,10 @@ const exceptions =
   /(?:^|[\s|:,=+>"\])])(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*?)?(?:Exception|Error)\b(?:: [^"\\]*)?)/;
 
 /** The exception that a text has in it, with its message: of a line below a message, or of what stands behind one. */
-export function exceptionIn(text: string): string | undefined {
+export function findException(text: string): string | undefined {
   const said = exceptions
     .exec(text.slice(0, maxAround))?.[1]
     ?.replace(/\s*at (?:[\w$/@-]+\.)+[\w$<>]+\(.*$/, "")
     .trim();
-  return said === undefined ? undefined : systemInEnglish(said);
+  return said === undefined ? undefined : translateGlibcMessages(said);
 }

@@ -8,7 +8,7 @@ const callsMs = 10_000;
 const maxSids = 1000;
 
 /** A change of members ends all connections for elections, so that a server must call each of the others anew. */
-export class CallWatch {
+export class DialledPeerTracker {
   /** Those that it heard or called since; undefined where the members did not change. */
   #met: Set<number> | undefined;
 

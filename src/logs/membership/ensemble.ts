@@ -1,11 +1,11 @@
 /** Who belongs to an ensemble, by its configurations and its logs. */
-import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { LogRecord } from "../model/record.ts";
-import { inOrder } from "../timeline/in-order.ts";
-import { departuresIn } from "./departures.ts";
-import { isReconfigured, type MemberHistory, type Membership, memberHistory } from "./history.ts";
+import { sortByTime } from "../timeline/in-order.ts";
+import { findDepartures } from "./departures.ts";
+import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./history.ts";
 import { type Member, Members } from "./members.ts";
-import { weightlessIn } from "./zero-weight.ts";
+import { findZeroWeightServers } from "./zero-weight.ts";
 
 export interface Ensemble {
   /** All that ever did. */
@@ -17,7 +17,7 @@ export interface Ensemble {
 }
 
 /** A member as a configuration has it. */
-export type Configured = Omit<Member, "inferred">;
+export type ConfiguredMember = Omit<Member, "inferred">;
 
 /**
  * @param seen what the records say of members
@@ -25,19 +25,19 @@ export type Configured = Omit<Member, "inferred">;
  * @param configured the members of a configuration; empty without one
  * @param latest of configurations of several versions the last
  */
-export function ensembleIn(
+export function inferEnsemble(
   records: readonly LogRecord[],
   seen: Members,
   skew: ReadonlyMap<number, number>,
-  configured: readonly Configured[],
-  latest: readonly Configured[] = configured,
+  configured: readonly ConfiguredMember[],
+  latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
-  const members = seen.list(configured.length > 0 ? new Set() : weightlessIn(records));
+  const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
   // Groups are nowhere but in a configuration, which has only those of its own members.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
-  const all = inOrder(records, (sid) => skew.get(sid) ?? 0);
-  const history = memberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);
-  const departures = departuresIn(all);
+  const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
+  const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);
+  const departures = findDepartures(all);
   if (!history || configured.length === 0) return { members, history, departures };
   const others = new Members([]);
   for (const { record } of all) others.note(record);
@@ -47,7 +47,7 @@ export function ensembleIn(
   return { members: both.sort((a, b) => a.sid - b.sid), history, departures };
 }
 
-function membershipOf(members: readonly Configured[]): Membership {
-  const of = (wanted: Member["role"]) => ascending(members.flatMap(({ sid, role }) => (role === wanted ? [sid] : [])));
+function membershipOf(members: readonly ConfiguredMember[]): Membership {
+  const of = (wanted: Member["role"]) => sortUnique(members.flatMap(({ sid, role }) => (role === wanted ? [sid] : [])));
   return { voters: of("participant"), observers: of("observer") };
 }

@@ -1,11 +1,11 @@
 /** Who belonged to the ensemble when: a reconfiguration changes that while servers run. */
 
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/record.ts";
-import type { InOrder } from "../timeline/in-order.ts";
-import { CallWatch } from "./dialled-peers.ts";
-import { MemberWatch } from "./member-tracker.ts";
+import type { OrderedRecord } from "../timeline/in-order.ts";
+import { DialledPeerTracker } from "./dialled-peers.ts";
+import { MemberTracker } from "./member-tracker.ts";
 import { Members } from "./members.ts";
 
 /** Who belongs to it; whoever is on neither list is no member. */
@@ -48,7 +48,7 @@ export function isReconfigured(records: readonly LogRecord[]): boolean {
  *
  * @param last who does in the end, where a configuration says so
  */
-export function memberHistory(records: readonly InOrder[], last?: Membership): MemberHistory | undefined {
+export function buildMemberHistory(records: readonly OrderedRecord[], last?: Membership): MemberHistory | undefined {
   const eras = new Eras();
   for (const { record, ms } of records) eras.add({ ...record, ms }, record);
   return eras.finish(last);
@@ -62,12 +62,12 @@ interface Course {
   /** Since when it looks for a leader, and its last line, in ms since 1970. */
   sinceMs: number;
   untilMs: number;
-  readonly calls: CallWatch;
+  readonly calls: DialledPeerTracker;
 }
 
 class Eras {
   readonly #members = new Members([]);
-  readonly #watch = new MemberWatch();
+  readonly #watch = new MemberTracker();
   readonly #courses = new Map<number, Course>();
   readonly #eras: Era[] = [];
   /** Who left, and when that was known, in ms since 1970: another change does not bring it back. */
@@ -86,7 +86,7 @@ class Eras {
       isJoining: false,
       sinceMs: ms,
       untilMs: ms,
-      calls: new CallWatch(),
+      calls: new DialledPeerTracker(),
     };
     this.#courses.set(sid, course);
     // Who looks for a leader, or joins one, only learns of a change that was made before. A new ensemble numbers its first
@@ -166,7 +166,7 @@ function membershipIn({ roles, outsiders, isPartial }: Era, next: Membership | u
     for (const sid of next.observers) if (!all.has(sid)) all.set(sid, "observer");
   }
   const of = (wanted: TraceServer["role"]) =>
-    ascending([...all].flatMap(([sid, role]) => (role === wanted && !outsiders.has(sid) ? [sid] : [])));
+    sortUnique([...all].flatMap(([sid, role]) => (role === wanted && !outsiders.has(sid) ? [sid] : [])));
   return { voters: of("participant"), observers: of("observer") };
 }
 

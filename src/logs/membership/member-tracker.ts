@@ -5,7 +5,7 @@ import type { LogRecord } from "../model/record.ts";
 type Role = TraceServer["role"];
 
 /** A server that is on no list, and the line that says so. */
-export interface Outsider {
+export interface UnlistedServer {
   readonly sid: number;
   /**
    * Of the leader's configuration, which does not have it; 0 where members are what zoo.cfg says. Null of a leader that had
@@ -34,9 +34,9 @@ const lagMs = 2000;
 const maxSids = 1000;
 
 /** Logs come in any order: of each server the latest word counts. */
-export class MemberWatch {
+export class MemberTracker {
   readonly #listed = new Map<number, Listed>();
-  readonly #unlisted = new Map<number, Outsider>();
+  readonly #unlisted = new Map<number, UnlistedServer>();
   /** By the leader that last took each of them. */
   readonly #voters = new Map<number, Voter>();
   /** When the members last changed, in ms since 1970. */
@@ -77,7 +77,7 @@ export class MemberWatch {
   }
 
   /** Those that were in no list when a leader last said so, unless the members have changed since. */
-  get outsiders(): Outsider[] {
+  get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
       return ms >= this.changedMs && ms >= (this.#listed.get(sid)?.ms ?? ms);
     });

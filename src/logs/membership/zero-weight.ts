@@ -18,7 +18,7 @@ interface Ballots {
  *
  * @param records of all servers, each server's in its own order
  */
-export function weightlessIn(records: Iterable<LogRecord>): Set<number> {
+export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number> {
   const ballots = new Map<number, Ballots>();
   const passedOver = new Set<number>();
   const chosen = new Set<number>();

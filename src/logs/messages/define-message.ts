@@ -9,7 +9,7 @@ const maxText = 300;
  *
  * @param words as in {@link Pattern}
  */
-export function failure(signature: string, words: readonly string[], expression: RegExp): Pattern {
+export function defineFailure(signature: string, words: readonly string[], expression: RegExp): Pattern {
   const parse: Pattern["parse"] = (message) => {
     const found = expression.exec(message);
     if (!found) return undefined;
@@ -27,7 +27,7 @@ function shorten(text: string): string {
 }
 
 /** What a line says, and what its thread tells: that the server has no port for clients; of a leader's, whom it serves. */
-export type Threaded = Entry & { readonly isClosed?: true; readonly handler?: string };
+export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
 /** The address of a learner, in the name of the thread that serves it (LearnerHandler.run). */
 const served = /^LearnerHandler-\/?(\S+:\d+)/;
@@ -36,11 +36,11 @@ const served = /^LearnerHandler-\/?(\S+:\d+)/;
  * The same pattern, which also notes what QuorumPeer's thread is called on a server without any port for clients (from
  * 3.5.5): it is the one place that counts the ports of server lines and dynamic files.
  */
-export function notingPorts({ words, parse }: Pattern): Pattern {
+export function withClientPortCheck({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");
   return {
     words,
-    parse: (message, thread): Threaded | undefined => {
+    parse: (message, thread): ThreadAwareEntry | undefined => {
       const entry = parse(message, thread);
       if (entry && isClosed(thread)) return { ...entry, isClosed: true };
       const isServed = entry?.kind === "learner" || (entry?.kind === "failure" && entry.signature === "learner-broken");

@@ -1,8 +1,8 @@
 /** What lines say of elections, by the texts of ZooKeeper 3.4 to 3.9. */
 import type { PeerState } from "../../trace/format/events.ts";
-import { sidOf } from "../layout/layouts.ts";
+import { parseSid } from "../layout/layouts.ts";
 import type { Entry, Pattern } from "../model/record.ts";
-import { longOf, parseCounted, parseNotification, parseProposal, parseSending } from "./notification.ts";
+import { parseCountedVote, parseJavaLong, parseNotification, parseProposal, parseSending } from "./notification.ts";
 
 /**
  * The lines that are nothing but a state: after a blank, the end of a colour, or what else stands before a message. Without
@@ -18,7 +18,7 @@ const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((sta
 export const electionPatterns: readonly Pattern[] = [
   { words: ["Notification: "], parse: (message) => parseNotification(message) ?? parseSending(message) },
   { words: ["Updating proposal: "], parse: parseProposal },
-  { words: ["Adding vote: "], parse: parseCounted },
+  { words: ["Adding vote: "], parse: parseCountedVote },
   { words: ["New election. My id"], parse: parseLook },
   { words: ["Notification time out: "], parse: parseTimeout },
   { words: ["estarting leader election", "Restarting Leader Election"], parse: parseReconfigured },
@@ -55,7 +55,7 @@ const look = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zx
 
 function parseLook(message: string): Entry | undefined {
   const match = look.exec(message);
-  return match ? { kind: "look", zxid: longOf(match[1]) } : undefined;
+  return match ? { kind: "look", zxid: parseJavaLong(match[1]) } : undefined;
 }
 
 /**
@@ -110,7 +110,7 @@ const syncs: readonly { mode: "DIFF" | "SNAP" | "TRUNC"; text: RegExp }[] = [
 function parseSync(message: string): Entry | undefined {
   for (const { mode, text } of syncs) {
     const match = text.exec(message);
-    if (match) return { kind: "sync", mode, zxid: match[1] === undefined ? null : longOf(match[1]) };
+    if (match) return { kind: "sync", mode, zxid: match[1] === undefined ? null : parseJavaLong(match[1]) };
   }
   return undefined;
 }
@@ -124,7 +124,7 @@ function parseQuorum(message: string): Entry | undefined {
   const match = supporters.exec(message);
   if (!match) return undefined;
   const sids = new Set((match[1]?.match(/\d{1,16}/g) ?? []).map(Number));
-  return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: longOf(match[2]) };
+  return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
 /** Shorter times are no news, in ms. */
@@ -135,7 +135,7 @@ function parseLoaded(message: string): Entry | undefined {
   const match = /^Snapshot loaded in (\d+) ms, highest zxid is (0x[0-9a-f]{1,16}), digest is -?\d+$/.exec(message);
   if (!match) return undefined;
   const tookMs = Number(match[1]);
-  return { kind: "loaded", zxid: longOf(match[2]), ...(tookMs >= longLoadMs && { tookMs }) };
+  return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= longLoadMs && { tookMs }) };
 }
 
 /** How each role ends: Leader, Follower and Observer.shutdown, whose reason is an exception up to 3.5. */
@@ -166,14 +166,14 @@ function parseExit(message: string): Entry | undefined {
 function parseBroken(message: string): Entry | undefined {
   const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
   // One to itself is a failure of its own.
-  const to = match && match[1] !== match[2] ? sidOf(match[1] as string) : undefined;
+  const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
   return to === undefined ? undefined : { kind: "broken", to };
 }
 
 /** QuorumCnxManager.initiateConnection, connectOne up to 3.5. */
 function parseUnreachable(message: string): Entry | undefined {
   const match = /^Cannot open channel to (\d{1,16}) at election address ([^\s"]+)"?$/.exec(message);
-  const to = match ? sidOf(match[1] as string) : undefined;
+  const to = match ? parseSid(match[1] as string) : undefined;
   return match && to !== undefined ? { kind: "unreachable", to, address: match[2] as string } : undefined;
 }
 
@@ -183,7 +183,7 @@ const learner =
 
 function parseLearner(message: string): Entry | undefined {
   const match = learner.exec(message);
-  const sid = match ? sidOf((match[1] ?? match[4]) as string) : undefined;
+  const sid = match ? parseSid((match[1] ?? match[4]) as string) : undefined;
   if (!match || sid === undefined) return undefined;
   const role = /:(participant|observer)\b/.exec(match[2] ?? "")?.[1] as "participant" | "observer" | undefined;
   const unlisted = match[3] === undefined ? undefined : BigInt(`0x${match[3]}`);
@@ -193,7 +193,7 @@ function parseLearner(message: string): Entry | undefined {
 /** A line of zoo.cfg, or of a dynamic configuration, that a start script or a reconfiguration prints. */
 function parseMember(message: string): Entry | undefined {
   const match = /^server\.(\d{1,16})\s*=\s*(\S+)\s*$/.exec(message);
-  const sid = match ? sidOf(match[1] as string) : undefined;
+  const sid = match ? parseSid(match[1] as string) : undefined;
   return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
 }
 

@@ -1,13 +1,13 @@
 import type { Pattern } from "../model/record.ts";
-import { shellWords } from "../os-messages/chinese.ts";
-import { failure } from "./define-message.ts";
+import { shellErrorKeywords } from "../os-messages/chinese.ts";
+import { defineFailure } from "./define-message.ts";
 
 /** The last words of a process that runs, and what stands below them. */
-export const endFailures: readonly Pattern[] = [
+export const exitErrorPatterns: readonly Pattern[] = [
   // ZooKeeperCriticalThread.handleException, ZooKeeperServer.takeSnapshot, SyncRequestProcessor.run up to 3.4.
-  failure("cannot-go-on", ["Severe unrecoverable error"], /^Severe unrecoverable error, (?:exiting|from thread)/),
+  defineFailure("cannot-go-on", ["Severe unrecoverable error"], /^Severe unrecoverable error, (?:exiting|from thread)/),
   // The java command, zkServer.sh and the entry points of images, before there is a log; a client has exceptions of its own.
-  failure(
+  defineFailure(
     "no-jvm",
     [
       ...["Could not find or load main class", "during initialization of VM", "UnsupportedClassVersionError"],
@@ -28,7 +28,7 @@ export const endFailures: readonly Pattern[] = [
   // The entry points of images, and what they run before the server: the shell names the script, else the command (what
   // people look for in vain at a terminal is no failure, so grep counts with a path as zkServer.sh makes it);
   // Bitnami's own errors, Strimzi's, Confluent's dub, HBase's HQuorumPeer; Docker, which does not come as far.
-  failure(
+  defineFailure(
     "script-failed",
     [
       ...Array.from({ length: 9 }, (_, digit) => `: line ${digit + 1}`),
@@ -56,45 +56,45 @@ export const endFailures: readonly Pattern[] = [
       ],
       ...["Error response from daemon: ", "Cannot start service ", "FAILED TO START"],
       ...["Could not start ZK at requested port", "was unexpected at this time.", "is not recognized as an internal"],
-      ...shellWords,
+      ...shellErrorKeywords,
     ],
     /^(?:(?:\S+: )?exec (?:\S+|user process caused): (?:exec format error|no such file or directory|permission denied)|(?:.*\.\.\. ?)?(?:start )?already running as process \d+\.?|nohup: failed to run command .+|No CA found\. Thus exiting\.|F(?:ai|ia)led to (?:extract|parse) .*ordinal .+|The container name "[^"]*(?:zoo|zk)[^"]*" is already in use by container.*|\S*(?:zoo|zk)\S*\.service: start operation timed out.*|(?:\S+: )?(?:\d+: )?\S+: Syntax error: .+|Error response from daemon: (?!No such |manifest |pull access ).+|ERROR: for \S*(?:zoo|zk)\S* +Cannot start service .+|.*[Jj]ava.* was unexpected at this time\.|'"?java"?' is not recognized as an internal.*|(?:java\.io\.IOException: )?Could not start ZK at requested port of .+|Starting zookeeper \.\.\. FAILED TO START|Classpath is empty\. Please build.+|.*(?:zoo|zk).*(?:port is already allocated|Ports are not available: .+)|(?:\S+: )?(?:\d+: )?\S*(?:zk|zoo|entrypoint|start)\S*\.sh: (?:command )?not found|\S*sh: \d+: .+: (?:Permission denied|Read-only file system|No space left on device|No such file or directory)|ZOO[A-Z_]+ is required\.?|(?:\S+: )?\S*sh(?:\^M)?: bad interpreter: .+|(?:\S*env: )['"‘]?\w*sh\\r['"’]?: No such file or directory|keytool error: .+|\[Errno \d+\] .+|ERROR +==> .+|Error executing '.+|Command \[.+\] FAILED !|(?:java\.io\.IOException: )?Could not find my address: .+|(?:[\w.-]+: )?[\w./-]+: line \d+: .+|(?:ls|mkdir|cp|mv|rm|ln|touch|chown|chmod|cat|tee|sed|find|install|ba?sh|sh): .*: (?:Permission denied|Operation not permitted|Read-only file system|No space left on device|Input\/output error)|(?:(?:cp|mv|ln|sed|chown|chmod): |grep: (?=\S+\/bin\/\.\.\/))(?:cannot \w+ |can't \w+ )?['"‘]?\S+\.(?:cfg|properties)['"’]?: No such file or directory)$/,
   ),
   // QuorumPeerConfig.parseProperties, up to 3.4, which then fails for another reason.
-  failure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
+  defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
   // What a script searched in vain, and hardly a person: the server says no more than that its configuration is not good.
-  failure(
+  defineFailure(
     "config-hint",
     [": No such file or directory"],
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
   // NIOServerCnxnFactory, NettyServerCnxnFactory: nobody caught it; ZooKeeperThread.handleException. The JVM itself, of all
   // other threads: by their names they are those of a server.
-  failure(
+  defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],
     /^(?:Thread Thread\[.* died$|Exception occurred from thread |Exception in thread "(?:(?:Worker(?:Receiver|Sender)|QuorumPeer|QuorumConnectionThread)\b|(?:Send|Recv)Worker:|(?:Sync|Process)Thread\b|(?:Commit|(?:Follower|Observer)?Request)Processor:|LearnerHandler-|LearnerCnxAcceptor|ListenerHandler-|NIOServerCxn|SessionTracker|ConnnectionExpirer|RequestThrottler|Snapshot Thread|ReadOnlyRequestProcessor))/,
   ),
   // What HotSpot writes when it crashes itself.
-  failure(
+  defineFailure(
     "jvm-crashed",
     [") at pc=0x", "Internal Error ("],
     /^#? *(?:SIG[A-Z]+ \(0x[0-9a-f]+\)|Internal Error \().* at pc=|^#? *Internal Error \(/,
   ),
   // FollowerZooKeeperServer.commit; Learner.syncWithLeader; CommitProcessor.run; Leader, Learner.
-  failure(
+  defineFailure(
     "packet-error",
     ["but next pending txn 0x", "Not able to truncate the log", "Got unexpected packet from leader", ". Exiting"],
     /^(?:Committing zxid .* but next pending txn |Not able to truncate the log|Got unexpected packet from leader|Throttled request .*Exiting)/,
   ),
   // The JVM itself, or the exception of any thread.
-  failure("out-of-memory", ["OutOfMemoryError"], /\bjava\.lang\.OutOfMemoryError(?:: (?<reason>.+))?/),
+  defineFailure("out-of-memory", ["OutOfMemoryError"], /\bjava\.lang\.OutOfMemoryError(?:: (?<reason>.+))?/),
   // An exception by itself, where the line that it belongs to does not stand above it.
-  failure(
+  defineFailure(
     "disk-error",
     [": No space left on device", ": Read-only file system"],
     /^(?:Caused by: |Suppressed: )?(?:[a-z]\w*\.)+[A-Z][\w$]*Exception: .*(?:No space left on device|Read-only file system)/,
   ),
   // What caused the exception of the last line: of several the innermost comes last.
-  failure("caused-by", ["Caused by: "], /^Caused by: (?<cause>(?:[\w$]+\.)+[\w$]+(?:: .*)?)$/),
+  defineFailure("caused-by", ["Caused by: "], /^Caused by: (?<cause>(?:[\w$]+\.)+[\w$]+(?:: .*)?)$/),
 ];

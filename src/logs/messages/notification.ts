@@ -1,7 +1,7 @@
 /** What lines say of notifications, by the texts of FastLeaderElection.java up to 3.9. */
 import type { PeerState } from "../../trace/format/events.ts";
 import { epochOf as epochOfZxid } from "../../zxid.ts";
-import { sidOf } from "../layout/layouts.ts";
+import { parseSid } from "../layout/layouts.ts";
 import type { Entry, LoggedVote } from "../model/record.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
@@ -43,7 +43,7 @@ export function parseNotification(message: string): Entry | undefined {
   const old = listed.exec(message);
   if (!old) return parseBare(message);
   const [, version, elected, zxid, round, theirs, from, shown, myState] = old as unknown as string[];
-  const epoch = shown ?? String(epochOfZxid(longOf(zxid)));
+  const epoch = shown ?? String(epochOfZxid(parseJavaLong(zxid)));
   return notification(from, voteOf(elected, zxid, epoch, round), theirs, myState, version ? "3.4.6" : "3.4.0", version);
 }
 
@@ -51,7 +51,7 @@ function parseBare(message: string): Entry | undefined {
   const match = bare.exec(message);
   if (!match) return undefined;
   const [, elected, zxid, round, , myState, theirs, from] = match as unknown as string[];
-  const epoch = String(epochOfZxid(longOf(zxid)));
+  const epoch = String(epochOfZxid(parseJavaLong(zxid)));
   return notification(from, voteOf(elected, zxid, epoch, round), theirs, myState, "3.4.0", undefined);
 }
 
@@ -63,7 +63,7 @@ function notification(
   release: Notification["release"],
   version: string | undefined,
 ): Entry | undefined {
-  const from = sidOf(digits as string);
+  const from = parseSid(digits as string);
   if (from === undefined || !vote) return undefined;
   const heard = {
     kind: "notification",
@@ -94,7 +94,7 @@ export function parseSending(message: string): Entry | undefined {
 }
 
 function sending(digits: string | undefined, vote: LoggedVote | undefined): Entry | undefined {
-  const to = sidOf(digits as string);
+  const to = parseSid(digits as string);
   return to === undefined || !vote ? undefined : { kind: "sending", to, vote };
 }
 
@@ -105,8 +105,10 @@ const updating = new RegExp(
 /** FastLeaderElection.updateProposal. */
 export function parseProposal(message: string): Entry | undefined {
   const match = updating.exec(message);
-  const elected = match ? sidOf(match[1] as string) : undefined;
-  return match && elected !== undefined ? { kind: "proposal", leader: elected, zxid: longOf(match[2]) } : undefined;
+  const elected = match ? parseSid(match[1] as string) : undefined;
+  return match && elected !== undefined
+    ? { kind: "proposal", leader: elected, zxid: parseJavaLong(match[2]) }
+    : undefined;
 }
 
 /** 3.4.0 writes "From = 2, Proposed leader = 3" and so on. */
@@ -116,18 +118,18 @@ const adding = new RegExp(
 );
 
 /** FastLeaderElection.lookForLeader. */
-export function parseCounted(message: string): Entry | undefined {
+export function parseCountedVote(message: string): Entry | undefined {
   const match = adding.exec(message);
   if (!match) return undefined;
-  const from = sidOf(match[1] as string);
-  const elected = sidOf(match[2] as string);
+  const from = parseSid(match[1] as string);
+  const elected = parseSid(match[2] as string);
   const electionEpoch = epochOf(match[4]);
   if (from === undefined || elected === undefined || electionEpoch === undefined) return undefined;
-  return { kind: "counted", from, leader: elected, zxid: longOf(match[3]), electionEpoch };
+  return { kind: "counted", from, leader: elected, zxid: parseJavaLong(match[3]), electionEpoch };
 }
 
 /** An unsigned number of 64 bits, as Long.toHexString prints it or in signed decimal. */
-export function longOf(text: string | undefined): bigint {
+export function parseJavaLong(text: string | undefined): bigint {
   return BigInt.asUintN(64, BigInt(text as string));
 }
 
@@ -147,8 +149,8 @@ function voteOf(
 ): LoggedVote | undefined {
   const electionEpoch = epochOf(round);
   if (electionEpoch === undefined) return undefined;
-  if (elected === nobody) return { leader: null, zxid: longOf(zxid), peerEpoch: 0, electionEpoch };
-  const [voted, epoch] = [sidOf(elected as string), epochOf(peerEpoch)];
+  if (elected === nobody) return { leader: null, zxid: parseJavaLong(zxid), peerEpoch: 0, electionEpoch };
+  const [voted, epoch] = [parseSid(elected as string), epochOf(peerEpoch)];
   if (voted === undefined || voted < 0 || epoch === undefined) return undefined;
-  return { leader: voted, zxid: longOf(zxid), peerEpoch: epoch, electionEpoch };
+  return { leader: voted, zxid: parseJavaLong(zxid), peerEpoch: epoch, electionEpoch };
 }

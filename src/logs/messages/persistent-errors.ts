@@ -1,7 +1,7 @@
 /** Errors that have no cure of their own, and after which something is amiss until the next start: they are told wherever they stand. */
 
 import type { Pattern } from "../model/record.ts";
-import { failure } from "./define-message.ts";
+import { defineFailure } from "./define-message.ts";
 
 // In this order: SecretUtils, X509Util, ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory;
 // ZooKeeperServer; FileTxnSnapLog; CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
@@ -24,4 +24,8 @@ const texts = [
   "Fatal error, JVM should exit with code",
 ];
 
-export const lastingError: Pattern = failure("lasting-error", texts, new RegExp(`^(?:${texts.join("|")})`));
+export const persistentErrorPattern: Pattern = defineFailure(
+  "lasting-error",
+  texts,
+  new RegExp(`^(?:${texts.join("|")})`),
+);

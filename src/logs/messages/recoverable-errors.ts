@@ -1,36 +1,36 @@
 /** Errors after which a server goes on: each is a sign of something that has a cure. */
 
 import type { Entry, Pattern } from "../model/record.ts";
-import { failure } from "./define-message.ts";
+import { defineFailure } from "./define-message.ts";
 
 /** By the names of what they are signs of (`Mishap` in `src/diagnose/process-finding.ts`). */
-export const mishaps: readonly Pattern[] = [
+export const recoverableErrorPatterns: readonly Pattern[] = [
   // QuorumPeer.setLastSeenQuorumVerifier, and setQuorumVerifier, which says it of no file that it closes.
-  failure(
+  defineFailure(
     "members-unwritten",
     ["Error writing next dynamic config file to disk", "Error closing file"],
     /^Error (?:writing next dynamic config file to disk|closing file):? ?$/,
   ),
   // QuorumPeer.setLastSeenQuorumVerifier.
-  failure(
+  defineFailure(
     "members-stale",
     ["setLastSeenQuorumVerifier called with stale config"],
     /^setLastSeenQuorumVerifier called with stale config /,
   ),
   // QuorumPeer.writeLongToFile, up to 3.4; AtomicFileOutputStream, of what it could not write or rename.
-  failure(
+  defineFailure(
     "epoch-unwritten",
     ["Failed to write new file ", "Unable to delete tmp file ", "Unable to abort file "],
     /^(?:Failed to write new file (?<path>\S+)$|Unable to (?:delete tmp file(?: during abort)?|abort file) (?<file>\S+Epoch)\.tmp)/,
   ),
   // Util.readTxnBytes, also before a server gives up its start; LearnerHandler, TxnLogProposalIterator.
-  failure(
+  defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
     /^(?:Last transaction was partial\.|Unable to read txnlog from disk)$/,
   ),
   // FileSnap.deserialize and findNValidSnapshots, SnapStream.isValidCheckedStream.
-  failure(
+  defineFailure(
     "snapshot-damaged",
     [
       "problem reading snap file ",
@@ -41,35 +41,35 @@ export const mishaps: readonly Pattern[] = [
     /^(?:problem reading snap file|invalid snapshot|Read incorrect number of bytes from|Unable to open file(?= snap)) (?<path>\S+)/,
   ),
   // Leader.lead.
-  failure(
+  defineFailure(
     "init-short",
     ["Perhaps the initTicks need to be increased"],
     /^Enough followers present\. Perhaps the initT/,
   ),
   // LearnerHandler.run, from 3.5.
-  failure("syncs-limited", ["too many concurrent s"], /^too many concurrent (?:snapshots: |sync\.?)/),
+  defineFailure("syncs-limited", ["too many concurrent s"], /^too many concurrent (?:snapshots: |sync\.?)/),
   // DatadirCleanupManager.PurgeTask.run.
-  failure("unpurged", ["Error occurred while purging."], /^Error occurred while purging\.$/),
+  defineFailure("unpurged", ["Error occurred while purging."], /^Error occurred while purging\.$/),
   // SaslQuorumServerCallbackHandler and SaslServerCallbackHandler.handleNameCallback, handlePasswordCallback.
-  failure(
+  defineFailure(
     "user-unknown",
     ["not found in list of DIGEST-MD5 authenticateable users", "No password found for user: "],
     /^(?:User '(?<user>[^']*)' not found in list of DIGEST-MD5|No password found for user: (?<named>\S+))/,
   ),
   // ZooKeeperServer.processSasl; SecurityUtils.createSaslServer, ZooKeeperSaslServer before 3.5.
-  failure(
+  defineFailure(
     "no-login",
     ["cnxn.saslServer is null", "failed to create a SaslServer", "while creating a SaslServer using"],
     /^(?:cnxn\.saslServer is null|Zookeeper (?:Server|Quorum [Mm]ember) .*(?:failed to create a SaslServer to interact with a client|while creating a SaslServer using a JAAS))/,
   ),
   // LearnerHandler.run, on the quorum port.
-  failure(
+  defineFailure(
     "learner-strange",
     [" is not FOLLOWERINFO or OBSERVERINFO!", " is not ACKEPOCH"],
     /^(?:First packet .* is not FOLLOWERINFO or OBSERVERINFO!|.* is not ACKEPOCH)$/,
   ),
   // FileChangeWatcher, which X509Util has read changed stores; X509AuthenticationProvider; X509Util; JettyAdminServer.
-  failure(
+  defineFailure(
     "keys-unread",
     [
       ...["Error from callback", "Failed to create key manager", "Failed to create trust manager"],
@@ -80,13 +80,13 @@ export const mishaps: readonly Pattern[] = [
     /^(?:Error from callback$|Failed to create (?:key|trust) manager$|Error creating SSL context and options$|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
   ),
   // FileChangeWatcher, whose folder is gone, or whose thread ends; NettyServerCnxnFactory, from 3.7.
-  failure(
+  defineFailure(
     "keys-unwatched",
     ["Watch key no longer valid", "unable to set up client certificate reload filewatcher", "Error in runLoop()"],
     /^(?:Watch key no longer valid|unable to set up client certificate reload filewatcher|Error in runLoop\(\))/,
   ),
   // Login: the thread that renews the ticket of Kerberos.
-  failure(
+  defineFailure(
     "login-ended",
     [
       ...["The TGT cannot be renewed beyond the next expiry date", "Could not refresh TGT for principal"],
@@ -96,40 +96,44 @@ export const mishaps: readonly Pattern[] = [
     /^(?:Could not renew TGT due to problem|The TGT cannot be renewed beyond|Could not refresh TGT for principal|Failed to refresh TGT: refresh thread|next ?[Rr]efresh: ?.*(?:is in the past: exiting refresh thread|is later than expiry))/,
   ),
   // ProviderRegistry.initialize: a class that authProvider.N names.
-  failure("auth-unloaded", ["Problems loading "], /^Problems loading (?<path>[\w$]+(?:\.[\w$]+)+)$/),
+  defineFailure("auth-unloaded", ["Problems loading "], /^Problems loading (?<path>[\w$]+(?:\.[\w$]+)+)$/),
   // ZooKeeperServer.processPacket, to a client that authenticates.
-  failure(
+  defineFailure(
     "auth-refused",
     ["No authentication provider for scheme: ", "Authentication failed for scheme: ", "from AuthenticationProvider: "],
     /^(?:No authentication provider for|Authentication failed for|Caught runtime exception from AuthenticationProvider:)(?: scheme:)? (?<path>\S+)/,
   ),
   // EnsembleAuthenticationProvider.handleAuthentication, from 3.6.
-  failure(
+  defineFailure(
     "ensemble-strange",
     ["Unexpected ensemble name: "],
     /^Unexpected ensemble name: ensemble name: (?<path>.*) client ip: /,
   ),
   // FileTxnLog.truncate: whole files that are younger than what it keeps.
-  failure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
+  defineFailure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
   // FileTxnSnapLog.restore, from 3.6.
-  failure("log-short", [" is not covering the snapshot digest"], /^Highest txn zxid 0x[0-9a-f]+ is not covering the s/),
+  defineFailure(
+    "log-short",
+    [" is not covering the snapshot digest"],
+    /^Highest txn zxid 0x[0-9a-f]+ is not covering the s/,
+  ),
   // Follower.processPacket, Learner.syncWithLeader; FollowerZooKeeperServer.commit.
   { words: ["Got zxid 0x"], parse: parseGap },
-  failure(
+  defineFailure(
     "proposal-missed",
     [" without seeing txn", ", but got no proposal", ", but next proposal is "],
     /^Committing (?:0x)?[0-9a-f]+(?: without seeing txn|, but (?:got no|next) proposal)/,
   ),
   // SyncRequestProcessor.run: the last one is still being written.
-  failure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping$/),
+  defineFailure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping$/),
   // ZooKeeperServer.checkQuota, from 3.7 and only where quotas are enforced; DataTree.checkQuota before.
-  failure(
+  defineFailure(
     "quota-exceeded",
     ["Quota exceeded: "],
     /^(?:(?:\[\d+ times\] )?Message: ?)?Quota exceeded: (?<path>\S+) (?:.*\b(?<hard>hard)(?:Count|Byte)Limit)?/,
   ),
   // FastLeaderElection, from 3.5.
-  failure(
+  defineFailure(
     "vote-unread",
     ["partial / malformed response message"],
     /^Skipping the processing of a partial \/ malformed response message sent by sid=(?<from>\d+)/,

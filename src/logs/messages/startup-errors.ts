@@ -1,16 +1,16 @@
 import type { Entry, Pattern } from "../model/record.ts";
-import { failure } from "./define-message.ts";
+import { defineFailure } from "./define-message.ts";
 
 /** What tells one ensemble from another, and from none. */
-export const placePatterns: readonly Pattern[] = [
+export const ensembleIdentityPatterns: readonly Pattern[] = [
   // QuorumPeerMain.initializeAndRun: there are no server lines, or only one.
-  failure(
+  defineFailure(
     "stand-alone",
     ["in standalone mode"],
     /^Either no config or no quorum defined in config, running +in standalone mode/,
   ),
   // QuorumCnxManager.Listener.run; "2 is accepting connections now, my election bind port: " from 3.5.
-  failure(
+  defineFailure(
     "listens",
     ["election bind port: "],
     /^(?:My|-?\d+ is accepting connections now, my) election bind port: (?<address>\S+)/,
@@ -18,7 +18,7 @@ export const placePatterns: readonly Pattern[] = [
 ];
 
 /** ZooKeeperServer, Environment.logEnv: the canonical name of the machine. */
-const hostPattern = failure(
+const hostPattern = defineFailure(
   "host-name",
   ["Server environment:host.name="],
   /^Server environment:host\.name=(?<host>[a-zA-Z][\w.-]*)$/,
@@ -29,7 +29,7 @@ const hostPattern = failure(
  * id 2 not in the peer list"), of a folder or the AdminServer; DataTree.createWatchManager; Solr and Curator's TestingServer,
  * of the server within.
  */
-export const abortedPattern: Pattern = failure(
+export const abortedPattern: Pattern = defineFailure(
   "aborted",
   ["exiting abnormally", "Fatal error starting quorum peer", "ZooKeeper Server ERROR", "From testing server ("],
   /^(?!Invalid config,)(?:Un|Invalid ).*, exiting abnormally|^Fatal error starting quorum peer|^ZooKeeper Server ERROR|^From testing server \(/,
@@ -43,53 +43,53 @@ export function isBeforeStart(entry: Entry): boolean {
 }
 
 /** What keeps a server from starting, or from taking part in elections at all. */
-export const startFailures: readonly Pattern[] = [
+export const startupErrorPatterns: readonly Pattern[] = [
   // QuorumHierarchical.parse: of weights, of servers in groups, of groups. Only the class says what the numbers are.
-  failure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
-  ...placePatterns,
+  defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
+  ...ensembleIdentityPatterns,
   hostPattern,
   // ServerCnxnFactory.initMaxCnxns from 3.6: where warnings alone are logged, nothing else shows that a server starts.
-  failure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
+  defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
   // QuorumPeerMain.main: the exception below says what is wrong with zoo.cfg or myid (QuorumPeerConfig.parse).
-  failure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
+  defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
   abortedPattern,
   // QuorumPeer.start; some layouts print an exception behind the message.
-  failure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
+  defineFailure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
   // QuorumPeerConfig.checkValidity from 3.5, parseProperties before.
-  failure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
+  defineFailure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
   // QuorumPeerConfig.setupMyId, parseProperties before 3.5.
-  failure("myid-not-number", [" is not a number"], /\bserverid (?<id>.*) is not a number/),
+  defineFailure("myid-not-number", [" is not a number"], /\bserverid (?<id>.*) is not a number/),
   // QuorumPeerConfig.setupPeerType.
-  failure(
+  defineFailure(
     "peer-type",
     ["Peer type from servers list"],
     /^Peer type from servers list \((?<listed>\w+)\) doesn't match peerType \((?<type>\w+)\)/,
   ),
   // FileTxnSnapLog.restore from 3.6, with db.autocreate=false and without a file "initialize".
-  failure("no-database", ["Unexpected empty data tree"], /^Unexpected empty data tree, setting zxid to -1/),
+  defineFailure("no-database", ["Unexpected empty data tree"], /^Unexpected empty data tree, setting zxid to -1/),
   // ZKDatabase.addCommittedProposal, from 3.9.4; the same is thrown then.
-  failure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
+  defineFailure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
   // QuorumPeer.loadDataBase: the exception says which numbers disagree.
-  failure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
+  defineFailure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
   // QuorumCnxManager.Listener.run; from 3.8 ListenerHandler.acceptConnections, which names the address.
-  failure(
+  defineFailure(
     "cannot-listen",
     ["Exception while listening"],
     /^Exception while listening(?: to address (?<address>\S+))?\s*$/,
   ),
   // QuorumCnxManager.Listener.run: with "after 3 errors." in 3.5; from 3.6 ListenerHandler.run, for each address.
-  failure(
+  defineFailure(
     "listener-left",
     ["As I'm leaving the listener thread", "Leaving listener thread for address"],
     /^(?:As I'm leaving the listener thread.* any longer:?|Leaving listener thread for address) ?(?<address>\S*?)\.?(?: after \d+ errors\.)?(?: Use .*)?$/,
   ),
   // QuorumPeerConfig.parseProperties: said, too, where the server line has the port, so that alone it proves nothing.
-  failure("no-plain-port", ["clientPort is not set"], /^clientPort is not set/),
-  failure("no-secure-port", ["secureClientPort is not set"], /^secureClientPort is not set/),
+  defineFailure("no-plain-port", ["clientPort is not set"], /^clientPort is not set/),
+  defineFailure("no-secure-port", ["secureClientPort is not set"], /^secureClientPort is not set/),
   // NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start: the port for clients.
-  failure("client-port", ["binding to port "], /^binding to port (?<address>\S+)$/),
+  defineFailure("client-port", ["binding to port "], /^binding to port (?<address>\S+)$/),
   // Of any socket or file.
-  failure("open-files", ["Too many open files"], /\bToo many open files\b/),
+  defineFailure("open-files", ["Too many open files"], /\bToo many open files\b/),
   // Leader.<init>, createServerSocket from 3.6: the quorum port.
-  failure("cannot-bind", ["Couldn't bind to "], /^Couldn't bind to (?:port )?(?<address>\S+)/),
+  defineFailure("cannot-bind", ["Couldn't bind to "], /^Couldn't bind to (?:port )?(?<address>\S+)/),
 ];

@@ -1,10 +1,10 @@
 /** Messages of which a viewer or a table kept only the beginning, and what that still tells. */
 
 import type { Entry, Pattern } from "../model/record.ts";
-import { failure } from "./define-message.ts";
+import { defineFailure } from "./define-message.ts";
 
 /** Of the vote nothing is known, but that somebody was heard, and who it was where that is left. */
-const notification = failure(
+const notification = defineFailure(
   "half-notification",
   ["Notification: "],
   new RegExp(
@@ -15,7 +15,7 @@ const notification = failure(
 );
 
 /** Who follows a new leader, without the zxid at which it begins. */
-const quorum = failure(
+const quorum = defineFailure(
   "half-quorum",
   ["Have quorum of supporters"],
   /^Have quorum of supporters, sids: \[ ?\[(?<sids>[\d, ]+)\](?!.*processed zxid: 0x)/,
@@ -25,20 +25,20 @@ const quorum = failure(
  * Follower.followLeader and Leader.lead: whoever seeks "leader" in a log finds this line, and not the one that is nothing but
  * the state.
  */
-const elected = failure(
+const elected = defineFailure(
   "in-office",
   ["ING - LEADER ELECTION TOOK - "],
   /^(?<state>FOLLOWING|LEADING|OBSERVING) - LEADER ELECTION TOOK - \d+/,
 );
 
 /** Behind those that know the whole messages. */
-export const halfLines: readonly Pattern[] = [notification, quorum, elected];
+export const truncatedPatterns: readonly Pattern[] = [notification, quorum, elected];
 
-export function isHalfLine(entry: Entry | undefined): boolean {
+export function isTruncatedEntry(entry: Entry | undefined): boolean {
   return entry?.kind === "failure" && entry.signature.startsWith("half-");
 }
 
 /** Whether a message that no pattern knows is the beginning of one. */
-export function beginsMessage(message: string): boolean {
-  return halfLines.some(({ parse }) => parse(message, "") !== undefined);
+export function isMessagePrefix(message: string): boolean {
+  return truncatedPatterns.some(({ parse }) => parse(message, "") !== undefined);
 }

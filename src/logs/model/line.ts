@@ -1,4 +1,4 @@
-import type { Stamp } from "../time/timestamp.ts";
+import type { Timestamp } from "../time/timestamp.ts";
 
 /** A line of a log, taken apart. */
 export interface Line {
@@ -6,7 +6,7 @@ export interface Line {
   readonly prefix: string;
   /** Whether the prefix is that of a Kubernetes pod. */
   readonly pod: boolean;
-  readonly stamp: Stamp | undefined;
+  readonly stamp: Timestamp | undefined;
   /** The id that the line gives as its writer's, outside its message. */
   readonly myid: number | undefined;
   /** As for `Pattern.parse`. */

@@ -3,7 +3,7 @@ const most = 1000;
 const longest = 1000;
 
 /** The same function of a text, which works each result out once: in a log the same names, addresses and exceptions come again and again. */
-export function remembered<T>(of: (text: string) => T): (text: string) => T {
+export function memoize<T>(of: (text: string) => T): (text: string) => T {
   const known = new Map<string, T>();
   return (text) => {
     const before = known.get(text);

@@ -1,5 +1,5 @@
 /** What a machine says in Chinese: the system (strerror), also within the exceptions of Java, the shell, and Java itself. */
-import { systemInEnglish } from "./glibc.ts";
+import { translateGlibcMessages } from "./glibc.ts";
 
 /** Texts of glibc, bash, coreutils and the JDK in Chinese, as they are part of a message. */
 const texts: readonly (readonly [RegExp, string])[] = [
@@ -41,7 +41,7 @@ const texts: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** What a shell says of a command that fails, in UTF-8 and in GBK, with a character for each byte. */
-export const shellWords: readonly string[] = [
+export const shellErrorKeywords: readonly string[] = [
   ...["没有那个文件或目录", "权限不够", "未找到命令", "不是内部或外部命令", "未预期的记号", "未预期的符号"].map(
     (text) => String.fromCharCode(...new TextEncoder().encode(text)),
   ),
@@ -81,10 +81,10 @@ const byClass: Readonly<Record<string, string>> = {
 };
 
 /** The text with what the system says in English; to be asked for where it is not all ASCII. */
-export function inEnglish(text: string): string {
+export function translateOsMessages(text: string): string {
   const said = [...texts, ...halves].reduce(
     (all, [pattern, english]) => all.replace(pattern, english),
-    inEnglishDate(systemInEnglish(text)),
+    inEnglishDate(translateGlibcMessages(text)),
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(said) ?? [];
   const usual = byClass[name];

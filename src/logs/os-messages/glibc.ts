@@ -337,6 +337,6 @@ const known = new RegExp(
 );
 
 /** The text with what the system says in English. */
-export function systemInEnglish(text: string): string {
+export function translateGlibcMessages(text: string): string {
   return text.replace(known, (said) => english.get(said) ?? said);
 }

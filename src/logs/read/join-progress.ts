@@ -1,8 +1,8 @@
 /** What the stack below an exception tells: how far a learner and its leader had come with each other. */
 
 import type { Entry } from "../model/record.ts";
-import { maxAfter } from "../scan/line-scanner.ts";
-import type { Below } from "./line-parser.ts";
+import { maxLookaheadLines } from "../scan/line-scanner.ts";
+import type { LineLookahead } from "./line-parser.ts";
 
 /** Learner.registerWithLeader, syncWithLeader; Follower.followLeader calls them one after the other: initLimit holds, and not syncLimit. */
 const joins = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
@@ -15,10 +15,10 @@ function isFirstRead(line: number): boolean {
 }
 
 /** The same entry, with that where it is shown. */
-export function withJoining(entry: Entry, below: Below | undefined): Entry {
+export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";
   if ((entry.kind !== "left" && !isBroken) || !below) return entry;
-  for (let count = 1; count <= maxAfter; count++) {
+  for (let count = 1; count <= maxLookaheadLines; count++) {
     const text = below(count);
     if (text === undefined || !frame.test(text)) return entry;
     if (entry.kind === "left" && joins.test(text)) return { ...entry, joining: true };

@@ -4,8 +4,8 @@
  */
 
 import type { FoundLine } from "../scan/line-scanner.ts";
-import { ByteTime, timeLength } from "../scan/timestamp-bytes.ts";
-import type { ReadLine } from "./line-parser.ts";
+import { ByteTimestampParser, timestampLength } from "../scan/timestamp-bytes.ts";
+import type { ParsedLine } from "./line-parser.ts";
 
 /** Longer lines are not kept, and no more of all, in bytes. */
 const longest = 1000;
@@ -19,14 +19,14 @@ interface Known {
   readonly length: number;
   /** Where in them its time begins; their length where it has none. */
   readonly timeAt: number;
-  readonly read: ReadLine;
+  readonly read: ParsedLine;
   /** What its stamp has behind the time, such as a zone. */
   readonly behind: string;
 }
 
-export class KnownLines {
-  readonly #read: (line: FoundLine) => ReadLine | undefined;
-  readonly #time = new ByteTime();
+export class LineCache {
+  readonly #read: (line: FoundLine) => ParsedLine | undefined;
+  readonly #time = new ByteTimestampParser();
   readonly #known = new Array<Known | undefined>(1 << placeBits).fill(undefined);
   /** Of the last line at each place: only what comes a second time is kept. */
   readonly #hashes = new Int32Array(1 << placeBits);
@@ -34,17 +34,17 @@ export class KnownLines {
   #filled = 0;
 
   /** @param read takes a line apart that is not known; undefined for any but one line of printable ASCII */
-  constructor(read: (line: FoundLine) => ReadLine | undefined) {
+  constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
   }
 
   /** What `read` makes of a line. */
-  read(line: FoundLine): ReadLine | undefined {
+  read(line: FoundLine): ParsedLine | undefined {
     const { view, start, end } = line;
     const length = end - start;
     if (length > longest) return this.#read(line);
     const timeAt = this.#time.find(view, start, end) - start;
-    const hash = hashOf(view, start + timeAt + timeLength, end, hashOf(view, start, start + timeAt, length));
+    const hash = hashOf(view, start + timeAt + timestampLength, end, hashOf(view, start, start + timeAt, length));
     const place = hash >>> (32 - placeBits);
     const known = this.#known[place];
     if (known?.length === length && known.timeAt === timeAt && this.#isSame(known, view, start)) {
@@ -52,7 +52,7 @@ export class KnownLines {
     }
     const read = this.#read(line);
     if (read && this.#hashes[place] === hash && (timeAt === length || this.#isOnlyStamp(line, read))) {
-      const behind = read.line.stamp?.at.slice(timeLength) ?? "";
+      const behind = read.line.stamp?.at.slice(timestampLength) ?? "";
       const kept = this.#keep(line);
       this.#known[place] = { start: kept, length, timeAt, read, behind };
     }
@@ -61,7 +61,7 @@ export class KnownLines {
   }
 
   /** Whether the time of a line is its stamp, and tells nothing else: beside a second one it would tell a zone. */
-  #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ReadLine): boolean {
+  #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
     if (!stamp?.at.startsWith(at) || stamp.local !== local) return false;
     if (stamp.offset !== undefined && stamp.at === at) return false;
@@ -82,7 +82,7 @@ export class KnownLines {
   }
 
   #isSame({ start, length, timeAt }: Known, view: DataView, from: number): boolean {
-    const behind = timeAt + timeLength;
+    const behind = timeAt + timestampLength;
     return (
       isEqual(this.#kept, start + behind, view, from + behind, length - behind) &&
       isEqual(this.#kept, start, view, from, timeAt)
@@ -90,7 +90,7 @@ export class KnownLines {
   }
 
   /** Written out field by field: to spread them takes several times as long. */
-  #atItsTime({ read: { line, entry, cause, isGuessed, below }, behind }: Known): ReadLine {
+  #atItsTime({ read: { line, entry, cause, isGuessed, below }, behind }: Known): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;
     const stamp = { at: at + behind, local, offset: line.stamp?.offset, yearless: undefined, tickMs: 1 };

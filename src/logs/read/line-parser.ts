@@ -1,14 +1,14 @@
-import { type JsonLine, jsonLine } from "../layout/json-line.ts";
-import { composeNameOf, plain, sidOf, sidOfThread, takeApart } from "../layout/layouts.ts";
-import { exceptionIn, MessageFinder } from "../layout/unknown-layout.ts";
+import { type JsonLine, parseJsonLine } from "../layout/json-line.ts";
+import { composePrefixOf, parseLine, parseSid, sanitizeLine, sidOfThread } from "../layout/layouts.ts";
+import { findException, MessageFinder } from "../layout/unknown-layout.ts";
 import type { Line } from "../model/line.ts";
 import type { Entry, Pattern } from "../model/record.ts";
-import { systemInEnglish } from "../os-messages/glibc.ts";
-import { maxAfter } from "../scan/line-scanner.ts";
-import { completed } from "../time/timestamp.ts";
+import { translateGlibcMessages } from "../os-messages/glibc.ts";
+import { maxLookaheadLines } from "../scan/line-scanner.ts";
+import { completeTimestamp } from "../time/timestamp.ts";
 
 /** What one line says. */
-export interface ReadLine {
+export interface ParsedLine {
   readonly line: Line;
   /** Undefined where it says nothing that a pattern knows. */
   readonly entry: Entry | undefined;
@@ -17,7 +17,7 @@ export interface ReadLine {
   /** Whether its layout is not known, and the message was found by its text. */
   readonly isGuessed: boolean;
   /** The lines below it that the same object of JSON has; undefined where they are lines of the log. */
-  readonly below: Below | undefined;
+  readonly below: LineLookahead | undefined;
 }
 
 /** No line of a server is shorter. */
@@ -31,7 +31,7 @@ const writtenEnds =
 const inline = /(?:Exception|Error)\b.* at [\w$./@-]+\([\w$.]+(?::\d+)?\)/;
 
 /** The line so many lines further on, from 1; undefined where there is none. */
-export type Below = (count: number) => string | undefined;
+export type LineLookahead = (count: number) => string | undefined;
 
 const exception = /^(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)(: .*)?)$/;
 const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
@@ -50,8 +50,8 @@ const maxSaid = 1000;
 const longestSaid = 1000;
 
 /** Whether a text is a line of an exception, which has no layout, whatever is put before it. */
-export function isOfException(text: string): boolean {
-  return bare.test(text) || bare.test(takeApart(text).message);
+export function isStackTraceLine(text: string): boolean {
+  return bare.test(text) || bare.test(parseLine(text).message);
 }
 
 /** Takes lines apart: by their layout where it is known, else by the text of the message. */
@@ -90,10 +90,10 @@ export class LineReader {
    * @param text fit for a terminal
    * @param patterns those that can know the line, if not all
    */
-  read(text: string, patterns = this.#patterns): ReadLine {
-    const json = text.includes('{"') ? jsonLine(text) : undefined;
+  read(text: string, patterns = this.#patterns): ParsedLine {
+    const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (!json) return this.#readWithEnds(text, patterns);
-    const { line, ...read } = this.#read(plain(json.text), this.#patterns);
+    const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { below } = json;
     // Docker writes each line of an exception as an object of its own.
     // A field that is nothing but the message is where it is known to be.
@@ -107,18 +107,18 @@ export class LineReader {
   }
 
   /** A line in which line ends are written out, as rsyslog does it, has its exception in it. */
-  #readWithEnds(text: string, patterns: readonly Pattern[]): ReadLine {
+  #readWithEnds(text: string, patterns: readonly Pattern[]): ParsedLine {
     const [first = text, ...below] = hasWrittenEnds(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
     if (below.length === 0) return this.#read(text, patterns);
     const lines = below.map((line) => line.replace(/#011|\\t/g, " "));
     return { ...this.#read(first, patterns), below: (count) => lines[count - 1] };
   }
 
-  #read(text: string, patterns: readonly Pattern[]): ReadLine {
-    const line = takeApart(text);
+  #read(text: string, patterns: readonly Pattern[]): ParsedLine {
+    const line = parseLine(text);
     const entry = parsed(line, patterns);
     const cause =
-      entry && line.message.includes(" at ") && inline.test(line.message) ? exceptionIn(line.message) : undefined;
+      entry && line.message.includes(" at ") && inline.test(line.message) ? findException(line.message) : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
     // Failures are known by a part of their message, which an unknown layout may hide in something longer.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
@@ -150,9 +150,9 @@ export class LineReader {
    * @param prefix of the line, which those of its exception have as well
    * @param isGuessed as of the line
    */
-  causeBelow(prefix: string, isGuessed: boolean, below: Below): string | undefined {
+  causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
     let first: string | undefined;
-    for (let count = 1; count <= maxAfter; count++) {
+    for (let count = 1; count <= maxLookaheadLines; count++) {
       const text = below(count);
       if (text === undefined) return first;
       if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
@@ -162,15 +162,15 @@ export class LineReader {
       // Others number the lines, each number on a line of its own.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
       // Most lines are other servers', or no exception, and to take each apart takes time.
-      const name = isGuessed ? undefined : composeNameOf(text);
+      const name = isGuessed ? undefined : composePrefixOf(text);
       if (name !== undefined && name !== prefix) continue;
       const isThrown = first !== undefined || /Exception|Error/.test(text);
       if (!isThrown && (prefix === "" || name !== undefined)) return undefined;
-      const message = this.#messageOf(plain(text), prefix, isGuessed);
+      const message = this.#messageOf(sanitizeLine(text), prefix, isGuessed);
       if (message === undefined) continue;
       const match = exception.exec(message);
       if (match?.[2]) {
-        const cause = systemInEnglish(match[1] as string);
+        const cause = translateGlibcMessages(match[1] as string);
         if (this.#thrown.size === maxSaid) this.#thrown.clear();
         if (!isGuessed && text.length <= longestSaid) this.#thrown.set(text, { prefix, cause });
         return cause;
@@ -184,12 +184,12 @@ export class LineReader {
 
   /** What a line below another says; undefined where another server wrote it. */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
-    const json = text.includes('{"') ? jsonLine(text) : undefined;
-    if (json) return json.name === prefix ? takeApart(plain(json.text)).message : undefined;
+    const json = text.includes('{"') ? parseJsonLine(text) : undefined;
+    if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
     // Whoever puts a name before each line leaves none bare: it stands in the layout then.
     if (bare.test(text)) return text.trim();
-    if (isGuessed) return isOf(prefix, text) ? (exceptionIn(text) ?? text) : undefined;
-    const line = takeApart(text);
+    if (isGuessed) return isOf(prefix, text) ? (findException(text) ?? text) : undefined;
+    const line = parseLine(text);
     return line.prefix === prefix ? line.message : undefined;
   }
 }
@@ -216,8 +216,8 @@ function isOf(name: string, text: string): boolean {
 
 /** The line that an object has in it, with what else the object tells. */
 function within(json: JsonLine, line: Line): Line {
-  const stamp = line.stamp ? completed(line.stamp, json.stamp) : json.stamp;
-  const myid = line.myid ?? (json.myid ? sidOf(json.myid) : sidOfThread(json.thread));
+  const stamp = line.stamp ? completeTimestamp(line.stamp, json.stamp) : json.stamp;
+  const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));
   return {
     ...line,
     ...(line.prefix === "" && { prefix: json.name, pod: json.pod }),

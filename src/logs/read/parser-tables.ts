@@ -1,16 +1,16 @@
-import { headingWords, idWords } from "../identity/writers.ts";
+import { fileHeadingKeywords, idKeywords } from "../identity/writers.ts";
 import type { Pattern } from "../model/record.ts";
-import { WordPatterns } from "../scan/keyword-index.ts";
+import { KeywordIndex } from "../scan/keyword-index.ts";
 import type { FoundLine } from "../scan/line-scanner.ts";
-import { KnownLines } from "./line-cache.ts";
+import { LineCache } from "./line-cache.ts";
 import { LineReader } from "./line-parser.ts";
 
 /** The tables and caches that parse lines. They depend only on the patterns, so all logs can share them. */
 export interface LineParser {
   readonly lines: LineReader;
-  readonly patterns: WordPatterns;
+  readonly patterns: KeywordIndex;
   /** Parses a single line of printable ASCII, from the cache if possible; returns undefined for any other line. */
-  readonly known: KnownLines;
+  readonly known: LineCache;
 }
 
 const parsers = new WeakMap<readonly Pattern[], LineParser>();
@@ -23,12 +23,12 @@ export function lineParserFor(all: readonly Pattern[]): LineParser {
 }
 
 function buildParser(all: readonly Pattern[]): LineParser {
-  const lines = new LineReader(all, idWords);
-  const patterns = new WordPatterns(all, [...idWords, ...headingWords]);
+  const lines = new LineReader(all, idKeywords);
+  const patterns = new KeywordIndex(all, [...idKeywords, ...fileHeadingKeywords]);
   const readPlain = (found: FoundLine) => {
     if (!found.isPlain()) return undefined;
     const text = found.text();
     return lines.linesIn(text).length > 1 ? undefined : lines.read(text, patterns.of(found.words));
   };
-  return { lines, patterns, known: new KnownLines(readPlain) };
+  return { lines, patterns, known: new LineCache(readPlain) };
 }

@@ -1,22 +1,22 @@
-import { isAnswerTo } from "../../text/shell-prompt.ts";
-import { backwardsMs, type Time, type Writer, Writers } from "../identity/writers.ts";
-import { plain } from "../layout/layouts.ts";
-import { beginsMessage, isHalfLine } from "../messages/truncated.ts";
+import { isShellErrorReply } from "../../text/shell-prompt.ts";
+import { type LineTime, maxClockJitterMs, type Writer, Writers } from "../identity/writers.ts";
+import { sanitizeLine } from "../layout/layouts.ts";
+import { isMessagePrefix, isTruncatedEntry } from "../messages/truncated.ts";
 import type { Line } from "../model/line.ts";
 import type { Entry, LogRecord, LogWarning, Pattern } from "../model/record.ts";
-import { arranged } from "../repair/detect.ts";
-import { isTitle } from "../repair/server-headings.ts";
-import { unmarked } from "../repair/strip-markup.ts";
-import { searchable } from "../repair/to-utf8.ts";
-import type { WordPatterns } from "../scan/keyword-index.ts";
-import { type FoundLine, LineFinder, maxAfter, stepBytes } from "../scan/line-scanner.ts";
-import type { Stamp } from "../time/timestamp.ts";
+import { repairLog } from "../repair/detect.ts";
+import { isGeneratedHeadingName } from "../repair/server-headings.ts";
+import { stripMarkup } from "../repair/strip-markup.ts";
+import { toSearchableUtf8 } from "../repair/to-utf8.ts";
+import type { KeywordIndex } from "../scan/keyword-index.ts";
+import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/line-scanner.ts";
+import type { Timestamp } from "../time/timestamp.ts";
 import { daysFromCivil, type Zone } from "../time/zone.ts";
-import { withJoining } from "./join-progress.ts";
-import type { KnownLines } from "./line-cache.ts";
-import { isOfException, type LineReader, type ReadLine } from "./line-parser.ts";
+import { addJoinProgress } from "./join-progress.ts";
+import type { LineCache } from "./line-cache.ts";
+import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
 import { type LineParser, lineParserFor } from "./parser-tables.ts";
-import { Oddities } from "./warnings.ts";
+import { WarningCollector } from "./warnings.ts";
 
 /** A log whose bytes come in pieces; each is used before the next is asked for. */
 export interface LogSource {
@@ -59,13 +59,13 @@ const maxEarly = 50;
  */
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
   const parser = lineParserFor(options.patterns);
-  const says = (line: string) => parser.lines.says(plain(line));
-  const { pieces, numberOf, isExcerpt } = await arranged(unmarked(searchable(source.chunks)), says);
+  const says = (line: string) => parser.lines.says(sanitizeLine(line));
+  const { pieces, numberOf, isExcerpt } = await repairLog(stripMarkup(toSearchableUtf8(source.chunks)), says);
   if (isExcerpt) options.warn({ file: source.file, kind: "excerpt", args: [] });
   const log = new LogReader(source.file, options, parser, numberOf);
   for await (const piece of pieces) {
-    for (let at = 0; at === 0 || at < piece.length; at += stepBytes) {
-      if (piece.length > 0) log.push(piece.subarray(at, at + stepBytes));
+    for (let at = 0; at === 0 || at < piece.length; at += chunkBytes) {
+      if (piece.length > 0) log.push(piece.subarray(at, at + chunkBytes));
       else log.pause();
       const records = log.take();
       if (records.length > 0) yield records;
@@ -81,7 +81,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
 interface Held {
   readonly writer: Writer;
   readonly line: number;
-  time: Time | undefined;
+  time: LineTime | undefined;
   readonly entry: Entry;
   readonly cause: string | undefined;
 }
@@ -102,18 +102,18 @@ class LogReader {
   private readonly file: string;
   private readonly options: ReadOptions;
   private readonly writers: Writers;
-  private readonly finder: LineFinder;
-  private readonly patterns: WordPatterns;
+  private readonly finder: LineScanner;
+  private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
-  private readonly known: KnownLines;
+  private readonly known: LineCache;
   /** In the order of the lines. */
   private held: Held[] = [];
   private found = 0;
   private dropped = 0;
   /** The first line of which the layout is not known, and the time that was found in it, if any. */
   private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
-  private readonly noTime: Time;
-  private readonly oddities = new Oddities();
+  private readonly noTime: LineTime;
+  private readonly oddities = new WarningCollector();
   /** Where times go back: whose line was before, and whose this one is. */
   private readonly backwards: { known: Writer; writer: Writer; line: number; backMs: number }[] = [];
 
@@ -127,7 +127,7 @@ class LogReader {
     this.writers = new Writers(options.nextStream, options.zone ?? 0, year);
     this.noTime = { at: "", ms: daysFromCivil(year, 1, 1) * 86_400_000, tickMs: Number.POSITIVE_INFINITY };
     this.patterns = parser.patterns;
-    this.finder = new LineFinder(
+    this.finder = new LineScanner(
       this.patterns.words,
       (line) => this.read(line, numberOf(line.number)),
       (line) => this.oddities.count("long-line", numberOf(line)),
@@ -192,19 +192,19 @@ class LogReader {
     if (text.includes("\ufffd")) this.oddities.count("not-utf8", number);
     // Without what is no text, or is in another language, a line may have other words.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
-    const texts = this.lines.linesIn(plain(text));
+    const texts = this.lines.linesIn(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
       const around = at === texts.length - 1 ? found : nothingAround;
       this.note(this.lines.read(one, patterns), number, { ...around, text: () => one });
     }
   }
 
-  private note({ line, entry, cause, isGuessed, below }: ReadLine, number: number, found: Written): void {
+  private note({ line, entry, cause, isGuessed, below }: ParsedLine, number: number, found: Written): void {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
-    if (isOfScript && isAnswerTo(found.before(), text())) return;
+    if (isOfScript && isShellErrorReply(found.before(), text())) return;
     // A script that says the id has no layout.
-    if (isGuessed && !this.guessed && !isOfException(text()) && (entry || line.stamp))
+    if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isLoose = !line.stamp && isGathered(text(), found.after(1));
     const { writer, time } = isLoose ? this.writtenByNobody(line) : this.writtenBy(line, number, text);
@@ -212,19 +212,19 @@ class LogReader {
     if (!ended && this.lines.isHalf(line, entry)) this.oddities.count("half-line", number);
     else if (entry) {
       this.found++;
-      if (isHalfLine(entry)) this.oddities.count("half-line", number);
+      if (isTruncatedEntry(entry)) this.oddities.count("half-line", number);
       const lines =
         thrown.has(entry.kind) && !isLoose
           ? (below ?? (found.throws(line.prefix) ? found.after : undefined))
           : undefined;
       const threw = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
-      this.held.push({ writer, line: number, time, entry: withJoining(entry, lines), cause: cause ?? threw });
+      this.held.push({ writer, line: number, time, entry: addJoinProgress(entry, lines), cause: cause ?? threw });
     } else if (/\bNotification: /.test(line.message)) {
-      this.oddities.count(beginsMessage(line.message) ? "half-line" : "unknown-notification", number);
+      this.oddities.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
-    for (let count = 1; below && count <= maxAfter; count++) {
+    for (let count = 1; below && count <= maxLookaheadLines; count++) {
       // An exception may say more than the message above it, where both are in one object.
-      const { entry: more } = this.lines.read(plain(below(count) ?? ""));
+      const { entry: more } = this.lines.read(sanitizeLine(below(count) ?? ""));
       if (more) this.held.push({ writer, line: number, time, entry: more, cause: undefined });
     }
   }
@@ -235,7 +235,7 @@ class LogReader {
     const isPart = known.headed && !line.headed;
     const time = line.stamp && !isPart ? timeIn(line.stamp, known) : undefined;
     const backMs = time ? known.latestMs - time.ms : 0;
-    const isBack = backMs > backwardsMs && time !== undefined && time.ms > known.repeatedMs;
+    const isBack = backMs > maxClockJitterMs && time !== undefined && time.ms > known.repeatedMs;
     const isRepeated = isBack && known.early.has(text());
     const writer = isRepeated ? known : this.writers.next(known, line, time?.ms);
     if (!time) return { writer, time: writer.last };
@@ -300,11 +300,12 @@ class LogReader {
         writer.sid = own;
         this.oddities.add("voted-server", undefined, own);
       }
-      const shown = isTitle(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
+      const shown =
+        isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.oddities.add("assumed-server", undefined, sid, ...shown);
     }
     // What a script says before the server's first line was written then.
-    const next = new Map<Writer, Time>();
+    const next = new Map<Writer, LineTime>();
     for (const held of this.held.toReversed()) {
       const writer = knownAs(held.writer);
       if (held.time) next.set(writer, held.time);
@@ -324,7 +325,7 @@ class LogReader {
   }
 }
 
-function timeIn(stamp: Stamp, { clock }: Writer): Time {
+function timeIn(stamp: Timestamp, { clock }: Writer): LineTime {
   return { at: stamp.at, ms: clock.ms(stamp), tickMs: stamp.tickMs };
 }
 

@@ -4,7 +4,7 @@ type Oddity = Omit<LogWarning, "file">;
 type Kind = LogWarning["kind"];
 
 /** What is odd about one log, until it has been read. */
-export class Oddities {
+export class WarningCollector {
   readonly #all: Oddity[] = [];
   /** Of the kinds that are told once for each log. */
   readonly #firsts = new Map<Kind, Oddity>();

@@ -1,5 +1,5 @@
 /** Lines that were broken here and there, as in a short mail, where too few were to show at which width. */
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** No program breaks lines that are shorter. */
 const leastLength = 40;
@@ -15,22 +15,25 @@ const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
 /** What a line says as it is, written out; undefined where that is nothing. */
-export type Says = (line: string) => string | undefined;
+export type LineInterpreter = (line: string) => string | undefined;
 
 /** What lines are, as they stand. */
-export interface Kinds {
+export interface LineClassifier {
   /** Whether a line begins an entry of a log, or is one of those of an exception below it. */
   readonly isOwn: (line: string) => boolean;
-  readonly says: Says;
+  readonly says: LineInterpreter;
 }
 
 /** Whether a line says something with what stands below it, and does not without. */
-export function isBroken(lines: readonly string[], kinds: Kinds): boolean {
+export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier): boolean {
   return [...lines.keys()].some((at) => breaksIn(lines.slice(at, at + maxBreaks + 2), kinds) > 0);
 }
 
 /** Those lines in one again where the message begins, with as many empty lines as they had breaks: so all keep their numbers. */
-export function rejoined(pieces: AsyncIterable<Uint8Array>, kinds: Kinds): AsyncGenerator<Uint8Array> {
+export function rejoinBrokenLines(
+  pieces: AsyncIterable<Uint8Array>,
+  kinds: LineClassifier,
+): AsyncGenerator<Uint8Array> {
   const held: string[] = [];
   const first = (): string => {
     const breaks = breaksIn(held, kinds);
@@ -43,7 +46,7 @@ export function rejoined(pieces: AsyncIterable<Uint8Array>, kinds: Kinds): Async
     held.push(bare(written));
     return held.length > maxBreaks + 1 ? first() : "";
   };
-  return lineByLine(pieces, take, () => {
+  return mapLines(pieces, take, () => {
     let rest = "";
     while (held.length > 0) rest += first();
     return rest;
@@ -55,7 +58,7 @@ function bare(line: string): string {
 }
 
 /** How many of the lines below the first one belong to it. */
-function breaksIn([line = "", ...below]: readonly string[], { isOwn, says }: Kinds): number {
+function breaksIn([line = "", ...below]: readonly string[], { isOwn, says }: LineClassifier): number {
   // A name stands before each line that was written, and not before what was broken off.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || isOwn(next));

@@ -1,20 +1,20 @@
 /** Lines that do not stand as most servers write them: broken at the width of a terminal, the newest first, or two for an entry. */
 
-import { typedIn } from "../../text/shell-prompt.ts";
-import { rowsAsLines, separatorIn } from "../exports/csv.ts";
-import { isDocument, type Records, recordsIn, wholeOf } from "../exports/json-document.ts";
-import { isYaml, yamlRecords } from "../exports/yaml.ts";
+import { parsePromptCommand } from "../../text/shell-prompt.ts";
+import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
+import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/json-document.ts";
+import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
 import { shortenLongRuns } from "../model/long-runs.ts";
-import { stampsIn } from "../time/timestamp.ts";
-import { isBroken, rejoined, type Says } from "./broken-lines.ts";
-import { doubledIn, undoubled } from "./duplicated-lines.ts";
-import { isFolded, unfolded } from "./folded-headers.ts";
-import { isExcerpt, withOneName } from "./grep-context.ts";
-import { isTwoLined, oneLined } from "./java-util-logging.ts";
-import { isTitled, withTitles } from "./server-headings.ts";
-import { isParted, joinedParts } from "./split-headers.ts";
-import { cutDatesIn, withWholeDates } from "./truncated-dates.ts";
-import { unwrapped, wrapOf } from "./word-wrapped.ts";
+import { findTimestamps } from "../time/timestamp.ts";
+import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./broken-lines.ts";
+import { detectDuplication, removeDuplicatedLines } from "./duplicated-lines.ts";
+import { hasFoldedHeaders, unfoldHeaders } from "./folded-headers.ts";
+import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-context.ts";
+import { isJavaUtilLogging, joinTwoLineEntries } from "./java-util-logging.ts";
+import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
+import { hasSplitHeaders, joinSplitHeaders } from "./split-headers.ts";
+import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
+import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
 
 /** Lines at the beginning of a log that show how it is arranged. */
 const maxLines = 400;
@@ -24,7 +24,7 @@ const leastWidth = 40;
 export const maxReversed = 256 << 20;
 
 /** The bytes of a log with its lines as they were written. */
-export interface Arranged {
+export interface RepairedLog {
   readonly pieces: AsyncIterable<Uint8Array>;
   /** The number that a line has in the log, by the one that it has in `pieces`. */
   readonly numberOf: (line: number) => number;
@@ -35,54 +35,58 @@ export interface Arranged {
 /**
  * @param pieces each is used before the next is asked for
  */
-export async function arranged(pieces: AsyncIterable<Uint8Array>, says: Says): Promise<Arranged> {
+export async function repairLog(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter): Promise<RepairedLog> {
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
   if (first.done) return linesIn(all, says);
   const head = latin1(first.value);
-  const separator = separatorIn(head);
-  if (separator !== undefined) return records(all, says, (text) => rowsAsLines(text, separator));
-  if (isYaml(head)) return records(all, says, yamlRecords);
-  return isDocument(head) ? records(all, says, recordsIn) : linesIn(all, says);
+  const separator = detectSeparator(head);
+  if (separator !== undefined) return records(all, says, (text) => csvToJsonLines(text, separator));
+  if (isYamlExport(head)) return records(all, says, parseYamlExport);
+  return isJsonDocument(head) ? records(all, says, parseJsonDocument) : linesIn(all, says);
 }
 
 /** The same of what has a record in each line. */
-async function linesIn(pieces: AsyncIterable<Uint8Array>, says: Says): Promise<Arranged> {
+async function linesIn(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter): Promise<RepairedLog> {
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
   const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
-  if (isExcerpt(head)) return { ...(await linesIn(withOneName(all), says)), isExcerpt: true };
-  const cutDates = cutDatesIn(head);
-  if (cutDates.size > 0) return linesIn(withWholeDates(all, cutDates), says);
-  const doubled = doubledIn(head, isBegin);
-  if (doubled) return linesIn(undoubled(all, doubled, isBegin), says);
+  if (isGrepExcerpt(head)) return { ...(await linesIn(normalizeGrepPrefixes(all), says)), isExcerpt: true };
+  const cutDates = findTruncatedDates(head);
+  if (cutDates.size > 0) return linesIn(restoreTruncatedDates(all, cutDates), says);
+  const doubled = detectDuplication(head, isBegin);
+  if (doubled) return linesIn(removeDuplicatedLines(all, doubled, isBegin), says);
   if (isNewestFirst(head)) return reversed(all);
-  if (isTwoLined(head)) return { pieces: oneLined(all), numberOf: (line) => line };
+  if (isJavaUtilLogging(head)) return { pieces: joinTwoLineEntries(all), numberOf: (line) => line };
   const whole = wholeLines(all, head, says);
-  return { pieces: isTitled(head) ? withTitles(whole) : whole, numberOf: (line) => line };
+  return { pieces: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
 /** The same with the lines that were broken made whole; all keep their numbers. */
-function wholeLines(all: AsyncGenerator<Uint8Array>, head: readonly string[], says: Says): AsyncGenerator<Uint8Array> {
+function wholeLines(
+  all: AsyncGenerator<Uint8Array>,
+  head: readonly string[],
+  says: LineInterpreter,
+): AsyncGenerator<Uint8Array> {
   const isWhole = (line: string) => says(line) !== undefined;
   const width = widthOf(head, isWhole);
   if (width !== undefined) return unbroken(all, width);
-  const wrap = wrapOf(head, isOwn);
-  if (wrap !== undefined) return unwrapped(all, wrap, isOwn);
-  if (isFolded(head)) return unfolded(all);
-  if (isParted(head, isBegin, isWhole)) return joinedParts(all, isBegin);
-  return isBroken(head, { isOwn, says }) ? rejoined(all, { isOwn, says }) : all;
+  const wrap = detectWrapWidth(head, isOwn);
+  if (wrap !== undefined) return unwrapLines(all, wrap, isOwn);
+  if (hasFoldedHeaders(head)) return unfoldHeaders(all);
+  if (hasSplitHeaders(head, isBegin, isWhole)) return joinSplitHeaders(all, isBegin);
+  return hasBrokenLines(head, { isOwn, says }) ? rejoinBrokenLines(all, { isOwn, says }) : all;
 }
 
 /** A document or a table with each of its records in a line. */
 async function records(
   pieces: AsyncIterable<Uint8Array>,
-  says: Says,
-  read: (text: string) => Records | undefined,
-): Promise<Arranged> {
-  const { held, isWhole: isAll, rest } = await wholeOf(pieces);
+  says: LineInterpreter,
+  read: (text: string) => ExportedRecords | undefined,
+): Promise<RepairedLog> {
+  const { held, isWhole: isAll, rest } = await readWholeText(pieces);
   const found = isAll ? read(held.toString("utf8")) : undefined;
   if (!found) return linesIn(joined(held, rest), says);
   const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
@@ -128,7 +132,9 @@ const named = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \
 const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
 
 function isOwn(line: string): boolean {
-  return isBegin(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(typedIn(line));
+  return (
+    isBegin(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(parsePromptCommand(line))
+  );
 }
 
 /**
@@ -175,7 +181,7 @@ function isNewestFirst(lines: readonly string[]): boolean {
   for (const [at, line] of lines.entries()) {
     // The remaining lines cannot change the answer.
     if (forth * 10 > back + lines.length - at) return false;
-    const stamp = stampsIn(line.slice(0, frontLength))[0]?.stamp;
+    const stamp = findTimestamps(line.slice(0, frontLength))[0]?.stamp;
     if (!stamp) continue;
     if (stamp.local < last) back++;
     if (stamp.local > last) forth++;
@@ -184,7 +190,7 @@ function isNewestFirst(lines: readonly string[]): boolean {
   return back >= fewestBack && forth * 10 <= back;
 }
 
-async function reversed(pieces: AsyncIterable<Uint8Array>): Promise<Arranged> {
+async function reversed(pieces: AsyncIterable<Uint8Array>): Promise<RepairedLog> {
   const held: Buffer[] = [];
   let length = 0;
   for await (const piece of pieces) {

@@ -1,5 +1,5 @@
 /** Logs in which everything stands twice, as where two collectors, or a log and its copy, went into one stream. */
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** So many pairs are no accident, though a server may log the same twice within a ms. */
 const fewest = 8;
@@ -7,7 +7,7 @@ const fewest = 8;
 type IsBegin = (line: string) => boolean;
 
 /** Whether each line, or each entry with the lines of its exception, is followed by itself; undefined where neither is. */
-export function doubledIn(lines: readonly string[], isBegin: IsBegin): "lines" | "entries" | undefined {
+export function detectDuplication(lines: readonly string[], isBegin: IsBegin): "lines" | "entries" | undefined {
   if (arePairs(lines)) return "lines";
   const entries: string[] = [];
   for (const line of lines) {
@@ -31,7 +31,7 @@ function arePairs(texts: readonly string[]): boolean {
 }
 
 /** The same with each of them once; the lines that are left out are empty, so that all keep their numbers. */
-export function undoubled(
+export function removeDuplicatedLines(
   pieces: AsyncIterable<Uint8Array>,
   which: "lines" | "entries",
   isBegin: IsBegin,
@@ -50,5 +50,5 @@ export function undoubled(
     again = 0;
     return `${line}\n`;
   };
-  return lineByLine(pieces, take, () => "");
+  return mapLines(pieces, take, () => "");
 }

@@ -1,6 +1,6 @@
 /** Lines that a mail program broke at a blank before their message: time, level and thread stand alone above it. */
 
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";
@@ -11,7 +11,7 @@ const front = new RegExp(
 const goesOn = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5} +\\[)`);
 
 /** Whether lines were broken in that way. */
-export function isFolded(lines: readonly string[]): boolean {
+export function hasFoldedHeaders(lines: readonly string[]): boolean {
   return lines.some((line, at) => front.test(line) && goesOn.test(lines[at + 1] ?? ""));
 }
 
@@ -20,7 +20,7 @@ export function isFolded(lines: readonly string[]): boolean {
  *
  * @param pieces the log; each piece is used before the next is asked for
  */
-export function unfolded(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function unfoldHeaders(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above = "";
   const take = (line: string): string => {
     const isNext = above !== "" && goesOn.test(line);
@@ -30,5 +30,5 @@ export function unfolded(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
     above = isFront ? whole : "";
     return before + (isFront ? "" : `${whole}\n`);
   };
-  return lineByLine(pieces, take, () => above);
+  return mapLines(pieces, take, () => above);
 }

@@ -1,8 +1,8 @@
 /** What `grep -A`, `-B` or `-C` print: lines of a log with others around them, and "--" where some were left out. */
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** Whether lines are such an excerpt, so that what is not in it may have happened all the same. */
-export function isExcerpt(lines: readonly string[]): boolean {
+export function isGrepExcerpt(lines: readonly string[]): boolean {
   return lines.includes("--");
 }
 
@@ -10,7 +10,7 @@ export function isExcerpt(lines: readonly string[]): boolean {
 const around = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
 
 /** The same with one name for each log: those around others stand behind the name as those do. Empty lines take the place of "--". */
-export function withOneName(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function normalizeGrepPrefixes(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {
     if (line === "--" || line === "--\r") return "\n";
     const named = line.replace(around, (_, file?: string, number?: string, alone?: string) =>
@@ -18,5 +18,5 @@ export function withOneName(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<U
     );
     return `${named}\n`;
   };
-  return lineByLine(pieces, take, () => "");
+  return mapLines(pieces, take, () => "");
 }

@@ -1,7 +1,7 @@
 /** Entries of java.util.logging: the time, the class and the method on one line, the level and the message on the next. */
 
-import { narrowEncodingOf } from "../../text/encoding.ts";
-import { lineByLine } from "./map-lines.ts";
+import { detectChineseEncoding } from "../../text/encoding.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** The first line: it ends with a class and a method, and no level stands in it. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
@@ -16,7 +16,7 @@ const levels: readonly (readonly [string, RegExp])[] = [
 ];
 
 /** Whether lines are such entries. */
-export function isTwoLined(lines: readonly string[]): boolean {
+export function isJavaUtilLogging(lines: readonly string[]): boolean {
   return lines.some((line, at) => joinedLine(line, lines[at + 1] ?? "") !== undefined);
 }
 
@@ -25,7 +25,7 @@ export function isTwoLined(lines: readonly string[]): boolean {
  *
  * @param pieces the log; each piece is used before the next is asked for
  */
-export function oneLined(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function joinTwoLineEntries(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above: string | undefined;
   const take = (line: string): string => {
     const both = above === undefined ? undefined : joinedLine(above, line);
@@ -34,7 +34,7 @@ export function oneLined(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
     above = isHeading ? line : undefined;
     return before + (isHeading ? "" : `${both ?? line}\n`);
   };
-  return lineByLine(pieces, take, () => above ?? "");
+  return mapLines(pieces, take, () => above ?? "");
 }
 
 function bare(line: string): string {
@@ -59,5 +59,5 @@ function levelOf(shown: string): string {
 }
 
 function narrowEncodingIn(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("utf8").includes("\ufffd") ? (narrowEncodingOf(bytes) ?? "utf-8") : "utf-8";
+  return Buffer.from(bytes).toString("utf8").includes("\ufffd") ? (detectChineseEncoding(bytes) ?? "utf-8") : "utf-8";
 }

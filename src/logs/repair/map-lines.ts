@@ -5,7 +5,7 @@
  * @param take what becomes of a line, its line break included where there is to be one; lines have a character for each byte
  * @param held what `take` has not given back yet, when all lines were taken
  */
-export async function* lineByLine(
+export async function* mapLines(
   pieces: AsyncIterable<Uint8Array>,
   take: (line: string) => string,
   held: () => string,

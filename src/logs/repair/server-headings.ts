@@ -1,6 +1,6 @@
 /** Logs of several servers in one text, each below a line that names its server: as people write issues and mails. */
 
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** One name of a server, as `sidOfName` knows them, or as people say it. */
 const name =
@@ -24,7 +24,7 @@ const logged = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX ena
 const between = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
 
 /** Whether what stands beside a name leaves it a title. */
-export function isBesideName(text: string): boolean {
+export function isHeadingDecoration(text: string): boolean {
   return beside.test(text);
 }
 
@@ -34,11 +34,11 @@ export function isBesideName(text: string): boolean {
  * @param bytes a character a byte
  */
 function titleOf(bytes: string): string | undefined {
-  return bytes.length > maxTitle ? undefined : titleIn(Buffer.from(bytes, "latin1").toString("utf8"));
+  return bytes.length > maxTitle ? undefined : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
 }
 
 /** What a line calls a server, and nothing else, with `pod/` before a pod; undefined where it is no title. */
-export function titleIn(line: string): string | undefined {
+export function parseServerHeading(line: string): string | undefined {
   if (line.length > maxTitle || logged.test(line) || line.startsWith("[pod/")) return undefined;
   const command = asked.exec(line)?.[0];
   // What a shell fills in is no part of a name.
@@ -47,7 +47,7 @@ export function titleIn(line: string): string | undefined {
   const [first] = found;
   if (!first && command !== undefined) return containerOf(command);
   if (!first || found.length > 1) return undefined;
-  if (command === undefined && !isBesideName(text.replace(first[0], ""))) return undefined;
+  if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
   const called = written.exec(first[0])?.[0];
   // "Server 2" is a number, and no name.
   return called === undefined
@@ -67,7 +67,7 @@ function containerOf(command: string): string | undefined {
 }
 
 /** Whether a text has such titles; its lines have a character for each byte. */
-export function isTitled(lines: readonly string[]): boolean {
+export function hasServerHeadings(lines: readonly string[]): boolean {
   return lines.some((line, at) => {
     if (titleOf(line) === undefined) return false;
     const next = lines.slice(at + 1).find((one) => !between.test(one));
@@ -76,7 +76,7 @@ export function isTitled(lines: readonly string[]): boolean {
 }
 
 /** Whether it is what a title without a name was given here, and which no file has. */
-export function isTitle(name: string): boolean {
+export function isGeneratedHeadingName(name: string): boolean {
   return /^myid-\d{1,3}\.log$/.test(name);
 }
 
@@ -85,7 +85,7 @@ export function isTitle(name: string): boolean {
  *
  * @param pieces the log; each piece is used before the next is asked for
  */
-export function withTitles(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function normalizeServerHeadings(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let title: string | undefined;
   let held: string[] = [];
   const take = (line: string): string => {
@@ -99,5 +99,5 @@ export function withTitles(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
     held = title === undefined ? [] : [line];
     return [...done, ...(title === undefined ? [line] : [])].map((one) => `${one}\n`).join("");
   };
-  return lineByLine(pieces, take, () => held.join("\n"));
+  return mapLines(pieces, take, () => held.join("\n"));
 }

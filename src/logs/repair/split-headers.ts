@@ -1,5 +1,5 @@
 /** Layouts with a line break before the message: the time, and what else belongs before it, stand alone above it. */
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 const fewest = 3;
 
@@ -9,7 +9,7 @@ const fewest = 3;
  * @param isBegin whether a line has a time
  * @param isWhole whether a line says something as it is
  */
-export function isParted(
+export function hasSplitHeaders(
   lines: readonly string[],
   isBegin: (line: string) => boolean,
   isWhole: (line: string) => boolean,
@@ -23,7 +23,7 @@ export function isParted(
 }
 
 /** The same with each message behind what stands above it, whose line is left empty, so that all keep their numbers. */
-export function joinedParts(
+export function joinSplitHeaders(
   pieces: AsyncIterable<Uint8Array>,
   isBegin: (line: string) => boolean,
 ): AsyncGenerator<Uint8Array> {
@@ -34,7 +34,7 @@ export function joinedParts(
     if (above !== undefined) return front === undefined ? "" : `${front}\n`;
     return front === undefined ? `${line}\n` : `\n${front.trimEnd()} ${ownPart(front, line)}\n`;
   };
-  return lineByLine(pieces, take, () => above ?? "");
+  return mapLines(pieces, take, () => above ?? "");
 }
 
 /** A line without what stands before both, such as a container's name. */

@@ -2,8 +2,8 @@
  * Colours, tags, quote marks and other signs that came along when a log was copied: written out, or within the words that are
  * sought.
  */
-import { withHead } from "../../text/encoding.ts";
-import { lineByLine } from "./map-lines.ts";
+import { withMinFirstChunk } from "../../text/encoding.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** How ESC is written where it is none: by `cat -v`, rsyslog, and languages; a page leaves it out. */
 const written = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
@@ -78,7 +78,7 @@ function marksIn(begin: Uint8Array): RegExp | undefined {
 }
 
 /** A text that was copied, as it was before: with as many lines. */
-export function unmarkedText(text: string): string {
+export function stripMarkupFromText(text: string): string {
   const bytes = Buffer.from(text.replace(/^\ufeff/, "").replace(/\r\n/g, "\n"), "utf8");
   const marks = marksIn(bytes);
   if (!marks) return bytes.toString("utf8");
@@ -91,14 +91,14 @@ function without(line: string, marks: RegExp): string {
 }
 
 /** The same log without such marks; each piece is used before the next is asked for. */
-export async function* unmarked(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const rest = withHead(pieces, headLength)[Symbol.asyncIterator]();
+export async function* stripMarkup(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const rest = withMinFirstChunk(pieces, headLength)[Symbol.asyncIterator]();
   const first = await rest.next();
   if (first.done) return;
   const all = joined(first.value, rest);
   const marks = marksIn(first.value);
   yield* marks
-    ? lineByLine(
+    ? mapLines(
         all,
         (line) => `${without(line, marks)}\n`,
         () => "",

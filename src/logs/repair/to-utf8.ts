@@ -1,4 +1,4 @@
-import { wideEncodingOf, withHead } from "../../text/encoding.ts";
+import { detectUtf16, withMinFirstChunk } from "../../text/encoding.ts";
 
 /** Blanks of web pages, word processors and Chinese input, as UTF-8 in one character a byte. */
 const blanks = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
@@ -10,13 +10,13 @@ const halfBlank = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
  * The bytes of a log as UTF-8 with plain blanks, so that texts can be sought in them. Those of GBK and Big5 stay as they are:
  * what is sought is ASCII there too.
  */
-export async function* searchable(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
   let half = "";
   const encoder = new TextEncoder();
-  for await (const bytes of withHead(splitLarge(chunks), 2)) {
-    const wide = isFirst ? wideEncodingOf(bytes) : undefined;
+  for await (const bytes of withMinFirstChunk(splitLarge(chunks), 2)) {
+    const wide = isFirst ? detectUtf16(bytes) : undefined;
     if (wide) decoder = new TextDecoder(wide);
     isFirst = false;
     const narrow = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;

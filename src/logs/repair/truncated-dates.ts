@@ -1,5 +1,5 @@
 /** Lines of which somebody did not copy the first characters: what is left of the date makes a time of another day. */
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** What stands before the time of day, with the date at its end: in ISO form, or its parts in another order. */
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
@@ -8,7 +8,7 @@ const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
 const mostBetween = 50;
 
 /** What is missing before lines, by their places. */
-export function cutDatesIn(lines: readonly string[]): ReadonlyMap<number, string> {
+export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
   const missing = new Map<number, string>();
   for (const [at, line] of lines.entries()) {
     const left = cut.exec(line)?.[1];
@@ -21,12 +21,12 @@ export function cutDatesIn(lines: readonly string[]): ReadonlyMap<number, string
 }
 
 /** The same with their dates whole. */
-export function withWholeDates(
+export function restoreTruncatedDates(
   pieces: AsyncIterable<Uint8Array>,
   missing: ReadonlyMap<number, string>,
 ): AsyncGenerator<Uint8Array> {
   let at = 0;
-  return lineByLine(
+  return mapLines(
     pieces,
     (line) => `${missing.get(at++) ?? ""}${line}\n`,
     () => "",

@@ -1,12 +1,12 @@
 /** Lines that a mail program, or a page, broke between words so that none is longer than some width. */
-import { lineByLine } from "./map-lines.ts";
+import { mapLines } from "./map-lines.ts";
 
 /** No program breaks lines that are shorter. */
 const leastWidth = 50;
 const fewest = 3;
 
 /** Whether a line begins an entry of a log, or is one of those of an exception below it. */
-export type IsOwn = (line: string) => boolean;
+export type StartsOwnLine = (line: string) => boolean;
 
 function bare(line: string): string {
   return line.replace(/\r$/, "");
@@ -22,7 +22,7 @@ function firstWord(line: string): string {
 }
 
 /** The greatest length of a line that was broken; undefined where none were: the next word never fits then. */
-export function wrapOf(lines: readonly string[], isOwn: IsOwn): number | undefined {
+export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
     return line.length >= leastWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
@@ -40,7 +40,11 @@ export function wrapOf(lines: readonly string[], isOwn: IsOwn): number | undefin
 }
 
 /** Lines that were broken so in one again, followed by as many empty lines as they had breaks: so all keep their numbers. */
-export function unwrapped(pieces: AsyncIterable<Uint8Array>, width: number, isOwn: IsOwn): AsyncGenerator<Uint8Array> {
+export function unwrapLines(
+  pieces: AsyncIterable<Uint8Array>,
+  width: number,
+  isOwn: StartsOwnLine,
+): AsyncGenerator<Uint8Array> {
   let line: string | undefined;
   let [last, breaks] = ["", 0];
   const take = (written: string): string => {
@@ -52,5 +56,5 @@ export function unwrapped(pieces: AsyncIterable<Uint8Array>, width: number, isOw
     last = next;
     return done;
   };
-  return lineByLine(pieces, take, () => (line === undefined ? "" : `${line}\n`));
+  return mapLines(pieces, take, () => (line === undefined ? "" : `${line}\n`));
 }

@@ -13,7 +13,7 @@ interface Choice {
 }
 
 /** Chooses patterns by the words that were found in a line: a line is an expression or two then, and not a hundred. */
-export class WordPatterns {
+export class KeywordIndex {
   /** All that are sought. */
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];

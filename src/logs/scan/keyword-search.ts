@@ -6,7 +6,7 @@
  * @param bytes less than 16 MiB
  * @returns for each its offset in `bytes`, before `end`, and behind that which word it is; in the order of the offsets
  */
-export type FindAll = (bytes: Uint8Array, end: number) => number[];
+export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 
 /** Four bytes of a word, by which it is found. */
 interface Part {
@@ -37,17 +37,17 @@ const hashes = 0x10000;
  * @param words a character a byte, at least 4 each
  * @param sample bytes like those that will be searched, up to 64 KiB
  */
-export function finder(words: readonly string[], sample: Uint8Array): FindAll {
+export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
   const step = Math.min(0xff, ...words.map(({ length }) => length - 3));
   const { places, parts } = partsOf(words, step, sample);
   return (bytes, end) => search(viewOf(bytes), end, step, places, parts);
 }
 
-const sharedFinders = new WeakMap<readonly string[], FindAll>();
+const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
 /** Returns a search that is built once per list of words. For a short log, tuning a search costs more than it saves. */
-export function sharedFinder(words: readonly string[]): FindAll {
-  const find = sharedFinders.get(words) ?? finder(words, new Uint8Array(0));
+export function sharedFinder(words: readonly string[]): KeywordSearch {
+  const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
   return find;
 }

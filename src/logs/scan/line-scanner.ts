@@ -1,19 +1,19 @@
-import { narrowEncodingOf } from "../../text/encoding.ts";
+import { detectChineseEncoding } from "../../text/encoding.ts";
 import { shortenLongRuns } from "../model/long-runs.ts";
-import { type FindAll, finder, sharedFinder } from "./keyword-search.ts";
+import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
 
 /** Bytes that are held at most. */
 const room = 2 << 20;
 /** So many are looked at together at first: they tell what kinds of lines a log has. */
 const firstBytes = 1 << 20;
 /** Later on so many are enough: they are still near the processor, and what is made of them is soon of no use any more. */
-export const stepBytes = 256 << 10;
+export const chunkBytes = 256 << 10;
 /** So many of the first bytes tell what is rare in a log. */
 const sampled = 64 << 10;
 /** A line is cut after so many bytes. */
-export const maxLine = 64 << 10;
+export const maxLineBytes = 64 << 10;
 /** So many lines after a found one can be asked for. */
-export const maxAfter = 16;
+export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
@@ -51,9 +51,9 @@ export interface FoundLine {
  * Finds the lines that have one of some words in bytes that come in pieces, in constant memory: lines are decoded
  * only when they are found, and line breaks are counted only between them.
  */
-export class LineFinder {
+export class LineScanner {
   private readonly words: readonly string[];
-  private find: FindAll | undefined;
+  private find: KeywordSearch | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
   /** Grows up to `room` as needed: thousands of short logs may be open at once. */
@@ -64,7 +64,7 @@ export class LineFinder {
   private number = 1;
   private start = 0;
   /** Of lines that are no UTF-8, as soon as one tells. */
-  private encoding: ReturnType<typeof narrowEncodingOf>;
+  private encoding: ReturnType<typeof detectChineseEncoding>;
   /** Where the line ends that is handed over, and those behind it as far as they were asked for. */
   private readonly ends: number[] = [];
   /** The line that is handed over, one after another. */
@@ -106,13 +106,13 @@ export class LineFinder {
       at += taken;
       if (this.filled < this.due) return;
       this.scan(false);
-      this.due = Math.min(this.filled + stepBytes, room);
+      this.due = Math.min(this.filled + chunkBytes, room);
     }
   }
 
   private reserve(length: number): void {
     if (length <= this.bytes.length) return;
-    const larger = Buffer.from(new ArrayBuffer(length < stepBytes ? Math.max(length, 2 * this.bytes.length) : room));
+    const larger = Buffer.from(new ArrayBuffer(length < chunkBytes ? Math.max(length, 2 * this.bytes.length) : room));
     this.bytes.copy(larger, 0, 0, this.filled);
     this.bytes = larger;
     this.view = new DataView(larger.buffer);
@@ -146,7 +146,7 @@ export class LineFinder {
    */
   private heldFrom(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
-    for (let lines = 0; lines < maxAfter && from > 1; lines++) {
+    for (let lines = 0; lines < maxLookaheadLines && from > 1; lines++) {
       const before = this.bytes.lastIndexOf(newline, from - 2) + 1;
       if (this.filled - before > room / 2) break;
       from = before;
@@ -165,14 +165,14 @@ export class LineFinder {
       const end = this.countTo(begin);
       const words = emptied(this.line.words);
       for (; next < found.length && (found[next] as number) < end; next += 2) words.push(found[next + 1] as number);
-      if (begin - this.start < maxLine) this.hand(end);
+      if (begin - this.start < maxLineBytes) this.hand(end);
     }
     this.countTo(ends);
   }
 
   private wordsBefore(end: number): number[] {
-    if (!this.find && end < stepBytes) return sharedFinder(this.words)(this.bytes, end);
-    this.find ??= finder(this.words, this.bytes.subarray(0, sampled));
+    if (!this.find && end < chunkBytes) return sharedFinder(this.words)(this.bytes, end);
+    this.find ??= createKeywordSearch(this.words, this.bytes.subarray(0, sampled));
     return this.find(this.bytes, end);
   }
 
@@ -193,7 +193,7 @@ export class LineFinder {
 
   private hand(end: number, ended = end < this.filled): void {
     const { start, number, line } = this;
-    if (end - start > maxLine) this.onLong(number);
+    if (end - start > maxLineBytes) this.onLong(number);
     emptied(this.ends).push(end);
     line.start = start;
     line.end = this.textEnd(start, end);
@@ -221,7 +221,7 @@ export class LineFinder {
   private throwsAfter(end: number, name: string): boolean {
     const { bytes, filled, start } = this;
     const same = standsAt(name, bytes, start) ? Math.min(name.length + alike, end - start) : undefined;
-    for (let from = end + 1, lines = 0; from < filled && lines < maxAfter; lines++) {
+    for (let from = end + 1, lines = 0; from < filled && lines < maxLookaheadLines; lines++) {
       let at = this.nextOf(from);
       for (; at < filled && bytes[at] !== newline; at = this.nextOf(at + 1)) {
         if (standsAt("Exception", bytes, at) || standsAt("Error", bytes, at)) return true;
@@ -253,7 +253,7 @@ export class LineFinder {
 
   /** Where a line's text ends, of which no more than its beginning is read. */
   private textEnd(start: number, end: number): number {
-    if (end - start > maxLine) return start + maxLine;
+    if (end - start > maxLineBytes) return start + maxLineBytes;
     return end > start && this.bytes[end - 1] === carriageReturn ? end - 1 : end;
   }
 
@@ -272,15 +272,15 @@ export class LineFinder {
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
     // What was cut off may be half a character.
-    if (!text.includes("\ufffd") || end - start > maxLine) return text;
-    this.encoding ??= narrowEncodingOf(this.bytes.subarray(start, to));
+    if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
+    this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;
   }
 
   /** The whole room is one line: looks at its beginning alone. */
   private cut(): void {
     this.start = 0;
-    const words = this.wordsBefore(maxLine).filter((_, at) => at % 2 === 1);
+    const words = this.wordsBefore(maxLineBytes).filter((_, at) => at % 2 === 1);
     emptied(this.line.words).push(...words);
     if (words.length > 0) this.hand(this.filled, true);
     else this.onLong(this.number);

@@ -1,7 +1,7 @@
 /** Times in the bytes of a log, as most layouts write them: `2026-11-22 09:54:13,058`, also with a T and a point. */
 import { daysFromCivil } from "../time/zone.ts";
 
-export const timeLength = 23;
+export const timestampLength = 23;
 /** Up to its ms. */
 const secondLength = 20;
 const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
@@ -12,7 +12,7 @@ const colon = 58;
 const hyphen = 45;
 
 /** The time of one line after another; most are of the same second as the line before. */
-export class ByteTime {
+export class ByteTimestampParser {
   /** The last second that was found, as it is written, and in ms since 1970. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
@@ -31,7 +31,7 @@ export class ByteTime {
 
   /** Finds the first time in a line, and tells where it begins; `end` where there is none. */
   find(view: DataView, start: number, end: number): number {
-    const last = Math.min(end - timeLength, start + maxFront);
+    const last = Math.min(end - timestampLength, start + maxFront);
     for (let at = start; at <= last; at++) {
       if (view.getUint8(at + 13) !== colon || view.getUint8(at + 4) !== hyphen) continue;
       this.#ms = 100 * digitAt(view, at + 20) + 10 * digitAt(view, at + 21) + digitAt(view, at + 22);

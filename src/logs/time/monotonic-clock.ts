@@ -2,7 +2,7 @@
 export const outOfOrderMs = 1000;
 
 /** The times of one log as if its clock had never been put back. */
-export class Steady {
+export class MonotonicClock {
   /** Time of the last record taken. */
   last = Number.NEGATIVE_INFINITY;
   /** What is added since the clock was put back. */

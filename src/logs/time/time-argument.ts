@@ -5,7 +5,7 @@ const written =
   /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
 /** A moment as a user names it: with its day, or a time of any day. */
-export interface Moment {
+export interface TimeArgument {
   /** ms since 1970 in UTC; undefined for a time of day. */
   readonly ms: number | undefined;
   /** ms since midnight, where logs are from. */
@@ -18,7 +18,7 @@ export interface Moment {
  * @param zone where no zone is written
  * @returns undefined for any other text
  */
-export function readMoment(text: string, zone: Zone): Moment | undefined {
+export function parseTimeArgument(text: string, zone: Zone): TimeArgument | undefined {
   const match = written.exec(text);
   const [, year, month, day, hour, minute, second, fraction, shown] = match ?? [];
   if (!match || (year === undefined && hour === undefined)) return undefined;
@@ -34,7 +34,7 @@ export function readMoment(text: string, zone: Zone): Moment | undefined {
 }
 
 /** Whether a time is before a moment; of a time of day, whether it is earlier on its own day. */
-export function isBefore(ms: number, moment: Moment, zone: Zone): boolean {
+export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
   // The offset is asked for at local times, which are near enough to those in UTC.
   const local = ms + offsetOf(zone, ms);

@@ -2,7 +2,7 @@
 import { dateOf, daysFromCivil, timeOfDay } from "./zone.ts";
 
 /** When a line was written. */
-export interface Stamp {
+export interface Timestamp {
   /** As the line has it. */
   readonly at: string;
   /** By the clock that is shown there, in ms since 1970; with year 0 where none is shown, and since midnight without a date. */
@@ -49,16 +49,16 @@ const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.
 const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
 
 /** A time, and where it stands. */
-export interface PlacedStamp {
+export interface LocatedTimestamp {
   readonly from: number;
   readonly to: number;
-  readonly stamp: Stamp;
+  readonly stamp: Timestamp;
 }
 
 /** All times in a text, in their order. */
-export function stampsIn(text: string): PlacedStamp[] {
-  const found: PlacedStamp[] = [];
-  const add = (match: RegExpExecArray, stamp: Stamp | undefined) => {
+export function findTimestamps(text: string): LocatedTimestamp[] {
+  const found: LocatedTimestamp[] = [];
+  const add = (match: RegExpExecArray, stamp: Timestamp | undefined) => {
     const [from, to] = [match.index, match.index + match[0].length];
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
@@ -73,18 +73,18 @@ export function stampsIn(text: string): PlacedStamp[] {
     for (const match of text.matchAll(tai)) {
       // TAI is ahead of UTC by the leap seconds, 37 since 2017; daemontools count from 10 at 1970.
       const seconds = Number.parseInt(match[1] as string, 16) - 37;
-      add(match, inUtc(seconds * 1000 + Math.floor(Number.parseInt(match[2] as string, 16) / 1e6), 1));
+      add(match, timestampFromEpochMs(seconds * 1000 + Math.floor(Number.parseInt(match[2] as string, 16) / 1e6), 1));
     }
   }
   return found.sort((one, other) => one.from - other.from);
 }
 
 /** @returns undefined where it is no time after all */
-function written(match: RegExpExecArray): Stamp | undefined {
+function written(match: RegExpExecArray): Timestamp | undefined {
   const { y, M, name, d, a, b, h, m, s, f, half, zone: shown } = match.groups ?? {};
   const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
   const at = match[0];
-  const offset = shown === undefined ? undefined : offsetShown(shown);
+  const offset = shown === undefined ? undefined : parseZoneOffset(shown);
   const tickMs = f === undefined ? 1000 : 1;
   if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
   if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
@@ -99,9 +99,12 @@ function written(match: RegExpExecArray): Stamp | undefined {
   return { at, offset, tickMs, local, yearless: y === undefined ? monthOfYear : undefined };
 }
 
-function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Stamp {
+function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Timestamp {
   const digits = fraction + more;
-  return inUtc(Number(seconds) * 1000 + Number(digits.slice(0, 3).padEnd(3, "0")), digits === "" ? 1000 : 1);
+  return timestampFromEpochMs(
+    Number(seconds) * 1000 + Number(digits.slice(0, 3).padEnd(3, "0")),
+    digits === "" ? 1000 : 1,
+  );
 }
 
 /**
@@ -109,7 +112,7 @@ function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Sta
  *
  * @param ms since 1970 in UTC
  */
-export function inUtc(ms: number, tickMs: number): Stamp {
+export function timestampFromEpochMs(ms: number, tickMs: number): Timestamp {
   const days = Math.floor(ms / dayMs);
   const time = timeOfDay(ms - days * dayMs);
   const at = `${dateOf(days)}T${tickMs === 1000 ? time.slice(0, -4) : time}Z`;
@@ -122,7 +125,7 @@ export function msOfDay(hour?: string, minute?: string, second?: string, fractio
 }
 
 /** @param zone "Z", "+08:00", "+0800" or "+08" */
-export function offsetShown(zone: string): number {
+export function parseZoneOffset(zone: string): number {
   const match = /([+-])(\d\d):?(\d\d)?/.exec(zone);
   if (!match) return 0;
   const minutes = Number(match[2]) * 60 + Number(match[3] ?? 0);
@@ -138,7 +141,7 @@ const quarterMs = 15 * 60_000;
  *
  * @param outer the time of who forwarded it; undefined without one
  */
-export function completed(own: Stamp, outer: Stamp | undefined): Stamp {
+export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined): Timestamp {
   if (!outer || own.offset !== undefined) return own;
   if (own.yearless === "time") {
     if (outer.yearless === "time") return own;
@@ -151,7 +154,7 @@ export function completed(own: Stamp, outer: Stamp | undefined): Stamp {
 }
 
 /** A time of day where the day is known: the line was written less than half a day before or after it was forwarded. */
-function onDayOf(own: Stamp, outer: Stamp): Stamp {
+function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;

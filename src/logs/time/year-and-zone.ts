@@ -1,4 +1,4 @@
-import type { Stamp } from "./timestamp.ts";
+import type { Timestamp } from "./timestamp.ts";
 import { daysFromCivil, offsetOf, type Zone } from "./zone.ts";
 
 const dayMs = 86_400_000;
@@ -6,7 +6,7 @@ const dayMs = 86_400_000;
 const putBackMs = 2 * 3_600_000;
 
 /** Tells the times of one stream, of which the logs may not show year and zone. */
-export class Clock {
+export class YearAndZoneResolver {
   private readonly zone: Zone;
   private year: number;
   private month = 0;
@@ -21,12 +21,12 @@ export class Clock {
   }
 
   /** In ms since 1970 in UTC; to be asked in the order of the lines. */
-  ms(stamp: Stamp): number {
+  ms(stamp: Timestamp): number {
     const local = this.localOf(stamp);
     return local - (stamp.offset ?? offsetOf(this.zone, local));
   }
 
-  private localOf(stamp: Stamp): number {
+  private localOf(stamp: Timestamp): number {
     if (stamp.yearless === undefined) return stamp.local;
     return stamp.yearless === "time" ? this.onDay(stamp.local) : this.inYear(stamp, stamp.yearless);
   }
@@ -42,7 +42,7 @@ export class Clock {
   }
 
   /** A month that falls back by more than half a year is one of the next year. */
-  private inYear(stamp: Stamp, month: number): number {
+  private inYear(stamp: Timestamp, month: number): number {
     if (this.month - month > 6) this.year++;
     this.month = month;
     return stamp.local + (daysFromCivil(this.year, month, 1) - daysFromCivil(0, month, 1)) * 86_400_000;

@@ -28,7 +28,7 @@ interface Turn {
  * it is heard, and servers that look for a leader at the same time are in one election, so that all that they do in it comes
  * before what one of them does afterwards.
  */
-export class CauseOrder {
+export class CausalOrder {
   /** By sid: the ballots that it has noted. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #turns = new Map<number, Turn>();

@@ -1,5 +1,5 @@
 import type { LogRecord } from "../model/record.ts";
-import { Steady } from "../time/monotonic-clock.ts";
+import { MonotonicClock } from "../time/monotonic-clock.ts";
 
 /** How far a notification's line may stand from the sender's own line about the same vote, in ms. */
 const nearMs = 300;
@@ -25,16 +25,16 @@ type Sightings = Map<string, number[]>;
  * @param records of all servers, each server's in its own order
  * @returns by sid, how many ms its clock is ahead of that of the smallest sid; only those that differ
  */
-export function findSkew(records: Iterable<LogRecord>): Map<number, number> {
+export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
   const sids = new Set<number>();
-  const clocks = new Map<number, Steady>();
+  const clocks = new Map<number, MonotonicClock>();
   let coarsestMs = 0;
   for (const { sid, stream, ms: written, tickMs = 1, entry } of records) {
     sids.add(sid);
     if (tickMs === Number.POSITIVE_INFINITY) continue;
     if (tickMs > 1) coarsestMs = Math.max(coarsestMs, tickMs);
-    const clock = clocks.get(stream) ?? new Steady();
+    const clock = clocks.get(stream) ?? new MonotonicClock();
     clocks.set(stream, clock);
     const ms = clock.next(written);
     clock.last = ms;
@@ -53,7 +53,7 @@ export function findSkew(records: Iterable<LogRecord>): Map<number, number> {
 const dayMs = 86_400_000;
 
 /** The same by the time of day alone. */
-export function withoutDays(skew: ReadonlyMap<number, number>): Map<number, number> {
+export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {
   const rest = [...skew].map(([sid, ms]) => [sid, ms - Math.round(ms / dayMs) * dayMs] as const);
   return new Map(rest.filter(([, ms]) => Math.abs(ms) >= leastMs));
 }

@@ -7,7 +7,7 @@ const portTaken = /BindException: Address already in use/;
  * The records of a log without those of such processes, for the server goes on as before. Where another program has the port, the
  * server is gone all the same, and others tell that.
  */
-export async function* withoutSeconds(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
+export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   /** By stream: the first records of a process, until it shows whether it goes on. */
   const starting = new Map<number, LogRecord[]>();
   /** Streams of which the next end was that of a second process. */

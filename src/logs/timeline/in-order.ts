@@ -1,8 +1,8 @@
 import type { LogRecord } from "../model/record.ts";
-import { Steady } from "../time/monotonic-clock.ts";
+import { MonotonicClock } from "../time/monotonic-clock.ts";
 
 /** A record with its time in ms since 1970, by one clock for all servers. */
-export interface InOrder {
+export interface OrderedRecord {
   readonly record: LogRecord;
   readonly ms: number;
 }
@@ -12,13 +12,13 @@ export interface InOrder {
  *
  * @param aheadMs how far the clock of a server is ahead
  */
-export function inOrder(records: readonly LogRecord[], aheadMs: (sid: number) => number): InOrder[] {
+export function sortByTime(records: readonly LogRecord[], aheadMs: (sid: number) => number): OrderedRecord[] {
   // A clock that is put back does not put later lines before earlier ones.
-  const clocks = new Map<number, Steady>();
+  const clocks = new Map<number, MonotonicClock>();
   const timed = records.flatMap((record) => {
     const { sid, stream } = record;
     if (sid < 0) return [];
-    const clock = clocks.get(stream) ?? new Steady();
+    const clock = clocks.get(stream) ?? new MonotonicClock();
     clocks.set(stream, clock);
     clock.last = clock.next(record.ms - aheadMs(sid));
     return [{ record, ms: clock.last }];

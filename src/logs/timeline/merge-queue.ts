@@ -1,9 +1,9 @@
 import { isBeforeStart } from "../messages/startup-errors.ts";
 import type { LogRecord, LogWarning } from "../model/record.ts";
-import { outOfOrderMs, Steady } from "../time/monotonic-clock.ts";
-import { CauseOrder } from "./causal-order.ts";
+import { MonotonicClock, outOfOrderMs } from "../time/monotonic-clock.ts";
+import { CausalOrder } from "./causal-order.ts";
 import { StreamQueue } from "./stream-queue.ts";
-import type { Timed } from "./timed.ts";
+import type { TimedRecord } from "./timed.ts";
 
 /** How soon after a broken connection others are turned away by a server that is gone. */
 const soonMs = 5000;
@@ -21,7 +21,7 @@ interface Stream {
   records: LogRecord[];
   /** Of the first record that has not been taken. */
   at: number;
-  readonly clock: Steady;
+  readonly clock: MonotonicClock;
   /** When that was written, by the common clock; undefined until somebody asks. */
   ms: number | undefined;
   claimant: number | undefined;
@@ -30,7 +30,7 @@ interface Stream {
 }
 
 /** The records that are held of each stream, and which comes next. */
-export class Streams {
+export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
   /** The same without their numbers. */
   readonly #all: Stream[] = [];
@@ -50,7 +50,7 @@ export class Streams {
   /** Whether some records do not show ms, and when the last one was written then, by the common clock. */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
-  readonly #order = new CauseOrder();
+  readonly #order = new CausalOrder();
   /** By sid: the records to come that say that it turned somebody away. */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
@@ -84,7 +84,7 @@ export class Streams {
       log,
       records: [record],
       at: 0,
-      clock: new Steady(),
+      clock: new MonotonicClock(),
       ms: undefined,
       claimant: undefined,
     };
@@ -104,7 +104,7 @@ export class Streams {
   }
 
   /** The earliest record. */
-  take(): Timed | undefined {
+  take(): TimedRecord | undefined {
     this.#activateDue();
     const first = this.#isCoarse ? this.#firstByCause() : this.#firstByTime();
     const record = first?.records[first.at];

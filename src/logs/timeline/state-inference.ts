@@ -17,7 +17,7 @@ const ofVotes: ReadonlySet<Entry["kind"]> = new Set([
 ] as const);
 
 /** What one server does, as far as its log shows it: what is said is followed, and what is not is found out from its votes. */
-export class UnsaidCourse {
+export class StateInference {
   readonly #sid: number;
   #saysStart = false;
   #saysLook = false;

@@ -1,7 +1,7 @@
 import type { LogRecord } from "../model/record.ts";
 
 /** A record in its place among those of all servers. */
-export interface Timed {
+export interface TimedRecord {
   readonly record: LogRecord;
   /** ms since 1970 in UTC, by one clock for all servers. */
   readonly ms: number;

@@ -1,7 +1,7 @@
 import type { LogRecord, LogWarning } from "../model/record.ts";
-import { findSkew, withoutDays } from "./clock-skew.ts";
-import { Streams } from "./merge-queue.ts";
-import type { Timed } from "./timed.ts";
+import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
+import { MergeQueue } from "./merge-queue.ts";
+import type { TimedRecord } from "./timed.ts";
 
 /** So many records are read ahead, to find out who is who and whose clock is wrong; at most, and of each log. */
 export const windowOfAll = 200_000;
@@ -13,11 +13,11 @@ export const windowOfOne = 20_000;
 const laterWindow = 600;
 
 /** A log: its records in the order of its lines, some at a time. */
-export type Batches = AsyncGenerator<readonly LogRecord[]>;
+export type RecordBatches = AsyncGenerator<readonly LogRecord[]>;
 
 interface Log {
   readonly index: number;
-  readonly batches: Batches;
+  readonly batches: RecordBatches;
   done: boolean;
   /** How many of its records are held. */
   held: number;
@@ -28,7 +28,7 @@ interface Log {
  */
 export class Timeline {
   readonly #logs: Log[];
-  readonly #streams: Streams;
+  readonly #streams: MergeQueue;
   readonly #warn: (warning: LogWarning) => void;
   #isPaused = false;
   /** Whether the first records of every log are read. */
@@ -38,10 +38,10 @@ export class Timeline {
   /** The same as it is worth telling: of logs without a date, one that begins after midnight only seems to be a day behind. */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
-  constructor(logs: readonly Batches[], warn: (warning: LogWarning) => void) {
+  constructor(logs: readonly RecordBatches[], warn: (warning: LogWarning) => void) {
     this.#logs = logs.map((batches, index) => ({ index, batches, done: false, held: 0 }));
     this.#warn = warn;
-    this.#streams = new Streams((sid) => this.skew.get(sid) ?? 0, warn);
+    this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, warn);
   }
 
   /**
@@ -56,8 +56,8 @@ export class Timeline {
     }
     this.#isOpen = true;
     const records = this.#streams.held();
-    this.skew = findSkew(records);
-    this.clocksApart = records.every(({ at }) => /^\d\d?:/.test(at)) ? withoutDays(this.skew) : this.skew;
+    this.skew = estimateClockSkew(records);
+    this.clocksApart = records.every(({ at }) => /^\d\d?:/.test(at)) ? toTimeOfDaySkew(this.skew) : this.skew;
     return records;
   }
 
@@ -75,13 +75,13 @@ export class Timeline {
   }
 
   /** All records, in order, some at a time; none where nothing more comes for now. */
-  async *read(): AsyncGenerator<readonly Timed[]> {
+  async *read(): AsyncGenerator<readonly TimedRecord[]> {
     const isShort = ({ done, held }: Log) => !done && held < this.#window;
     // Only these logs can hold up the merge or need more records.
     let short = new Set(this.#logs.filter(isShort));
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
-      const batch: Timed[] = [];
+      const batch: TimedRecord[] = [];
       const waiting = this.#isPaused ? 0 : this.#window >> 1;
       let isOpen = [...short].every(({ held }) => held > waiting);
       while (isOpen) {
@@ -124,7 +124,7 @@ export class Timeline {
 }
 
 /** A log of which the first records were read already. */
-async function* again(first: readonly LogRecord[], rest: Batches): Batches {
+async function* again(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
   if (first.length > 0) yield first;
   yield* rest;
 }

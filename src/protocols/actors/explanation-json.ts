@@ -1,4 +1,4 @@
-import { safeJson } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-events.ts";
@@ -75,11 +75,15 @@ interface Asked {
 }
 
 /** The facts as one JSON document; zxids as `"0x…"`. */
-export function explanationJson(explanation: ProtocolExplanation<Fact>, trace: ProtocolTrace, asked: Asked): string {
+export function renderExplanationJson(
+  explanation: ProtocolExplanation<Fact>,
+  trace: ProtocolTrace,
+  asked: Asked,
+): string {
   const envelope: Envelope = { type: "explanation", version: 1, protocol: trace.header.protocol };
   const told = asked.format === "json" ? apart(explanation, trace, asked) : together(explanation, trace, asked);
   const hex = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${safeJson(JSON.stringify({ ...envelope, ...told }, hex, 2))}\n`;
+  return `${escapeJsonForTerminal(JSON.stringify({ ...envelope, ...told }, hex, 2))}\n`;
 }
 
 function apart(

@@ -1,15 +1,15 @@
-import { inFile, TraceError } from "../../errors/trace-error.ts";
-import { explanationWordsOf, protocolMessagesOf } from "../../locales/index.ts";
+import { addFileToError, TraceError } from "../../errors/trace-error.ts";
+import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
-import { protocolExplanationBlocks, type ToldExplanation } from "../../render/protocol/full-explanation.ts";
-import { protocolStoryBlocks, type ToldStory } from "../../render/protocol/short-explanation.ts";
+import { buildFullExplanationBlocks, type FullExplanationText } from "../../render/protocol/full-explanation.ts";
+import { buildShortExplanationBlocks, type ShortExplanationText } from "../../render/protocol/short-explanation.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/header.ts";
-import { clean } from "../../text/sanitize.ts";
+import { sanitize } from "../../text/sanitize.ts";
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import {
@@ -21,10 +21,10 @@ import {
 } from "../../trace/format/protocol-events.ts";
 import { viewOf } from "../../trace/view/trace-view.ts";
 import { checkStep } from "../api/check-step.ts";
-import type { Fact, ProtocolExplanation, ShortWords, Statement, Words } from "../api/presenter.ts";
-import type { Loaded } from "../api/protocol-module.ts";
-import type { Explained, ExplainOptions, Source, System } from "../api/protocol-service.ts";
-import { explanationJson } from "./explanation-json.ts";
+import type { Fact, FactMessages, ProtocolExplanation, ShortFactMessages, Statement } from "../api/presenter.ts";
+import type { ProtocolModule } from "../api/protocol-module.ts";
+import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-service.ts";
+import { renderExplanationJson } from "./explanation-json.ts";
 
 /** A trace, and on which line of its text each event stands; the last line where it is cut short. */
 interface Placed {
@@ -34,17 +34,17 @@ interface Placed {
 }
 
 /** What explains a trace: the protocol's name and words, and how a cluster is simulated. */
-interface Explaining extends Pick<System, "name" | "simulate"> {
-  readonly presenter: Loaded["presenter"];
+interface Explaining extends Pick<ProtocolService, "name" | "simulate"> {
+  readonly presenter: ProtocolModule["presenter"];
 }
 
 /** Explains a scenario or a trace of a protocol in its own words. */
-export async function explainWith(
+export async function explainActorProtocol(
   { presenter, simulate }: Explaining,
   source: Source,
   options: ExplainOptions,
   style: () => Style,
-): Promise<Explained> {
+): Promise<ExplainResult> {
   const { step } = options;
   const placed = source.kind === "trace" ? await readWhole(source) : simulated(simulate, source.cluster);
   checkStep(step, viewOf(placed.trace));
@@ -53,7 +53,7 @@ export async function explainWith(
   const { format, brief } = options;
   if (format === "json" || format === "document") {
     const asked = { format, brief, cutAfter: placed.cutAfter, placeOf: placeIn(placed) };
-    return { text: explanationJson(ofStep(explanation, step), placed.trace, asked), met };
+    return { text: renderExplanationJson(ofStep(explanation, step), placed.trace, asked), met };
   }
   const look = style();
   const { messages } = look;
@@ -62,7 +62,7 @@ export async function explainWith(
   const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as Cut).leading);
   const all = { ...presenter.words(language), cut };
   const { cutAfter } = placed;
-  const frame = explanationWordsOf(language);
+  const frame = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
   const print = (blocks: Block[]) =>
     options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
@@ -73,11 +73,11 @@ export async function explainWith(
     const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
     const story = { ...inShort(explanation, { all, short }, placed.trace, step), others, cut: cutText };
     if (options.brief) return { text: briefly(story.answer, cutText, language), met };
-    return { text: print(protocolStoryBlocks(story, frame, messages)), met };
+    return { text: print(buildShortExplanationBlocks(story, frame, messages)), met };
   }
   const told = inWords(ofStep(explanation, step), all, placed);
   if (options.brief) return { text: briefly(told.answer.text, cutText, language), met };
-  const blocks = protocolExplanationBlocks(told, {
+  const blocks = buildFullExplanationBlocks(told, {
     messages,
     words,
     frame,
@@ -94,7 +94,7 @@ function ofStep(explanation: ProtocolExplanation<Fact>, step: number | undefined
 
 /** One line: the answer, and up to where it holds. */
 function briefly(answer: string, cut: string | undefined, language: Language): string {
-  return `${explanationWordsOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
+  return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
 /** The answer to a trace that is cut short: who believed to lead there. */
@@ -111,7 +111,7 @@ function asFarAsKnown(explanation: ProtocolExplanation<Fact>, trace: ProtocolTra
   return { ...explanation, answer: { fact, lines: leaders.flatMap(({ began }) => (began ? [began.line] : [])) } };
 }
 
-function simulated(simulate: System["simulate"], cluster: Cluster): Placed {
+function simulated(simulate: ProtocolService["simulate"], cluster: Cluster): Placed {
   const events: ProtocolEvent[] = [];
   const result = simulate(cluster, (event) => events.push(event as ProtocolEvent), {
     keepsEvents: true,
@@ -141,7 +141,7 @@ async function readWhole({ name, lines }: Extract<Source, { kind: "trace" }>): P
     }
   } catch (error) {
     // Up to where it is cut it can be told.
-    if (!(header && error instanceof TraceError && error.cut)) throw inFile(name, error);
+    if (!(header && error instanceof TraceError && error.cut)) throw addFileToError(name, error);
     cutAfter = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   if (!header) throw new Error("a trace was read to its end without a header");
@@ -156,17 +156,17 @@ function placeIn({ places }: Placed): (line: number) => number {
 /** A paragraph a step; what has been told before is told shorter, or not at all. */
 function inShort(
   { answer, parts, today }: ProtocolExplanation<Fact>,
-  { all, short }: { readonly all: Words<Fact>; readonly short: ShortWords<Fact> },
+  { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
   { header, result }: ProtocolTrace,
   step: number | undefined,
-): Omit<ToldStory, "others" | "cut"> {
+): Omit<ShortExplanationText, "others" | "cut"> {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
   const say = (fact: Fact): string[] => {
     const word = short[fact.kind] ?? all[fact.kind];
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
     const text = word(fact, isNew);
-    return text === undefined ? [] : [clean(text)];
+    return text === undefined ? [] : [sanitize(text)];
   };
   const steps = parts
     .filter(({ at }) => at !== undefined)
@@ -186,13 +186,17 @@ function inShort(
   };
 }
 
-function inWords(explanation: ProtocolExplanation<Fact>, words: Words<Fact>, placed: Placed): ToldExplanation {
+function inWords(
+  explanation: ProtocolExplanation<Fact>,
+  words: FactMessages<Fact>,
+  placed: Placed,
+): FullExplanationText {
   const { answer, parts, today } = explanation;
   const { header, result } = placed.trace;
   const say = (fact: Fact) => {
     const word = words[fact.kind];
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
-    return clean(word(fact));
+    return sanitize(word(fact));
   };
   const told = ({ fact, lines }: Statement<Fact>) => ({ text: say(fact), lines: lines.map(placeIn(placed)) });
   return {
@@ -200,7 +204,7 @@ function inWords(explanation: ProtocolExplanation<Fact>, words: Words<Fact>, pla
     parts: parts.map((part) => ({
       heading: say(part.heading),
       ...(part.at !== undefined && { at: part.at }),
-      told: part.told.map((one) => ({ ...told(one), ...(one.label !== undefined && { label: clean(one.label) }) })),
+      told: part.told.map((one) => ({ ...told(one), ...(one.label !== undefined && { label: sanitize(one.label) }) })),
     })),
     today: today.map(say),
     cutAfter: placed.cutAfter,

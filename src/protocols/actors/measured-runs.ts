@@ -1,28 +1,32 @@
-import { Measuring } from "../../compare/measure.ts";
+import { RunMeter } from "../../compare/measure.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/network.ts";
-import { openingOf } from "../../simulation/actors/initial-state.ts";
-import type { Observer } from "../../simulation/actors/run-listener.ts";
+import { createInitialState } from "../../simulation/actors/initial-state.ts";
+import type { RunListener } from "../../simulation/actors/run-listener.ts";
 import { runProtocol } from "../../simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../simulation/header.ts";
 import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
-import type { Loaded } from "../api/protocol-module.ts";
+import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { MeasuredRuns } from "../api/protocol-service.ts";
 
 /** Runs one cluster again and again, for comparisons. */
-export function measuredRuns({ protocol, presenter }: Loaded, cluster: Cluster, options: unknown): MeasuredRuns {
+export function createMeasuredRuns(
+  { protocol, presenter }: ProtocolModule,
+  cluster: Cluster,
+  options: unknown,
+): MeasuredRuns {
   const header = traceHeader(cluster);
-  const opening = openingOf(protocol, cluster, options);
+  const opening = createInitialState(protocol, cluster, options);
   return {
     run: (seed, again) => {
       let drawn = false;
-      const measuring = new Measuring(cluster.leader);
+      const measuring = new RunMeter(cluster.leader);
       const events: ProtocolEvent[] = [];
       const emit = (event: ProtocolEvent) => {
         measuring.add(event);
         events.push(event);
       };
-      const observer: Observer = {
+      const observer: RunListener = {
         keepsEvents: true,
         messages: !again,
         untilRest: again === true,

@@ -1,11 +1,11 @@
 import { protocolMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
-import { type Film, filmOf } from "../../render/film/film.ts";
+import { buildFilm, type Film } from "../../render/film/film.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
 import { eventsToCsv } from "../../render/protocol/csv.ts";
-import { protocolBlocks } from "../../render/protocol/tables.ts";
-import { type Style, signsOf } from "../../render/style.ts";
+import { buildProtocolTableBlocks } from "../../render/protocol/tables.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import { toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
@@ -18,11 +18,15 @@ import {
 } from "../../trace/format/protocol-events.ts";
 import { type Segment, viewOf } from "../../trace/view/trace-view.ts";
 import { checkStep } from "../api/check-step.ts";
-import type { Loaded } from "../api/protocol-module.ts";
-import type { TableOptions, Tables } from "../api/protocol-service.ts";
+import type { ProtocolModule } from "../api/protocol-module.ts";
+import type { TableOptions, TracePrinter } from "../api/protocol-service.ts";
 
 /** The board of a trace, or tables with every message. */
-export function tablesOf(presenter: Loaded["presenter"], options: TableOptions, style: () => Style): Tables {
+export function createTracePrinter(
+  presenter: ProtocolModule["presenter"],
+  options: TableOptions,
+  style: () => Style,
+): TracePrinter {
   let header: Header | undefined;
   const events: ProtocolEvent[] = [];
   return {
@@ -45,7 +49,7 @@ export function tablesOf(presenter: Loaded["presenter"], options: TableOptions, 
     const look = style();
     const { messages } = look;
     const { language } = messages;
-    const signs = signsOf(look.ascii);
+    const signs = symbolsFor(look.ascii);
     const { full = false, step } = options;
     if (presenter.board && (isPicture(format) || !options.messages)) {
       checkStep(step, viewOf(trace));
@@ -54,15 +58,20 @@ export function tablesOf(presenter: Loaded["presenter"], options: TableOptions, 
     }
     const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
     const words = protocolMessagesOf(language);
-    const blocks = protocolBlocks(trace, tell, { messages, words, signs, office: presenter.leaderTitle(language) });
+    const blocks = buildProtocolTableBlocks(trace, tell, {
+      messages,
+      words,
+      signs,
+      office: presenter.leaderTitle(language),
+    });
     return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
   }
 }
 
 /** In every language. */
-function filmsOf({ board }: Loaded["presenter"], trace: ProtocolTrace): Record<string, Film | undefined> {
-  const options = { signs: signsOf(false), full: true, step: undefined };
+function filmsOf({ board }: ProtocolModule["presenter"], trace: ProtocolTrace): Record<string, Film | undefined> {
+  const options = { signs: symbolsFor(false), full: true, step: undefined };
   return Object.fromEntries(
-    languages.map((language) => [language, filmOf(board?.(trace, { ...options, language }) ?? [])]),
+    languages.map((language) => [language, buildFilm(board?.(trace, { ...options, language }) ?? [])]),
   );
 }

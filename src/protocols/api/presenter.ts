@@ -3,7 +3,7 @@ import type { Summary } from "../../compare/summary.ts";
 import { protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
-import type { Signs } from "../../render/style.ts";
+import type { Symbols } from "../../render/style.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import type { LineSchema } from "../../trace/format/schema.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
@@ -37,19 +37,19 @@ export interface ProtocolExplanation<F extends Fact> {
 }
 
 /** Words for every fact of a protocol; the type holds all languages to it. */
-export type Words<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
+export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
  * Sentences of the short explanation. A kind without any is told as in the full one; undefined leaves the fact out.
  *
  * `isNew`: whether a rule has not been told yet; from then on it has.
  */
-export type ShortWords<F extends Fact> = {
+export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
 };
 
 /** Servers of which the same is true, and what. */
-export interface OfServers {
+export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;
 }
@@ -59,7 +59,7 @@ export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
 
 export interface BoardOptions {
   readonly language: Language;
-  readonly signs: Signs;
+  readonly signs: Symbols;
   /** Every step, however long the story is. */
   readonly full: boolean;
   /** Only this step; the first is 1. */
@@ -75,16 +75,16 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   /** Of its traces as CSV: every field that an event or a message can have. */
   readonly columns: readonly string[];
   /** What one step came to, as tables; the heading of the step is there already. */
-  section(section: Section<E>, trace: ProtocolTrace<E>, language: Language, signs: Signs): Block[];
+  section(section: Section<E>, trace: ProtocolTrace<E>, language: Language, signs: Symbols): Block[];
   /** The whole trace on one screen: what happened, the board with a column a server, and why it came so. */
   board?(trace: ProtocolTrace<E>, options: BoardOptions): Block[];
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
-  words(language: Language): Words<F>;
+  words(language: Language): FactMessages<F>;
   /** Of a protocol that explains itself in short, unless everything is asked for. */
   readonly short?: {
-    words(language: Language): ShortWords<F>;
+    words(language: Language): ShortFactMessages<F>;
     /** Why the others do not lead. */
-    others(trace: ProtocolTrace<E>, language: Language): readonly OfServers[];
+    others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };
   /** Of a trace in which `message` events may have been left out. */
   summary(trace: ProtocolTrace<E>): Summary;
@@ -95,6 +95,6 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
 }
 
 /** For those that call it a leader. */
-export function titleOfLeader(language: Language): string {
+export function defaultLeaderTitle(language: Language): string {
   return protocolMessagesOf(language).leader;
 }

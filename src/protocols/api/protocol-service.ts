@@ -7,10 +7,10 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
 import type { AnyEvent, AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
-import type { PlacedLine } from "../../trace/read/read-trace.ts";
+import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
 
 /** What only some protocols can be asked; each is an option of the command line, without its dashes. */
-export type Question = "rounds" | "phases" | "server" | "round" | "why-not" | "what-if";
+export type ProtocolQueryOption = "rounds" | "phases" | "server" | "round" | "why-not" | "what-if";
 
 /** What is explained: a cluster, which is simulated first, or a trace that comes in. */
 export type Source =
@@ -21,7 +21,7 @@ export type Source =
       readonly name: string;
       readonly protocol: string;
       /** All of them, the header first; of a trace that is cut short the error comes after what can be told. */
-      readonly lines: AsyncIterable<readonly PlacedLine<AnyLine>[]>;
+      readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
     };
 
 /** How a trace is shown; `film`: as JSON for the page that plays, a film a language. */
@@ -69,7 +69,7 @@ export interface ExplainTools {
   readonly runsAgain: (line: number) => void;
 }
 
-export interface Explained {
+export interface ExplainResult {
   readonly text: string;
   /** Whether the scenario's expectation held, where it has one. */
   readonly met: boolean;
@@ -78,7 +78,7 @@ export interface Explained {
 }
 
 /** Takes a trace line by line. */
-export interface Tables {
+export interface TracePrinter {
   /** @returns the tables, when the last line has come; undefined before */
   add(line: AnyLine): string | undefined;
 }
@@ -93,9 +93,9 @@ export interface MeasuredRuns {
   run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };
 }
 
-export interface System {
+export interface ProtocolService {
   readonly name: string;
-  readonly questions: readonly Question[];
+  readonly questions: readonly ProtocolQueryOption[];
   /**
    * Runs the steps of the cluster. The same cluster gives the same events and the same result.
    *
@@ -105,9 +105,9 @@ export interface System {
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
   /** @throws InputError for a step or a server that the trace does not have */
-  tables(options: TableOptions, style: () => Style): Promise<Tables>;
+  tables(options: TableOptions, style: () => Style): Promise<TracePrinter>;
   /** @throws InputError for what the trace does not have */
-  explain(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<Explained>;
+  explain(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<ExplainResult>;
   /** For comparisons: by which rule it decides, in a few words. */
   decides(language: Language): string;
   measured(cluster: Cluster): MeasuredRuns;

@@ -8,7 +8,7 @@ import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
 /** What a protocol says on its board, beside what is the same for all. Its texts are in one language. */
-export interface BoardPart<E extends OwnEvent> {
+export interface BoardExtension<E extends OwnEvent> {
   /** What it calls the one whom it elects, without an article. */
   readonly leaderTitle: string;
   /** Lines between the headline and the board: what it takes to be elected, and by which rule. */
@@ -33,13 +33,13 @@ export interface BoardPart<E extends OwnEvent> {
   /** The label of a row in which they come to lead, where nobody elects them. */
   elected?(sids: readonly number[]): string;
   /** Rows that only this protocol has, such as its terms or attempts, in their order. Alike ones are folded already. */
-  rows?(segment: Segment<ProtocolEvent<E>>): readonly OwnRow[];
+  rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
   /** Below the board: why it came so, and what became of the writes, of the steps that are shown. */
   below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
 }
 
 /** Something that happens between two steps, or after the last one. */
-export interface OwnRow {
+export interface ProtocolRow {
   /** Of the event with which it begins. */
   readonly index: number;
   readonly label: string;

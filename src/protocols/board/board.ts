@@ -12,37 +12,38 @@
  * Without `cell` a server leads, follows, observes or waits.
  */
 
-import { boardWordsOf, protocolBoardWordsOf } from "../../locales/index.ts";
+import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
 import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
-import { unmetBlocks } from "../../render/failed-expectation.ts";
+import { buildFailedExpectationBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
-import { clean } from "../../text/sanitize.ts";
+import { sanitize } from "../../text/sanitize.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import { viewOf } from "../../trace/view/trace-view.ts";
 import type { BoardOptions } from "../api/presenter.ts";
-import type { BoardPart } from "./board-extension.ts";
-import { type Chapter, type Context, cellsAt, chapterOf } from "./chapters.ts";
-import { folded, screenRows, slideRows } from "./collapse.ts";
-import { outcomeText, overlapTexts, subjectOf, vacancyText } from "./outcome.ts";
+import type { BoardExtension } from "./board-extension.ts";
+import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./chapters.ts";
+import { collapseChapters, maxScreenRows, maxSlideRows } from "./collapse.ts";
+import { describeLeaderlessTime, describeLeaderOverlaps, describeOutcome, describeSubject } from "./outcome.ts";
 
 /** @param options `step` must be one of the trace's */
-export function protocolBoard<E extends OwnEvent>(
+export function renderProtocolBoard<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { language, full, step, isSlide = false }: Omit<BoardOptions, "signs">,
-  part: BoardPart<E>,
+  part: BoardExtension<E>,
 ): Block[] {
   const view = viewOf<ProtocolEvent<E>>(trace);
-  const words = boardWordsOf(language);
-  const context: Context<E> = { view, part, words, own: protocolBoardWordsOf(language) };
-  const whole = view.segments.map((segment) => chapterOf(segment, context));
+  const words = boardMessagesOf(language);
+  const context: BoardContext<E> = { view, part, words, own: protocolBoardMessagesOf(language) };
+  const whole = view.segments.map((segment) => buildChapter(segment, context));
   const asked = step === undefined ? whole : whole.filter(({ segment }) => segment.number === step);
-  const shown = full || step !== undefined ? asked : folded(asked, words, isSlide ? slideRows : screenRows);
-  const outcome = outcomeText(asked, context);
+  const shown =
+    full || step !== undefined ? asked : collapseChapters(asked, words, isSlide ? maxSlideRows : maxScreenRows);
+  const outcome = describeOutcome(asked, context);
   // A title is about the whole story.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
-  const subject = title ?? subjectOf(asked, context);
+  const subject = title ?? describeSubject(asked, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
   const counts = rows.some(({ count }) => count !== undefined) ? part.counts : undefined;
   const network = words.network(trace.header.cluster["network"]);
@@ -63,19 +64,19 @@ export function protocolBoard<E extends OwnEvent>(
     },
     ...part.below(asked.map(({ segment }) => segment)).map(cleaned),
     ...[
-      ...overlapTexts(asked, context),
+      ...describeLeaderOverlaps(asked, context),
       // Of a long board the terminal shows only the end: there the result stands once more.
       ...(rows.length > manyRows ? [words.ends(outcome)] : []),
-      vacancyText(asked, context),
+      describeLeaderlessTime(asked, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
-    ...unmetBlocks(trace, words.expected),
+    ...buildFailedExpectationBlocks(trace, words.expected),
   ];
 }
 
 const manyRows = 12;
 
 /** What all were before the first step that is shown; nothing where nobody had started. */
-function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: Context<E>): BoardRow[] {
+function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {
   const { view, words } = context;
   const index = first?.segment.from ?? 0;
   const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
@@ -88,7 +89,7 @@ function quiet(rows: readonly BoardRow[]): BoardRow[] {
     ...row,
     cells: row.cells.map((cell, column) => {
       const isSame = cell.tone === undefined && rows[at - 1]?.cells[column]?.text === cell.text;
-      return { ...cell, text: clean(cell.text), ...(isSame && { tone: "same" as const }) };
+      return { ...cell, text: sanitize(cell.text), ...(isSame && { tone: "same" as const }) };
     }),
   }));
 }
@@ -100,5 +101,5 @@ function joined(heads: readonly string[], columns: (sids: readonly number[]) => 
 }
 
 function cleaned(block: Block): Block {
-  return "text" in block ? { ...block, text: clean(block.text) } : block;
+  return "text" in block ? { ...block, text: sanitize(block.text) } : block;
 }

@@ -1,13 +1,13 @@
-import type { BoardWords } from "../../locales/en/board.ts";
-import type { ProtocolBoardWords } from "../../locales/en/other-protocols-board.ts";
+import type { BoardMessages } from "../../locales/en/board.ts";
+import type { ProtocolBoardMessages } from "../../locales/en/other-protocols-board.ts";
 import type { BoardCell, BoardRow, CellShape } from "../../render/board/board.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
-import { sidsIn } from "../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
-import type { BoardPart, OwnRow } from "./board-extension.ts";
-import { leaderChangesIn } from "./leader-changes.ts";
+import type { BoardExtension, ProtocolRow } from "./board-extension.ts";
+import { findLeaderChanges } from "./leader-changes.ts";
 
 /** A step and the rows that it takes; the first is that of the step itself. */
 export interface Chapter<E extends OwnEvent> {
@@ -18,19 +18,22 @@ export interface Chapter<E extends OwnEvent> {
   readonly elected: readonly number[];
 }
 
-export interface Context<E extends OwnEvent> {
+export interface BoardContext<E extends OwnEvent> {
   readonly view: TraceView<ProtocolEvent<E>>;
-  readonly part: BoardPart<E>;
-  readonly words: BoardWords;
-  readonly own: ProtocolBoardWords;
+  readonly part: BoardExtension<E>;
+  readonly words: BoardMessages;
+  readonly own: ProtocolBoardMessages;
 }
 
 /** A row before its cells are known: they show what all are when the next one begins. */
-type Draft = { readonly index: number; readonly label: string } | OwnRow;
+type Draft = { readonly index: number; readonly label: string } | ProtocolRow;
 
-export function chapterOf<E extends OwnEvent>(segment: Segment<ProtocolEvent<E>>, context: Context<E>): Chapter<E> {
+export function buildChapter<E extends OwnEvent>(
+  segment: Segment<ProtocolEvent<E>>,
+  context: BoardContext<E>,
+): Chapter<E> {
   const { view, part, own } = context;
-  const changes = leaderChangesIn(view, segment);
+  const changes = findLeaderChanges(view, segment);
   const label = stepLabel(segment, context);
   const ownRows = part.rows?.(segment) ?? [];
   const drafts: Draft[] = [
@@ -59,7 +62,7 @@ function isRepeated(rows: readonly BoardRow[]): boolean {
   return before === end;
 }
 
-function rowOf<E extends OwnEvent>(draft: Draft, until: number, context: Context<E>): BoardRow {
+function rowOf<E extends OwnEvent>(draft: Draft, until: number, context: BoardContext<E>): BoardRow {
   if (!("cells" in draft)) return { label: draft.label, cells: cellsAt(until, context) };
   const { label, cells, index, at = index, count, decides } = draft;
   return {
@@ -70,28 +73,28 @@ function rowOf<E extends OwnEvent>(draft: Draft, until: number, context: Context
   };
 }
 
-function endLabel<E extends OwnEvent>(index: number, { view, words, own }: Context<E>): string {
+function endLabel<E extends OwnEvent>(index: number, { view, words, own }: BoardContext<E>): string {
   const leaders = view.leadersAt(index).map(({ sid }) => sid);
   return leaders.length === 0 ? words.nobody : own.stillLeads(leaders);
 }
 
 function stepLabel<E extends OwnEvent>(
   { step, from }: Segment<ProtocolEvent<E>>,
-  { view, part, words, own }: Context<E>,
+  { view, part, words, own }: BoardContext<E>,
 ): string {
   if (!step) return words.first;
   const text = part.step?.(step.action);
   if (text !== undefined) return text;
   const { partition } = step.action;
   return Array.isArray(partition)
-    ? own.split(partition.map(sidsIn))
+    ? own.split(partition.map(parseSidList))
     : words.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
 /** What every server is just before the event at `index`. */
 export function cellsAt<E extends OwnEvent>(
   index: number,
-  context: Context<E>,
+  context: BoardContext<E>,
   instead?: ReadonlyMap<number, BoardCell>,
 ): BoardCell[] {
   const { view, part } = context;
@@ -100,7 +103,7 @@ export function cellsAt<E extends OwnEvent>(
   return part.beside ? [...cells, part.beside.cell(index)] : cells;
 }
 
-function cellOf<E extends OwnEvent>(sid: number, index: number, context: Context<E>): BoardCell {
+function cellOf<E extends OwnEvent>(sid: number, index: number, context: BoardContext<E>): BoardCell {
   const status = context.view.servers.of(sid, index);
   if (!status || status.presence === "off") return { text: context.words.holding.off, shape: "off" };
   const line = context.view.lineBefore(index);
@@ -117,7 +120,7 @@ function wordedCell<E extends OwnEvent>(
   sid: number,
   index: number,
   status: ServerStatus,
-  { part, words, own }: Context<E>,
+  { part, words, own }: BoardContext<E>,
 ): BoardCell {
   const { presence, state, isCutOff } = status;
   if (presence === "stopped" || presence === "paused") return { text: words.holding[presence], tone: "gone" };

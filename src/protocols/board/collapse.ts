@@ -1,18 +1,18 @@
-import type { BoardWords } from "../../locales/en/board.ts";
+import type { BoardMessages } from "../../locales/en/board.ts";
 import type { BoardRow } from "../../render/board/board.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Chapter } from "./chapters.ts";
 
 /** Rows of a board that still fit a screen with what stands above and below them; and a slide. */
-export const screenRows = 20;
-export const slideRows = 9;
+export const maxScreenRows = 20;
+export const maxSlideRows = 9;
 /** Of a story that is too long even when folded, so many steps are shown at its beginning. */
 const atFirst = 3;
 
 /** A long story as short as so many rows want it: the last election in full, each other step in one row. */
-export function folded<E extends OwnEvent>(
+export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  words: BoardWords,
+  words: BoardMessages,
   most: number,
 ): readonly Chapter<E>[] {
   if (rowsIn(chapters) <= most) return chapters;
@@ -27,7 +27,7 @@ function rowsIn<E extends OwnEvent>(chapters: readonly Chapter<E>[]): number {
   return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
 }
 
-function inOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardWords): Chapter<E> {
+function inOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardMessages): Chapter<E> {
   const { rows, elected, label, segment } = chapter;
   const end = rows.at(-1);
   if (!end || !segment.step || rows.length < 2) return chapter;
@@ -37,7 +37,7 @@ function inOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardWords): C
 
 function withoutMiddle<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  words: BoardWords,
+  words: BoardMessages,
   most: number,
 ): Chapter<E>[] {
   const head = chapters.slice(0, atFirst);

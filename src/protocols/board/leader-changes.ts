@@ -19,7 +19,7 @@ const atOnceMs = 100;
  * When others came to lead, for 1 ms or longer. What the step itself does, such as to stop a leader or let a paused one
  * go on, is not among them.
  */
-export function leaderChangesIn<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
+export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
   for (const { t, first, last } of momentsIn(view, segment)) {
     const before = leadersAt(view, first);

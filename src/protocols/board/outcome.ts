@@ -1,14 +1,14 @@
 /** How the story ends, in words: above the board and below it. */
 
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
-import { sidsIn } from "../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { Span } from "../../trace/view/leaderships.ts";
-import type { Chapter, Context } from "./chapters.ts";
+import type { BoardContext, Chapter } from "./chapters.ts";
 
 /** A clause without a capital or a full stop. */
-export function outcomeText<E extends OwnEvent>(
+export function describeOutcome<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  { view, part, own }: Context<E>,
+  { view, part, own }: BoardContext<E>,
 ): string {
   const end = chapters.at(-1)?.segment.to ?? view.trace.events.length;
   const leaders = view.leadersAt(end).map(({ sid }) => sid);
@@ -21,14 +21,14 @@ export function outcomeText<E extends OwnEvent>(
 }
 
 /** What a story without a title is about: its step, if it has only one. */
-export function subjectOf<E extends OwnEvent>(
+export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  { view, part, words, own }: Context<E>,
+  { view, part, words, own }: BoardContext<E>,
 ): string | undefined {
   const steps = chapters.filter(({ segment }) => segment.step);
   const [only] = steps;
   if (!only || steps.length > 1) return undefined;
-  const failed = sidsIn(only.segment.step?.action["fail"]);
+  const failed = parseSidList(only.segment.step?.action["fail"]);
   const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
   const leader = failed.find((sid) => leaders.includes(sid));
   if (leader === undefined) return words.subject(only.label);
@@ -40,7 +40,10 @@ export function subjectOf<E extends OwnEvent>(
 }
 
 /** Two leaders at once are seen as two: for how long they were. */
-export function overlapTexts<E extends OwnEvent>(chapters: readonly Chapter<E>[], context: Context<E>): string[] {
+export function describeLeaderOverlaps<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  context: BoardContext<E>,
+): string[] {
   const { view, part, own } = context;
   const together = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
   for (const overlap of view.overlaps.filter(endsIn(chapters, context))) {
@@ -54,9 +57,9 @@ export function overlapTexts<E extends OwnEvent>(chapters: readonly Chapter<E>[]
 }
 
 /** For how long nobody led; undefined where that never was. */
-export function vacancyText<E extends OwnEvent>(
+export function describeLeaderlessTime<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
-  context: Context<E>,
+  context: BoardContext<E>,
 ): string | undefined {
   const { view, part, own } = context;
   const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
@@ -65,7 +68,10 @@ export function vacancyText<E extends OwnEvent>(
 }
 
 /** Of a step that is shown alone: whether something was over in it. What has no end belongs to the end of the story. */
-function endsIn<E extends OwnEvent>(chapters: readonly Chapter<E>[], { view }: Context<E>): (span: Span) => boolean {
+function endsIn<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  { view }: BoardContext<E>,
+): (span: Span) => boolean {
   const [from, to] = [chapters[0]?.segment.from ?? 0, chapters.at(-1)?.segment.to ?? 0];
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
 }

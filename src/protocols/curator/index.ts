@@ -1,23 +1,23 @@
-import { titleOfLeader } from "../api/presenter.ts";
-import { loaded } from "../api/protocol-module.ts";
-import { explain, summary } from "./explain/explain.ts";
+import { defaultLeaderTitle } from "../api/presenter.ts";
+import { defineProtocolModule } from "../api/protocol-module.ts";
+import { explain, summarize } from "./explain/explain.ts";
 import { curatorSchemas } from "./formats/schemas.ts";
-import { board } from "./presenter/board.ts";
-import { columns } from "./presenter/columns.ts";
-import { textsOf } from "./presenter/messages.ts";
-import { short } from "./presenter/short-explanation.ts";
-import { section } from "./presenter/tables.ts";
+import { renderCuratorBoard } from "./presenter/board.ts";
+import { csvColumns } from "./presenter/columns.ts";
+import { messagesOf } from "./presenter/messages.ts";
+import { shortExplanation } from "./presenter/short-explanation.ts";
+import { renderSection } from "./presenter/tables.ts";
 import { curator as protocol } from "./rules/curator.ts";
 
-export const curator = loaded(protocol, {
+export const curator = defineProtocolModule(protocol, {
   schemas: curatorSchemas,
-  columns,
-  section,
-  board,
+  columns: csvColumns,
+  section: renderSection,
+  board: renderCuratorBoard,
   explain,
-  words: (language) => textsOf(language).words.facts,
-  short,
-  summary,
-  leaderTitle: titleOfLeader,
-  decides: (language) => textsOf(language).words.decides,
+  words: (language) => messagesOf(language).words.facts,
+  short: shortExplanation,
+  summary: summarize,
+  leaderTitle: defaultLeaderTitle,
+  decides: (language) => messagesOf(language).words.decides,
 });

@@ -1,24 +1,24 @@
-import { loaded } from "../api/protocol-module.ts";
+import { defineProtocolModule } from "../api/protocol-module.ts";
 import { explain } from "./explain/explain.ts";
-import { summary } from "./explain/summary.ts";
+import { summarize } from "./explain/summary.ts";
 import { schemas } from "./formats/schemas.ts";
-import { board } from "./presenter/board/index.ts";
-import { columns } from "./presenter/columns.ts";
-import { wordsOf } from "./presenter/messages.ts";
-import { short } from "./presenter/short-explanation.ts";
-import { section } from "./presenter/tables.ts";
+import { renderZenBoard } from "./presenter/board/index.ts";
+import { csvColumns } from "./presenter/columns.ts";
+import { fullMessagesOf } from "./presenter/messages.ts";
+import { shortExplanation } from "./presenter/short-explanation.ts";
+import { renderSection } from "./presenter/tables.ts";
 import { zen } from "./rules/protocol.ts";
 
 /** Elasticsearch's Zen discovery, and what it says about itself. */
-export const elasticsearch = loaded(zen, {
+export const elasticsearch = defineProtocolModule(zen, {
   schemas,
-  columns,
-  section,
-  board,
+  columns: csvColumns,
+  section: renderSection,
+  board: renderZenBoard,
   explain,
-  words: (language) => wordsOf(language).facts,
-  short,
-  summary,
+  words: (language) => fullMessagesOf(language).facts,
+  short: shortExplanation,
+  summary: summarize,
   leaderTitle: () => "master",
-  decides: (language) => wordsOf(language).decides,
+  decides: (language) => fullMessagesOf(language).decides,
 });

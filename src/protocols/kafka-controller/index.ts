@@ -1,24 +1,24 @@
-import { loaded } from "../api/protocol-module.ts";
+import { defineProtocolModule } from "../api/protocol-module.ts";
 import { explain } from "./explain/explain.ts";
-import { summary } from "./explain/summary.ts";
+import { summarize } from "./explain/summary.ts";
 import { kafkaSchemas } from "./formats/schemas.ts";
-import { board } from "./presenter/board.ts";
-import { columns } from "./presenter/columns.ts";
-import { textsOf } from "./presenter/messages.ts";
-import { short } from "./presenter/short-explanation.ts";
-import { section } from "./presenter/tables.ts";
+import { renderKafkaBoard } from "./presenter/board.ts";
+import { csvColumns } from "./presenter/columns.ts";
+import { messagesOf } from "./presenter/messages.ts";
+import { shortExplanation } from "./presenter/short-explanation.ts";
+import { renderSection } from "./presenter/tables.ts";
 import { kafkaController as protocol } from "./rules/protocol.ts";
 
-export const kafkaController = loaded(protocol, {
+export const kafkaController = defineProtocolModule(protocol, {
   schemas: kafkaSchemas,
-  columns,
-  section,
-  board,
+  columns: csvColumns,
+  section: renderSection,
+  board: renderKafkaBoard,
 
   explain,
-  words: (language) => textsOf(language).words,
-  short,
-  summary,
-  leaderTitle: (language) => textsOf(language).office,
-  decides: (language) => textsOf(language).decides,
+  words: (language) => messagesOf(language).words,
+  short: shortExplanation,
+  summary: summarize,
+  leaderTitle: (language) => messagesOf(language).office,
+  decides: (language) => messagesOf(language).decides,
 });

@@ -24,13 +24,13 @@ export interface BoardRow {
   /** Whether the count is enough. */
   readonly decides?: boolean;
   /** For pictures: votes that were taken over since the row above. */
-  readonly taken?: readonly TakenVote[];
+  readonly taken?: readonly AdoptedVote[];
   /** For pictures: whose votes of the row above made somebody the leader. */
   readonly elected?: ElectedBy;
 }
 
 /** A server took over another one's vote. Columns count from 0. */
-export interface TakenVote {
+export interface AdoptedVote {
   readonly from: number;
   readonly to: number;
   /** What decided between the votes in the two cells: `zxid 8 > 7`. */

@@ -1,7 +1,7 @@
 import type { Board, BoardCell, BoardRow } from "./board.ts";
 
 /** Some columns side by side, and how the label of what they share is written. */
-export type JoinHeads = (heads: readonly string[]) => string;
+export type HeaderJoiner = (heads: readonly string[]) => string;
 
 /** What two columns must have in common to become one. */
 function storyOf({ rows }: Board, column: number): string {
@@ -18,7 +18,7 @@ function storyOf({ rows }: Board, column: number): string {
  *
  * @param neighbours whether only those that stand side by side do
  */
-export function shareColumns(board: Board, join: JoinHeads, neighbours: boolean): Board {
+export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: boolean): Board {
   const groups: { readonly story: string; readonly columns: number[] }[] = [];
   const known = new Map<string, number[]>();
   board.columns.forEach((_, column) => {
@@ -69,19 +69,19 @@ function shared({ cells }: BoardRow) {
 }
 
 /** Without the rows that are there only for short cells. */
-export function inFull(board: Board): Board {
+export function dropShortOnlyRows(board: Board): Board {
   return { ...board, rows: board.rows.filter(({ onlyShort }) => !onlyShort) };
 }
 
 /** Every cell written so, or else as it is. */
-export function shortened(board: Board, how: "tight" | "short" | "shortest"): Board {
+export function shortenCells(board: Board, how: "tight" | "short" | "shortest"): Board {
   const textOf = (cell: BoardCell) => (how === "shortest" ? (cell.shortest ?? cell.short) : cell[how]) ?? cell.text;
   const short = (cell: BoardCell) => ({ ...cell, text: textOf(cell) });
   return { ...board, rows: board.rows.map((row) => ({ ...row, cells: row.cells.map(short) })) };
 }
 
 /** The columns from one up to another, which is left out. */
-export function slice(board: Board, from: number, to: number): Board {
+export function sliceColumns(board: Board, from: number, to: number): Board {
   return {
     ...board,
     columns: board.columns.slice(from, to),

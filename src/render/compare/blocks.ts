@@ -1,24 +1,24 @@
 import type { Comparison } from "../../compare/comparison.ts";
-import { type Difference, isTold } from "../../compare/difference.ts";
+import { type Difference, needsSentence } from "../../compare/difference.ts";
 import type { Row } from "../../compare/row.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
-import type { Messages } from "../../locales/index.ts";
+import type { TableMessages } from "../../locales/index.ts";
 import { serverCell } from "../../locales/shared/lists.ts";
-import { clean } from "../../text/sanitize.ts";
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sanitize } from "../../text/sanitize.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Header, StepAction } from "../../trace/format/events.ts";
 import type { Block } from "../blocks.ts";
-import { titleBlock } from "../headings.ts";
-import { cell, serviceText, twoText, type Words } from "./cells.ts";
-import { runsBlocks } from "./statistics.ts";
+import { buildTitleBlock } from "../headings.ts";
+import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./cells.ts";
+import { buildStatisticsBlocks } from "./statistics.ts";
 
 /** A comparison: what happens, what it comes to under each protocol, and the differences that matter. */
-export function comparisonBlocks(comparison: Comparison, words: Words): Block[] {
+export function buildComparisonBlocks(comparison: Comparison, words: ComparisonContext): Block[] {
   const { header, rows, differences } = comparison;
   const { compare } = words;
   const several = rows.some(({ runs }) => runs !== undefined);
   return [
-    titleBlock(header, words.tables, words.signs),
+    buildTitleBlock(header, words.tables, words.signs),
     ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
     ...outcomeMeaning(rows, compare),
@@ -28,7 +28,7 @@ export function comparisonBlocks(comparison: Comparison, words: Words): Block[] 
     effortTable(rows, words),
     ...effortMeaning(rows, words),
     ...(several ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }] : []),
-    ...runsBlocks(comparison, words),
+    ...buildStatisticsBlocks(comparison, words),
   ];
 }
 
@@ -50,15 +50,17 @@ function outcomeMeaning(rows: readonly Row[], { columns, meaning, ...words }: Co
 /** The steps that ended something, in order. */
 function stepsNamed(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
-  return ascending(named.filter((step) => typeof step === "number"));
+  return sortUnique(named.filter((step) => typeof step === "number"));
 }
 
 /** Longer courses are told by their beginning. */
 const mostSteps = 8;
 
-function stepTexts({ cluster: { steps } }: Header, messages: Messages): string[] {
+function stepTexts({ cluster: { steps } }: Header, messages: TableMessages): string[] {
   const actions = (Array.isArray(steps) ? steps : []) as StepAction[];
-  const texts = actions.slice(0, mostSteps).map((action, at) => clean(messages.step(at + 1, actions.length, action)));
+  const texts = actions
+    .slice(0, mostSteps)
+    .map((action, at) => sanitize(messages.step(at + 1, actions.length, action)));
   return actions.length > mostSteps ? [...texts, "…"] : texts;
 }
 
@@ -66,12 +68,12 @@ function outcomeTable(rows: readonly Row[], { columns, ...words }: CompareMessag
   const inMs = (ms: number) => `${ms} ms`;
   const head = [columns.protocol, columns.leader, columns.eligible, columns.without, columns.service, columns.two];
   const cells = rows.map((row) => [
-    cell(row.protocol),
-    cell(leaderText(row, words)),
-    cell(row.eligible === null ? words.nothing : serverCell(row.eligible) || words.nobody),
-    cell(row.withoutLeaderMs === null ? words.toTheEnd : `${row.withoutLeaderMs} ms`),
-    cell(serviceText(row, { ...words, never: inMs(0) }, inMs)),
-    cell(twoText(row, words, inMs)),
+    textCell(row.protocol),
+    textCell(leaderText(row, words)),
+    textCell(row.eligible === null ? words.nothing : serverCell(row.eligible) || words.nobody),
+    textCell(row.withoutLeaderMs === null ? words.toTheEnd : `${row.withoutLeaderMs} ms`),
+    textCell(formatTimeWithoutService(row, { ...words, never: inMs(0) }, inMs)),
+    textCell(formatTwoLeadersTime(row, words, inMs)),
   ]);
   return { kind: "table", table: { head, rows: cells, flexible: 2 } };
 }
@@ -84,7 +86,7 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
 }
 
 /** What it took. Of writes and watches only where there are any. */
-function effortTable(rows: readonly Row[], { compare }: Words): Block {
+function effortTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
     { head: columns.protocol, of: ({ protocol }) => protocol },
@@ -101,11 +103,11 @@ function effortTable(rows: readonly Row[], { compare }: Words): Block {
     },
   ];
   const shown = parts.filter(({ isEmpty }) => !isEmpty);
-  const cells = rows.map((row) => shown.map(({ of }) => cell(of(row))));
+  const cells = rows.map((row) => shown.map(({ of }) => textCell(of(row))));
   return { kind: "table", table: { head: shown.map(({ head }) => head), rows: cells, flexible: undefined } };
 }
 
-function effortMeaning(rows: readonly Row[], { compare: { columns, meaning } }: Words): Block[] {
+function effortMeaning(rows: readonly Row[], { compare: { columns, meaning } }: ComparisonContext): Block[] {
   if (!rows.some(hasWrites)) return [];
   const entry = (text: string, label?: string): Block => ({
     kind: "entry",
@@ -126,7 +128,7 @@ function hasWrites({ write }: Row): boolean {
 }
 
 /** By which rule each decides. */
-function ruleBlocks(rows: readonly Row[], { compare, decides }: Words): Block[] {
+function ruleBlocks(rows: readonly Row[], { compare, decides }: ComparisonContext): Block[] {
   const rules = rows.map(({ protocol }): Block => {
     return { kind: "entry", label: protocol, text: decides.get(protocol) ?? compare.nothing };
   });
@@ -138,7 +140,7 @@ function differenceBlocks(
   words: CompareMessages,
   note: string | undefined,
 ): Block[] {
-  const texts = differences.map((difference) => differenceText(difference, words)).filter((text) => text !== "");
+  const texts = differences.map((difference) => formatDifference(difference, words)).filter((text) => text !== "");
   if (texts.length === 0) return [];
   return [
     { kind: "heading", text: words.differences, ...(note !== undefined && { note }) },
@@ -147,8 +149,8 @@ function differenceBlocks(
 }
 
 /** The sentence that tells a difference; none of what the tables show. */
-export function differenceText(difference: Difference, { difference: texts }: CompareMessages): string {
-  if (!isTold(difference)) return "";
+export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
+  if (!needsSentence(difference)) return "";
   // The words of a kind are those for its facts; the type system does not follow that through a union.
   const text = texts[difference.kind] as (fact: typeof difference) => string;
   return text(difference);

@@ -1,20 +1,20 @@
 import type { Row } from "../../compare/row.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
-import type { Messages } from "../../locales/index.ts";
+import type { TableMessages } from "../../locales/index.ts";
 import type { Cell } from "../blocks.ts";
-import type { Signs } from "../style.ts";
+import type { Symbols } from "../style.ts";
 
 /** What the words of a comparison are taken from. */
-export interface Words {
-  readonly tables: Messages;
+export interface ComparisonContext {
+  readonly tables: TableMessages;
   readonly compare: CompareMessages;
   /** By which rule a protocol decides. */
   readonly decides: ReadonlyMap<string, string>;
-  readonly signs: Signs;
+  readonly signs: Symbols;
 }
 
 /** For how long two believed to lead, or until what. */
-export function twoText(
+export function formatTwoLeadersTime(
   { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
   inMs: (ms: number) => string,
@@ -25,7 +25,7 @@ export function twoText(
 }
 
 /** For how long no leader could do its work, or until what. */
-export function serviceText(
+export function formatTimeWithoutService(
   { withoutServiceMs, withoutServiceUntil }: Pick<Row, "withoutServiceMs" | "withoutServiceUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
   inMs: (ms: number) => string,
@@ -35,6 +35,6 @@ export function serviceText(
   return withoutServiceMs === 0 ? never : inMs(withoutServiceMs);
 }
 
-export function cell(text: string): Cell {
+export function textCell(text: string): Cell {
   return [{ text }];
 }

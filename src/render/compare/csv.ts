@@ -1,5 +1,5 @@
 import type { Numbers, Row, Runs } from "../../compare/row.ts";
-import { csvLine } from "../csv.ts";
+import { formatCsvLine } from "../csv.ts";
 
 const columns = [
   "protocol",
@@ -27,9 +27,9 @@ const service = ["withoutServiceMs", "withoutServiceUntil"] as const;
 export function comparisonToCsv(rows: readonly Row[], decides: ReadonlyMap<string, string>): string {
   const several = rows.some(({ runs }) => runs !== undefined);
   const lines = [
-    csvLine([...columns, ...(several ? runColumns : []), ...serviceColumns(several)]),
+    formatCsvLine([...columns, ...(several ? runColumns : []), ...serviceColumns(several)]),
     ...rows.map((row) =>
-      csvLine([...fieldsOf(row, decides), ...(row.runs ? runFields(row.runs) : []), ...serviceFields(row)]),
+      formatCsvLine([...fieldsOf(row, decides), ...(row.runs ? runFields(row.runs) : []), ...serviceFields(row)]),
     ),
   ];
   return `${lines.join("\r\n")}\r\n`;

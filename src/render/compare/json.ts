@@ -1,6 +1,6 @@
 import type { Comparison } from "../../compare/comparison.ts";
 import type { Row } from "../../compare/row.ts";
-import { safeJson } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import { hexZxid } from "../../zxid.ts";
 
 /** A comparison as `--json` has it. */
@@ -18,7 +18,11 @@ export interface ComparisonDocument extends Pick<Comparison, "differences"> {
 }
 
 /** The comparison as one JSON document; zxids of the cluster as `"0x…"`. */
-export function comparisonJson(comparison: Comparison, decides: ReadonlyMap<string, string>, language: string): string {
+export function comparisonToJson(
+  comparison: Comparison,
+  decides: ReadonlyMap<string, string>,
+  language: string,
+): string {
   const { header, rows, differences } = comparison;
   const document: ComparisonDocument = {
     type: "comparison",
@@ -29,5 +33,5 @@ export function comparisonJson(comparison: Comparison, decides: ReadonlyMap<stri
     differences,
   };
   const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${safeJson(JSON.stringify(document, plain, 2))}\n`;
+  return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
 }

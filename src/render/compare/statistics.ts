@@ -2,8 +2,8 @@ import type { Comparison } from "../../compare/comparison.ts";
 import type { Numbers, Row, Runs } from "../../compare/row.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { Block, Cell } from "../blocks.ts";
-import type { Signs } from "../style.ts";
-import { cell, serviceText, twoText, type Words } from "./cells.ts";
+import type { Symbols } from "../style.ts";
+import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./cells.ts";
 
 type WithRuns = Row & { readonly runs: Runs };
 
@@ -11,7 +11,10 @@ type WithRuns = Row & { readonly runs: Runs };
  * What many seeds came to: a table of medians and worst cases, and for each protocol in which chance has a say who led
  * how often, and for how long nobody did.
  */
-export function runsBlocks({ rows, count, seeds }: Comparison, { compare, signs }: Words): Block[] {
+export function buildStatisticsBlocks(
+  { rows, count, seeds }: Comparison,
+  { compare, signs }: ComparisonContext,
+): Block[] {
   const all = rows.filter((row): row is WithRuns => row.runs !== undefined);
   const drawn = all.filter(({ runs }) => runs.chance && runs.count > 1);
   const differing = drawn.filter(({ runs }) => !isAlike(runs));
@@ -37,10 +40,10 @@ function isAlike({ leaders, writes, histogram: { buckets, none } }: Runs): boole
 function statisticsTable(rows: readonly WithRuns[], { columns, ...words }: CompareMessages): Block {
   const head = [columns.protocol, columns.without, columns.service, columns.two, columns.messages, columns.attempts];
   const cells = rows.map(({ protocol, runs }) => [
-    cell(protocol),
+    textCell(protocol),
     pair(runs, ({ withoutLeaderMs }) => (withoutLeaderMs === null ? words.toTheEnd : String(withoutLeaderMs))),
-    pair(runs, (numbers) => serviceText(numbers, { ...words, never: "0" }, String)),
-    pair(runs, (numbers) => twoText(numbers, { ...words, never: "0" }, String)),
+    pair(runs, (numbers) => formatTimeWithoutService(numbers, { ...words, never: "0" }, String)),
+    pair(runs, (numbers) => formatTwoLeadersTime(numbers, { ...words, never: "0" }, String)),
     pair(runs, ({ messages }) => String(messages)),
     pair(runs, ({ attempts }) => (attempts === null ? words.nothing : String(attempts))),
   ]);
@@ -49,13 +52,13 @@ function statisticsTable(rows: readonly WithRuns[], { columns, ...words }: Compa
 
 function pair({ median, worst }: Runs, of: (numbers: Numbers) => string): Cell {
   const [middle, most] = [of(median), of(worst)];
-  return cell(middle === most ? middle : `${middle} / ${most}`);
+  return textCell(middle === most ? middle : `${middle} / ${most}`);
 }
 
 /** Columns of the longest bar. */
 const longestBar = 40;
 
-function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, { bar, to }: Signs): Block[] {
+function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, { bar, to }: Symbols): Block[] {
   const { buckets, none } = runs.histogram;
   const lines = buckets.map(({ fromMs, toMs, runs: count }) => ({
     label: toMs - fromMs === 1 ? String(fromMs) : `${fromMs}${to}${toMs - 1}`,
@@ -64,9 +67,9 @@ function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, {
   if (none > 0) lines.push({ label: words.toTheEnd, count: none });
   const most = Math.max(...lines.map(({ count }) => count));
   const rows = lines.map(({ label, count }) => [
-    cell(label),
-    cell(String(count)),
-    cell(bar.repeat(count === 0 ? 0 : Math.max(1, Math.round((longestBar * count) / most)))),
+    textCell(label),
+    textCell(String(count)),
+    textCell(bar.repeat(count === 0 ? 0 : Math.max(1, Math.round((longestBar * count) / most)))),
   ]);
   return [
     { kind: "subheading", text: protocol },

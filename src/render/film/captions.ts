@@ -2,7 +2,7 @@
 const most = { words: 25, characters: 40 };
 
 /** A note as captions: whole where it is short enough, else broken behind its signs, as few times as will do. */
-export function captionsOf(note: string): string[] {
+export function splitIntoCaptions(note: string): string[] {
   const captions: string[] = [];
   for (const part of note.match(/.+?(?:[.;:?!](?=\s)\s*|[。；：？！]|$)/gsu) ?? []) {
     const longer = (captions.at(-1) ?? "") + part;

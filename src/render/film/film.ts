@@ -3,8 +3,8 @@
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Block } from "../blocks.ts";
 import type { BoardCell, BoardRow } from "../board/board.ts";
-import { slideOf } from "../picture/slide.ts";
-import { captionsOf } from "./captions.ts";
+import { buildSlide } from "../picture/slide.ts";
+import { splitIntoCaptions } from "./captions.ts";
 
 export interface Film {
   readonly title: string;
@@ -24,9 +24,9 @@ export interface Scene {
   readonly rows: readonly [from: number, to: number];
   readonly message?: Message;
   /** Two votes, field by field, in the order in which they are compared. */
-  readonly compared?: readonly Compared[];
+  readonly compared?: readonly ComparedField[];
   /** The votes that each server knows, by column. */
-  readonly known?: readonly (readonly Known[])[];
+  readonly known?: readonly (readonly KnownVote[])[];
   /** What runs in the program's own source. */
   readonly source?: string;
   /** What each server has written last, where it is known. */
@@ -44,13 +44,13 @@ export interface Message {
 }
 
 /** `agrees`: it is the vote of the server that knows it. */
-export interface Known {
+export interface KnownVote {
   readonly from: string;
   readonly text: string;
   readonly agrees?: boolean;
 }
 
-export interface Compared {
+export interface ComparedField {
   readonly field: string;
   /** `8 > 7`, or that it is not compared. */
   readonly text: string;
@@ -59,12 +59,12 @@ export interface Compared {
 }
 
 /** The film of any board: a scene a row. */
-export function filmOf(blocks: readonly Block[]): Film | undefined {
-  const slide = slideOf(blocks);
+export function buildFilm(blocks: readonly Block[]): Film | undefined {
+  const slide = buildSlide(blocks);
   if (!slide) return undefined;
   const { columns, rows } = slide.board;
   const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "board") + 1);
-  const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? captionsOf(block.text) : []));
+  const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
   let cells: readonly BoardCell[] = [];
   const scenes = rows.map((row, at): Scene => {
     if (row.cells.length > 0) cells = row.cells;
@@ -72,11 +72,11 @@ export function filmOf(blocks: readonly Block[]): Film | undefined {
     return {
       caption: row.within ? `${row.label}: ${newsIn(row, rows[at - 1], columns)}` : row.label,
       cells,
-      rows: [Math.max(0, at - mostAbove), at + 1],
+      rows: [Math.max(0, at - maxRowsAbove), at + 1],
       ...begins,
     };
   });
-  const all: Scene["rows"] = [Math.max(0, rows.length - mostAbove - 1), rows.length];
+  const all: Scene["rows"] = [Math.max(0, rows.length - maxRowsAbove - 1), rows.length];
   const last = notes.map((caption): Scene => ({ caption, cells, rows: all }));
   return { title: slide.title, rule: [slide.rule, slide.why].join(" "), columns, rows, scenes: [...scenes, ...last] };
 }
@@ -92,4 +92,4 @@ function newsIn(row: BoardRow, above: BoardRow | undefined, columns: readonly st
 }
 
 /** So many rows stay in sight above the newest one. */
-export const mostAbove = 6;
+export const maxRowsAbove = 6;

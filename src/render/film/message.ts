@@ -1,7 +1,7 @@
 /** What travels in a scene, on a rail above the servers. */
-import { type Colour, painted } from "../picture/colours.ts";
-import { element, emWidth } from "../picture/svg.ts";
-import { text } from "../picture/text.ts";
+import { type Colour, paintAttributes } from "../picture/colours.ts";
+import { emWidth, svgElement } from "../picture/svg.ts";
+import { drawText } from "../picture/text.ts";
 import type { Message } from "./film.ts";
 
 interface Above {
@@ -13,13 +13,18 @@ interface Above {
 
 const railY = 34;
 
-export function messageParts({ kind, from, to, text: words }: Message, { lane, cellWidth, cards }: Above): string[] {
+export function drawMessage({ kind, from, to, text: words }: Message, { lane, cellWidth, cards }: Above): string[] {
   if (kind === "sent") return from.map((column) => upward(lane(column), cards));
   const colour: Colour = kind === "taken" ? "changed" : kind === "counted" ? "leader" : "text";
   const [senders, receivers] = [from.map(lane), to.map(lane)];
   const all = [...senders, ...receivers];
   const dashes = kind === "refused" ? "2 7" : undefined;
-  const line = { ...painted("none", colour), "stroke-width": 3, "stroke-linecap": "round", "stroke-dasharray": dashes };
+  const line = {
+    ...paintAttributes("none", colour),
+    "stroke-width": 3,
+    "stroke-linecap": "round",
+    "stroke-dasharray": dashes,
+  };
   const up = senders.map((x) => `M${x} ${cards}V${railY}`).join("");
   const down = receivers
     .filter((x) => !senders.includes(x))
@@ -28,16 +33,16 @@ export function messageParts({ kind, from, to, text: words }: Message, { lane, c
   const ends = receivers.filter((x) => kind === "counted" || !senders.includes(x));
   const middle = placeOf(senders, receivers);
   return [
-    element("path", {
+    svgElement("path", {
       d: `${up}M${Math.min(...all)} ${railY}H${Math.max(...all)}${down}`,
       ...line,
       pathLength: dashes ? undefined : 1,
     }),
-    ...senders.map((x) => element("circle", { cx: x, cy: cards, r: 5, ...painted(colour) })),
+    ...senders.map((x) => svgElement("circle", { cx: x, cy: cards, r: 5, ...paintAttributes(colour) })),
     ...ends.map((x) =>
       kind === "refused"
-        ? element("rect", { x: x - 12, y: cards - 12, width: 24, height: 5, ...painted(colour) })
-        : element("path", { d: `M${x - 8} ${cards - 15}H${x + 8}L${x} ${cards - 3}Z`, ...painted(colour) }),
+        ? svgElement("rect", { x: x - 12, y: cards - 12, width: 24, height: 5, ...paintAttributes(colour) })
+        : svgElement("path", { d: `M${x - 8} ${cards - 15}H${x + 8}L${x} ${cards - 3}Z`, ...paintAttributes(colour) }),
     ),
     badge(words, middle, colour, cellWidth + 40),
   ];
@@ -57,8 +62,8 @@ function placeOf(senders: readonly number[], receivers: readonly number[]): numb
 function upward(x: number, cards: number): string {
   const d = `M${x} ${cards - 4}V${cards - 30}`;
   return (
-    element("path", { d, ...painted("none", "text"), "stroke-width": 3 }) +
-    element("path", { d: `M${x - 8} ${cards - 28}H${x + 8}L${x} ${cards - 42}Z`, ...painted("text") })
+    svgElement("path", { d, ...paintAttributes("none", "text"), "stroke-width": 3 }) +
+    svgElement("path", { d: `M${x - 8} ${cards - 28}H${x + 8}L${x} ${cards - 42}Z`, ...paintAttributes("text") })
   );
 }
 
@@ -67,7 +72,7 @@ function badge(words: string, x: number, colour: Colour, room: number): string {
   const width = emWidth(words, true) * size + 18;
   const box = { x: x - width / 2, y: railY - 14, width, height: 28, rx: 14 };
   return (
-    element("rect", { ...box, ...painted("background", colour), "stroke-width": 2 }) +
-    text(words, { x, y: railY + size * 0.36, size, weight: 700, anchor: "middle" })
+    svgElement("rect", { ...box, ...paintAttributes("background", colour), "stroke-width": 2 }) +
+    drawText(words, { x, y: railY + size * 0.36, size, weight: 700, anchor: "middle" })
   );
 }

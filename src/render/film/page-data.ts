@@ -1,13 +1,13 @@
-import type { PageWords } from "../../locales/en/page.ts";
+import type { PageMessages } from "../../locales/en/page.ts";
 import type { Film } from "./film.ts";
 
-export type { PageWords };
+export type { PageMessages };
 
 /** Everything that a page shows, by language. */
 export interface PageData {
   readonly language: string;
   readonly films: Readonly<Record<string, Film>>;
-  readonly words: Readonly<Record<string, PageWords>>;
+  readonly words: Readonly<Record<string, PageMessages>>;
   /** The cluster's description, where the page can run it again. */
   readonly description?: unknown;
   /** An explanation of the whole, by language; its lines are not broken. */

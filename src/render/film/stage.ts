@@ -1,13 +1,13 @@
 /** A scene as a picture: the servers in a row, what travels between them above, and below each its column of the board. */
 import type { BoardCell, BoardRow } from "../board/board.ts";
-import { electionArrows, voteArrows } from "../picture/arrows.ts";
-import { cellParts, labelParts, lifelines } from "../picture/cells.ts";
-import { painted } from "../picture/colours.ts";
-import { heightBeside, type Layout, type Place } from "../picture/layout.ts";
-import { element, emWidth, escaped } from "../picture/svg.ts";
-import { centred, fitted, text } from "../picture/text.ts";
+import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";
+import { drawCell, drawLifelines, drawRowLabel } from "../picture/cells.ts";
+import { paintAttributes } from "../picture/colours.ts";
+import { type Layout, maxSideLabelHeight, type RowPosition } from "../picture/layout.ts";
+import { emWidth, escapeXml, svgElement } from "../picture/svg.ts";
+import { drawCentredText, drawText, fitText } from "../picture/text.ts";
 import type { Film, Scene } from "./film.ts";
-import { messageParts } from "./message.ts";
+import { drawMessage } from "./message.ts";
 
 /** What a page has room for, in px. */
 export interface StageSize {
@@ -38,7 +38,7 @@ export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: n
   const lane = (column: number) => left + each * (column + 0.5);
   const cellWidth = Math.min(134, each - (size.isNarrow ? 8 : 14));
   const rows = rowsThatFit(film.rows.slice(...scene.rows), size);
-  const places: Place[] = [];
+  const places: RowPosition[] = [];
   let y = top + cardHigh + 40;
   rows.forEach((row, at) => {
     const gap = at === 0 ? gapOf({}, size) : gapOf(row, size);
@@ -49,12 +49,12 @@ export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: n
   const width = left + each * film.columns.length;
   const cards = scene.cells.map((cell, column) => card(cell, column, { film, scene, layout, chosen }));
   const content = [
-    ...(scene.message ? messageParts(scene.message, { lane, cellWidth, cards: top }) : []),
+    ...(scene.message ? drawMessage(scene.message, { lane, cellWidth, cards: top }) : []),
     ...cards,
     ...rows.flatMap((row, at) => rowParts(rows, row, at, layout, size)),
   ];
   const attributes = { viewBox: `0 0 ${width} ${layout.height}`, width, height: layout.height, "aria-hidden": "true" };
-  return element("svg", attributes, ...content);
+  return svgElement("svg", attributes, ...content);
 }
 
 /** The same in all scenes. */
@@ -102,11 +102,11 @@ interface Cards {
 /** A server now, with its name and its last write. */
 function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: Cards): string {
   const x = layout.lane(column);
-  const place: Place = { top, bottom: top + cardHigh, gap: 0 };
+  const place: RowPosition = { top, bottom: top + cardHigh, gap: 0 };
   const name = film.columns[column] ?? "";
   const write = scene.writes?.[column];
   const label = write === undefined ? name : `${name} · ${write}`;
-  const fit = fitted(label, { width: layout.cellWidth + 4, height: 34, most: 16, isBold: true });
+  const fit = fitText(label, { width: layout.cellWidth + 4, height: 34, most: 16, isBold: true });
   const below = { ...fit, lines: fit.lines.map((line) => line.replace(/ ·$/, "")) };
   const ring = {
     x: x - layout.cellWidth / 2 - 5,
@@ -115,13 +115,15 @@ function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: 
     height: cardHigh + 10,
     rx: 9,
   };
-  return element(
+  return svgElement(
     "g",
     { "data-column": column, "data-line": cell.line, style: "cursor:pointer" },
-    ...(chosen === column ? [element("rect", { ...ring, ...painted("none", "text"), "stroke-width": 2 })] : []),
-    ...cellParts(cell, column, { place, layout, isEnd: true }),
-    element("title", {}, escaped(`${name}: ${cell.text}`)),
-    centred(below, { x, y: top + cardHigh + 22, weight: 600 }),
+    ...(chosen === column
+      ? [svgElement("rect", { ...ring, ...paintAttributes("none", "text"), "stroke-width": 2 })]
+      : []),
+    ...drawCell(cell, column, { place, layout, isEnd: true }),
+    svgElement("title", {}, escapeXml(`${name}: ${cell.text}`)),
+    drawCentredText(below, { x, y: top + cardHigh + 22, weight: 600 }),
   );
 }
 
@@ -132,23 +134,23 @@ function rowParts(rows: readonly BoardRow[], row: BoardRow, at: number, layout: 
   const middle = (place.top + place.bottom) / 2;
   const label = size.isNarrow
     ? [labelAbove(row, place)]
-    : labelParts(row, middle, {
+    : drawRowLabel(row, middle, {
         left: 0,
         room: row.cells.length === 0 ? size.width : 170,
-        height: heightBeside(layout.rows, at),
+        height: maxSideLabelHeight(layout.rows, at),
         size: 17,
       });
   return [
-    ...(above ? lifelines(above, row, place, layout) : []),
-    ...(above && row.taken ? voteArrows(row.taken, place, layout) : []),
-    ...(above && row.elected ? electionArrows({ ...row.elected, wait: [] }, place, layout, 0) : []),
-    ...row.cells.flatMap((cell, column) => cellParts(cell, column, { place, layout, isEnd: false })),
+    ...(above ? drawLifelines(above, row, place, layout) : []),
+    ...(above && row.taken ? drawVoteArrows(row.taken, place, layout) : []),
+    ...(above && row.elected ? drawElectionArrows({ ...row.elected, wait: [] }, place, layout, 0) : []),
+    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isEnd: false })),
     ...label,
   ];
 }
 
 /** On what runs down behind it. */
-function labelAbove({ label, within }: BoardRow, { top: below }: Place): string {
-  const halo = { ...painted("none", "background"), "stroke-width": 4, "paint-order": "stroke" };
-  return element("g", halo, text(label, { x: 2, y: below - 7, size: 13, weight: within ? 500 : 700 }));
+function labelAbove({ label, within }: BoardRow, { top: below }: RowPosition): string {
+  const halo = { ...paintAttributes("none", "background"), "stroke-width": 4, "paint-order": "stroke" };
+  return svgElement("g", halo, drawText(label, { x: 2, y: below - 7, size: 13, weight: within ? 500 : 700 }));
 }

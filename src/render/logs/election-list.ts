@@ -1,11 +1,11 @@
-import { safeJson } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import type { LogMessages } from "../../locales/en/logs.ts";
-import type { Messages } from "../../locales/index.ts";
+import type { TableMessages } from "../../locales/index.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
-import { clean } from "../../text/sanitize.ts";
+import { sanitize } from "../../text/sanitize.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Cell } from "../blocks.ts";
-import { csvLine } from "../csv.ts";
+import { formatCsvLine } from "../csv.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../width.ts";
 
@@ -17,37 +17,41 @@ const usual = [3, 23, 45, 36, 8];
  *
  * @param width of the terminal, where cells are broken that do not fit
  */
-export function electionList(
+export function electionsToText(
   elections: readonly ElectionSummary[],
   words: LogMessages,
-  messages: Messages,
+  messages: TableMessages,
   width?: number,
 ): string {
   return table([namesOf(words), ...summedRows(elections, words, messages)], width);
 }
 
 /** The same to paste into a page. */
-export function electionListMarkdown(
+export function electionsToMarkdown(
   elections: readonly ElectionSummary[],
   words: LogMessages,
-  messages: Messages,
+  messages: TableMessages,
 ): string {
   const rows = summedRows(elections, words, messages).map((row) => row.map((text): Cell => [{ text }]));
   return blocksToMarkdown([{ kind: "table", table: { head: namesOf(words), rows, flexible: undefined } }]);
 }
 
 /** The same for a spreadsheet: every election, and columns that are called the same in every language. */
-export function electionListCsv(elections: readonly ElectionSummary[], words: LogMessages, messages: Messages): string {
+export function electionsToCsv(
+  elections: readonly ElectionSummary[],
+  words: LogMessages,
+  messages: TableMessages,
+): string {
   const rows = elections.map((election) => cellsOf(election, words, messages));
   const names: (keyof LogMessages["columns"])[] = ["number", "when", "looking", "outcome", "took"];
-  return [names, ...rows].map((row) => `${csvLine(row)}\r\n`).join("");
+  return [names, ...rows].map((row) => `${formatCsvLine(row)}\r\n`).join("");
 }
 
 function namesOf({ columns: { number, when, looking, outcome, took } }: LogMessages): string[] {
   return [number, when, looking, outcome, took];
 }
 
-function summedRows(elections: readonly ElectionSummary[], words: LogMessages, messages: Messages): string[][] {
+function summedRows(elections: readonly ElectionSummary[], words: LogMessages, messages: TableMessages): string[][] {
   return summedUp(
     elections.map((election) => cellsOf(election, words, messages)),
     words,
@@ -73,21 +77,21 @@ function summedUp(rows: readonly string[][], words: LogMessages): string[][] {
 }
 
 /** The row of one election, while others may follow; the first below the names of the columns. */
-export function electionRow(
+export function electionToTextRow(
   election: ElectionSummary,
   isFirst: boolean,
   words: LogMessages,
-  messages: Messages,
+  messages: TableMessages,
   width?: number,
 ): string {
   const row = cellsOf(election, words, messages);
   return table(isFirst ? [namesOf(words), row] : [row], width, usual);
 }
 
-function cellsOf(election: ElectionSummary, words: LogMessages, messages: Messages): string[] {
+function cellsOf(election: ElectionSummary, words: LogMessages, messages: TableMessages): string[] {
   return [
     String(election.number),
-    clean(election.start.at),
+    sanitize(election.start.at),
     lookingText(election, words, messages),
     outcomeText(election, words),
     tookText(election, words),
@@ -122,8 +126,8 @@ function fitted(
   return [number, when, least, Math.min(outcome, room - least), took];
 }
 
-function lookingText({ looking }: ElectionSummary, words: LogMessages, messages: Messages): string {
-  const said = ({ reason, detail = "" }: (typeof looking)[number]) => (reason === "left" ? clean(detail) : "");
+function lookingText({ looking }: ElectionSummary, words: LogMessages, messages: TableMessages): string {
+  const said = ({ reason, detail = "" }: (typeof looking)[number]) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(looking, (one) => `${one.reason} ${said(one)}`);
   return groups
     .map((group) => {
@@ -166,7 +170,7 @@ export interface ElectionsDocument {
  *
  * @param isBare the list alone, to which nothing can be added
  */
-export function electionListJson(elections: readonly ElectionSummary[], isBare: boolean): string {
+export function electionsToJson(elections: readonly ElectionSummary[], isBare: boolean): string {
   const document: ElectionsDocument = { type: "elections", version: 1, elections };
-  return `${safeJson(JSON.stringify(isBare ? elections : document, undefined, 2))}\n`;
+  return `${escapeJsonForTerminal(JSON.stringify(isBare ? elections : document, undefined, 2))}\n`;
 }

@@ -1,14 +1,14 @@
 /** Arrows between two rows: a level rail from the sender, and straight down into each receiver. */
-import type { ElectedBy, TakenVote } from "../board/board.ts";
-import { type Colour, painted } from "./colours.ts";
-import type { Layout, Place } from "./layout.ts";
-import { element } from "./svg.ts";
-import { centred, fitted, text } from "./text.ts";
+import type { AdoptedVote, ElectedBy } from "../board/board.ts";
+import { type Colour, paintAttributes } from "./colours.ts";
+import type { Layout, RowPosition } from "./layout.ts";
+import { svgElement } from "./svg.ts";
+import { drawCentredText, drawText, fitText } from "./text.ts";
 
 /** Votes that were taken over, orange; the comparison lies on the last piece of each arrow. */
-export function voteArrows(
-  taken: readonly TakenVote[],
-  { top, gap, label = 0 }: Place,
+export function drawVoteArrows(
+  taken: readonly AdoptedVote[],
+  { top, gap, label = 0 }: RowPosition,
   { lane, cellWidth }: Layout,
 ): string[] {
   const above = top - gap;
@@ -19,7 +19,7 @@ export function voteArrows(
     const rail = above + gap * 0.16 + at * 6;
     const ends = [sender, ...own.map(({ to }) => to)].map(lane);
     return [
-      element("circle", { cx: lane(sender), cy: above, r: 5, ...painted("changed") }),
+      svgElement("circle", { cx: lane(sender), cy: above, r: 5, ...paintAttributes("changed") }),
       path(`M${lane(sender)} ${above}V${rail}M${Math.min(...ends)} ${rail}H${Math.max(...ends)}`, "changed"),
       ...own.flatMap(({ to, why, closest }) => [
         path(`M${lane(to)} ${rail}V${top - 10}`, "changed"),
@@ -34,9 +34,9 @@ export function voteArrows(
 }
 
 /** The votes that elected a leader, blue: collected on a rail, with their count; the wait is a break in every lane. */
-export function electionArrows(
+export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
-  { top, gap }: Place,
+  { top, gap }: RowPosition,
   { lane, cellWidth }: Layout,
   left: number,
 ): string[] {
@@ -46,10 +46,10 @@ export function electionArrows(
   const down = lane(leader);
   const breakAt = above + gap * 0.68;
   const notes = wait.map((line, at) =>
-    text(line, { x: left, y: breakAt + (at - (wait.length - 1) / 2) * 19 + 5, size: 16, colour: "quiet" }),
+    drawText(line, { x: left, y: breakAt + (at - (wait.length - 1) / 2) * 19 + 5, size: 16, colour: "quiet" }),
   );
   return [
-    ...voters.map((voter) => element("circle", { cx: lane(voter), cy: above, r: 4, ...painted("leader") })),
+    ...voters.map((voter) => svgElement("circle", { cx: lane(voter), cy: above, r: 4, ...paintAttributes("leader") })),
     path(voters.map((voter) => `M${lane(voter)} ${above}V${rail}`).join(""), "leader"),
     path(`M${Math.min(...ends)} ${rail}H${Math.max(...ends)}M${down} ${rail}V${top - 10}`, "leader"),
     ...(wait.length > 0 ? voters.map((voter) => slashes(lane(voter), breakAt)) : []),
@@ -63,18 +63,18 @@ export function electionArrows(
 }
 
 function path(d: string, colour: Colour): string {
-  return element("path", { d, ...painted("none", colour), "stroke-width": 3 });
+  return svgElement("path", { d, ...paintAttributes("none", colour), "stroke-width": 3 });
 }
 
 function arrowhead(x: number, tip: number, colour: Colour): string {
-  return element("path", { d: `M${x - 7} ${tip - 12}H${x + 7}L${x} ${tip - 1}Z`, ...painted(colour) });
+  return svgElement("path", { d: `M${x - 7} ${tip - 12}H${x + 7}L${x} ${tip - 1}Z`, ...paintAttributes(colour) });
 }
 
 /** Time passes: two short slashes through a lane. */
 function slashes(x: number, y: number): string {
   const d = `M${x - 9} ${y + 2}L${x + 9} ${y - 6}M${x - 9} ${y + 8}L${x + 9} ${y}`;
-  const cover = element("rect", { x: x - 4, y: y - 3, width: 8, height: 7, ...painted("background") });
-  return cover + element("path", { d, ...painted("none", "quiet"), "stroke-width": 2 });
+  const cover = svgElement("rect", { x: x - 4, y: y - 3, width: 8, height: 7, ...paintAttributes("background") });
+  return cover + svgElement("path", { d, ...paintAttributes("none", "quiet"), "stroke-width": 2 });
 }
 
 interface Badge {
@@ -88,12 +88,12 @@ interface Badge {
 }
 
 function badge(words: string, { x, y, room, high, colour, isFilled }: Badge): string {
-  const fit = fitted(words, { width: room - 14, height: high - 6, most: 17, isBold: true });
+  const fit = fitText(words, { width: room - 14, height: high - 6, most: 17, isBold: true });
   const [width, height] = [fit.width + 14, fit.height + 9];
   const own = colour === "leader" ? "onLeader" : "onChanged";
   const box = { x: x - width / 2, y: y - height / 2, width, height, rx: Math.min(height / 2, 13) };
   return (
-    element("rect", { ...box, ...painted(isFilled ? colour : "background", colour), "stroke-width": 1.5 }) +
-    centred(fit, { x, y, weight: 700, colour: isFilled ? own : colour })
+    svgElement("rect", { ...box, ...paintAttributes(isFilled ? colour : "background", colour), "stroke-width": 1.5 }) +
+    drawCentredText(fit, { x, y, weight: 700, colour: isFilled ? own : colour })
   );
 }

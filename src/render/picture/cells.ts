@@ -1,18 +1,18 @@
 /** The cells of a picture, and what stands at the left of a row. */
 import type { BoardCell, BoardRow, CellShape } from "../board/board.ts";
-import { type Colour, painted } from "./colours.ts";
-import type { Layout, Place } from "./layout.ts";
-import { element, lines } from "./svg.ts";
-import { centred, fitted, text } from "./text.ts";
+import { type Colour, paintAttributes } from "./colours.ts";
+import type { Layout, RowPosition } from "./layout.ts";
+import { svgElement, wrapToEmWidth } from "./svg.ts";
+import { drawCentredText, drawText, fitText } from "./text.ts";
 
 /** A line down from the cell above, where a server is up in both. */
-export function lifelines(above: BoardRow, row: BoardRow, place: Place, { lane }: Layout): string[] {
+export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition, { lane }: Layout): string[] {
   const isUp = (cell: BoardCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
   return row.cells.flatMap((cell, column) => {
     if (!isUp(cell) || !isUp(above.cells[column])) return [];
     const x = lane(column);
     const ends = { x1: x, x2: x, y1: place.top - place.gap, y2: place.top };
-    return [element("line", { ...ends, ...painted("none", "line"), "stroke-width": 2 })];
+    return [svgElement("line", { ...ends, ...paintAttributes("none", "line"), "stroke-width": 2 })];
   });
 }
 
@@ -28,7 +28,7 @@ interface LabelSpace {
 const smaller = [1, 0.9, 0.8, 0.72];
 
 /** What happened, at the left of its row; what belongs to a step is smaller. */
-export function labelParts(
+export function drawRowLabel(
   { label, within }: BoardRow,
   middle: number,
   { left, room, height, size: full }: LabelSpace,
@@ -36,12 +36,12 @@ export function labelParts(
   const ways = smaller.map((times) => {
     const size = full * times * (within ? 0.85 : 1);
     const most = Math.max(1, Math.floor(height / (size + 2)));
-    return { size, parts: lines(label, room / size, most, !within) };
+    return { size, parts: wrapToEmWidth(label, room / size, most, !within) };
   });
   const isWhole = ({ parts }: { parts: readonly string[] }) => !parts.some((line) => line.endsWith("…"));
   const { size, parts } = ways.find(isWhole) ?? (ways.at(-1) as (typeof ways)[0]);
   return parts.map((line, at) =>
-    text(line, {
+    drawText(line, {
       x: left,
       y: middle + size * 0.36 + (at - (parts.length - 1) / 2) * (size + 2),
       size,
@@ -51,14 +51,14 @@ export function labelParts(
   );
 }
 
-export interface InRow {
-  readonly place: Place;
+export interface CellContext {
+  readonly place: RowPosition;
   readonly layout: Layout;
   /** Whether it is the last row. */
   readonly isEnd: boolean;
 }
 
-export function cellParts(cell: BoardCell, column: number, { place, layout, isEnd }: InRow): string[] {
+export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd }: CellContext): string[] {
   const { lane, cellWidth } = layout;
   const shape = shapeOf(cell);
   const isLeader = shape === "leads";
@@ -68,7 +68,7 @@ export function cellParts(cell: BoardCell, column: number, { place, layout, isEn
   const box = { x, y, width: cellWidth, height: high, ...look(cell, shape, isEnd, high) };
   const isStrong = isLeader || cell.changed === true;
   const room = { width: cellWidth - 10, height: place.bottom - place.top - 10 };
-  const fit = fitted(cell.text, { ...room, most: Math.min(24, (place.bottom - place.top) * 0.57), isBold: isStrong });
+  const fit = fitText(cell.text, { ...room, most: Math.min(24, (place.bottom - place.top) * 0.57), isBold: isStrong });
   const colour: Colour = isLeader
     ? isEnd
       ? "onLeader"
@@ -77,22 +77,22 @@ export function cellParts(cell: BoardCell, column: number, { place, layout, isEn
       ? "quiet"
       : "text";
   const middle = { x: lane(column), y: (place.top + place.bottom) / 2 };
-  const words = centred(fit, { ...middle, colour, weight: isStrong ? 800 : 500 });
-  return shape === "off" ? [words] : [element("rect", box), words];
+  const words = drawCentredText(fit, { ...middle, colour, weight: isStrong ? 800 : 500 });
+  return shape === "off" ? [words] : [svgElement("rect", box), words];
 }
 
 function look({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: number): object {
   switch (shape) {
     case "leads":
-      return { rx: 3, ...painted(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };
+      return { rx: 3, ...paintAttributes(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };
     case "follows":
-      return { rx: high / 2, ...painted("follows", "followsLine"), "stroke-width": 1.5 };
+      return { rx: high / 2, ...paintAttributes("follows", "followsLine"), "stroke-width": 1.5 };
     case "down":
-      return { rx: 6, ...painted("background", "line"), "stroke-width": 1.5, "stroke-dasharray": "6 5" };
+      return { rx: 6, ...paintAttributes("background", "line"), "stroke-width": 1.5, "stroke-dasharray": "6 5" };
     default:
       return changed
-        ? { rx: 6, ...painted("changedFill", "changed"), "stroke-width": 3 }
-        : { rx: 6, ...painted("background", "vote"), "stroke-width": 1.5 };
+        ? { rx: 6, ...paintAttributes("changedFill", "changed"), "stroke-width": 3 }
+        : { rx: 6, ...paintAttributes("background", "vote"), "stroke-width": 1.5 };
   }
 }
 

@@ -20,7 +20,7 @@ export const colours = {
 export type Colour = keyof typeof colours;
 
 /** Attributes of a shape, with the class by which the dark theme finds it. */
-export function painted(fill: Colour | "none", stroke?: Colour): Readonly<Record<string, string>> {
+export function paintAttributes(fill: Colour | "none", stroke?: Colour): Readonly<Record<string, string>> {
   const classes = [...(fill === "none" ? [] : [`f-${fill}`]), ...(stroke ? [`s-${stroke}`] : [])];
   return {
     fill: fill === "none" ? "none" : colours[fill].light,

@@ -19,11 +19,11 @@ export interface Layout {
   /** Middle of a lane, by its column. */
   readonly lane: (column: number) => number;
   readonly cellWidth: number;
-  readonly rows: readonly Place[];
+  readonly rows: readonly RowPosition[];
   readonly height: number;
 }
 
-export interface Place {
+export interface RowPosition {
   readonly top: number;
   readonly bottom: number;
   /** Space above it. */
@@ -33,14 +33,14 @@ export interface Place {
 }
 
 /** How high what stands beside a row may be without touching what stands beside the next ones. */
-export function heightBeside(rows: readonly Place[], at: number): number {
+export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): number {
   const place = rows[at];
   const gaps = [place, rows[at + 1]].flatMap((one) => (one && one.gap > 0 ? one.gap : []));
   return place ? place.bottom - place.top + Math.min(...gaps, gaps.length === 0 ? 0 : Number.POSITIVE_INFINITY) : 0;
 }
 
 /** @param top of the first row */
-export function layoutOf({ columns, rows }: Board, top: number): Layout {
+export function computeLayout({ columns, rows }: Board, top: number): Layout {
   const lanes = width - 2 * margin - labelWidth;
   const each = lanes / Math.max(columns.length, 1);
   const own = rows.map((row, at) => (at === 0 ? 0 : row.elected ? gaps.elected : row.taken ? gaps.taken : gaps.plain));
@@ -50,7 +50,7 @@ export function layoutOf({ columns, rows }: Board, top: number): Layout {
   const high = isTight ? tight.row : Math.max(lowest, Math.min(highest, (room - sum) / rows.length));
   const left = room - sum - high * rows.length;
   const wider = sum === 0 ? 1 : Math.min(widest, Math.max(isTight ? tight.gap : 1, 1 + left / sum));
-  const places: Place[] = [];
+  const places: RowPosition[] = [];
   let y = top;
   for (const gap of own.map((one) => one * wider)) {
     places.push({ top: y + gap, bottom: y + gap + high, gap });

@@ -4,7 +4,7 @@ import { blocksToMarkdown } from "../markdown.ts";
 import type { Style } from "../style.ts";
 import { blocksToText } from "../text.ts";
 import { slideToMermaid } from "./mermaid.ts";
-import { slideOf, slideToSvg } from "./slide.ts";
+import { buildSlide, slideToSvg } from "./slide.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
 export type PictureFormat = (typeof pictureFormats)[number];
@@ -22,7 +22,7 @@ export interface PrintOptions {
 /** Blocks with a board, in the format that was asked for. */
 export function printBoard(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
   if (format === "markdown") return blocksToMarkdown(blocks);
-  const slide = isPicture(format) ? slideOf(blocks) : undefined;
+  const slide = isPicture(format) ? buildSlide(blocks) : undefined;
   if (!slide) return blocksToText(blocks, style);
   return format === "mermaid" ? slideToMermaid(slide) : slideToSvg(slide, command, style.messages.language);
 }

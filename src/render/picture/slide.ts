@@ -2,13 +2,13 @@
 
 import type { Block } from "../blocks.ts";
 import type { Board, BoardRow } from "../board/board.ts";
-import { inFull, shareColumns } from "../board/columns.ts";
-import { electionArrows, voteArrows } from "./arrows.ts";
-import { cellParts, labelParts, lifelines } from "./cells.ts";
-import { darkStyle, painted } from "./colours.ts";
-import { heightBeside, type Layout, labelWidth, layoutOf, margin, width } from "./layout.ts";
-import { element, emWidth, escaped, lines } from "./svg.ts";
-import { centred, fitted, text } from "./text.ts";
+import { dropShortOnlyRows, mergeEqualColumns } from "../board/columns.ts";
+import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
+import { drawCell, drawLifelines, drawRowLabel } from "./cells.ts";
+import { darkStyle, paintAttributes } from "./colours.ts";
+import { computeLayout, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
+import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
+import { drawCentredText, drawText, fitText } from "./text.ts";
 
 /** More lanes than these are too narrow to read: servers with the same story share one. */
 const mostLanes = 9;
@@ -24,42 +24,42 @@ export interface Slide {
 }
 
 /** Blocks with a board as a slide: the first line is its title. */
-export function slideOf(blocks: readonly Block[]): Slide | undefined {
+export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const at = blocks.findIndex(({ kind }) => kind === "board");
   const found = blocks[at];
   if (found?.kind !== "board") return undefined;
   const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
-  const board = inFull(found.board);
-  const shown = board.columns.length > mostLanes ? shareColumns(board, found.join, false) : board;
+  const board = dropShortOnlyRows(found.board);
+  const shown = board.columns.length > mostLanes ? mergeEqualColumns(board, found.join, false) : board;
   return { title: title.replace(/[.。]$/, ""), rule, board: shown, why: why.join(" ") };
 }
 
 /** @param command that draws the slide, if it can be said */
 export function slideToSvg(slide: Slide, command: string | undefined, language: string): string {
   const { board } = slide;
-  const rule = lines(slide.rule, (width - 2 * margin) / 18, 2);
+  const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
   const title = titleLines(slide.title);
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
   const below = (title.length - 1) * 32;
   const top = 150 + below + (rule.length - 1) * 22;
-  const layout = layoutOf(board, top);
+  const layout = computeLayout(board, top);
   const { height } = layout;
-  const why = lines(slide.why, (width - 2 * margin) / 20, 2, true);
+  const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 2, true);
   const content = [
-    element("title", {}, escaped(slide.title)),
-    element("desc", {}, escaped(describe(slide))),
-    element("style", {}, darkStyle()),
-    element("rect", { width, height, ...painted("background") }),
-    ...title.map((line, at) => text(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
-    ...rule.map((line, at) => text(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
+    svgElement("title", {}, escapeXml(slide.title)),
+    svgElement("desc", {}, escapeXml(describe(slide))),
+    svgElement("style", {}, darkStyle()),
+    svgElement("rect", { width, height, ...paintAttributes("background") }),
+    ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
+    ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
     ...heads(board, layout, top),
     ...board.rows.flatMap((row, at) => rowParts(board, row, at, layout)),
     ...why.map((line, at) =>
-      text(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
+      drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
     ),
     ...(command === undefined || emWidth(command) * 14 > width - 2 * margin
       ? []
-      : [text(command, { x: width - margin, y: height - 14, size: 14, colour: "quiet", anchor: "end" })]),
+      : [drawText(command, { x: width - margin, y: height - 14, size: 14, colour: "quiet", anchor: "end" })]),
   ];
   const attributes = {
     xmlns: "http://www.w3.org/2000/svg",
@@ -68,22 +68,22 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     "font-family":
       "system-ui, 'Segoe UI', 'DejaVu Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
   };
-  return `${element("svg", attributes, ...content)}\n`;
+  return `${svgElement("svg", attributes, ...content)}\n`;
 }
 
 /** In one line or two; of a longer title the end stays, which says who leads. */
 function titleLines(title: string): string[] {
   const em = (width - 2 * margin) / 26;
-  const whole = lines(title, em, 2, true);
+  const whole = wrapToEmWidth(title, em, 2, true);
   const [, subject = "", outcome = ""] = /^(.*[:：?？!！])\s*([^:：?？!！]+)$/su.exec(title) ?? [];
   if (!whole.at(-1)?.endsWith("…") || outcome === "") return whole;
-  return [...lines(subject, em, 1, true), ...lines(outcome, em, 1, true)];
+  return [...wrapToEmWidth(subject, em, 1, true), ...wrapToEmWidth(outcome, em, 1, true)];
 }
 
 function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): string[] {
   return columns.map((name, column) => {
-    const fit = fitted(name, { width: cellWidth + 10, height: 34, most: 22, isBold: true });
-    return centred(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
+    const fit = fitText(name, { width: cellWidth + 10, height: 34, most: 22, isBold: true });
+    return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
   });
 }
 
@@ -94,16 +94,16 @@ function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): stri
   const above = board.rows[at - 1];
   const middle = (place.top + place.bottom) / 2;
   return [
-    ...(above ? lifelines(above, row, place, layout) : []),
-    ...labelParts(row, middle, {
+    ...(above ? drawLifelines(above, row, place, layout) : []),
+    ...drawRowLabel(row, middle, {
       left: margin,
       room: row.cells.length === 0 ? width - 2 * margin : labelWidth - 14,
-      height: heightBeside(layout.rows, at),
+      height: maxSideLabelHeight(layout.rows, at),
       size: 20,
     }),
-    ...(row.taken ? voteArrows(row.taken, place, layout) : []),
-    ...(row.elected ? electionArrows(row.elected, place, layout, margin) : []),
-    ...row.cells.flatMap((cell, column) => cellParts(cell, column, { place, layout, isEnd: at === last })),
+    ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
+    ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
+    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isEnd: at === last })),
   ];
 }
 

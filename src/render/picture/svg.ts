@@ -3,16 +3,16 @@
 type Value = string | number | undefined;
 
 /** An element; `undefined` attributes are left out. */
-export function element(name: string, attributes: Readonly<Record<string, Value>>, ...children: string[]): string {
+export function svgElement(name: string, attributes: Readonly<Record<string, Value>>, ...children: string[]): string {
   const written = Object.entries(attributes).flatMap(([key, value]) =>
-    value === undefined ? [] : [` ${key}="${escaped(typeof value === "number" ? rounded(value) : value)}"`],
+    value === undefined ? [] : [` ${key}="${escapeXml(typeof value === "number" ? rounded(value) : value)}"`],
   );
   const start = `<${name}${written.join("")}`;
   return children.length === 0 ? `${start}/>` : `${start}>${children.join("")}</${name}>`;
 }
 
 /** A text as content of an element or as the value of an attribute. Control characters are in no XML. */
-export function escaped(text: string): string {
+export function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cs}\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu, " ")
     .replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -37,7 +37,7 @@ export function emWidth(text: string, bold = false): number {
 }
 
 /** The text in lines of so many em; a word that is longer stands alone, and is cut. */
-export function lines(text: string, em: number, most: number, bold = false): string[] {
+export function wrapToEmWidth(text: string, em: number, most: number, bold = false): string[] {
   const found: string[] = [];
   // Chinese may be broken between any two characters, but not before a sign.
   const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];

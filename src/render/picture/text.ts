@@ -1,5 +1,5 @@
-import { type Colour, painted } from "./colours.ts";
-import { element, emWidth, escaped } from "./svg.ts";
+import { type Colour, paintAttributes } from "./colours.ts";
+import { emWidth, escapeXml, svgElement } from "./svg.ts";
 
 interface Look {
   readonly x: number;
@@ -11,9 +11,16 @@ interface Look {
 }
 
 /** A line of text. */
-export function text(line: string, { x, y, size, weight = 400, colour = "text", anchor }: Look): string {
-  const attributes = { x, y, "font-size": size, "font-weight": weight, "text-anchor": anchor, ...painted(colour) };
-  return element("text", attributes, escaped(line));
+export function drawText(line: string, { x, y, size, weight = 400, colour = "text", anchor }: Look): string {
+  const attributes = {
+    x,
+    y,
+    "font-size": size,
+    "font-weight": weight,
+    "text-anchor": anchor,
+    ...paintAttributes(colour),
+  };
+  return svgElement("text", attributes, escapeXml(line));
 }
 
 /** Between two lines, in sizes of the font. */
@@ -30,7 +37,7 @@ interface Room {
 }
 
 /** Words in one line or two. */
-export interface Fitted {
+export interface FittedText {
   readonly lines: readonly string[];
   /** Of the font, in px. */
   readonly size: number;
@@ -40,9 +47,9 @@ export interface Fitted {
 }
 
 /** Words in one line where they can be read so, else in whichever lines are largest. */
-export function fitted(words: string, { width, height, most, isBold }: Room): Fitted {
+export function fitText(words: string, { width, height, most, isBold }: Room): FittedText {
   const blanks = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
-  const way = (lines: readonly string[]): Fitted => {
+  const way = (lines: readonly string[]): FittedText => {
     const em = Math.max(...lines.map((line) => emWidth(line, isBold)));
     const size = Math.min(most, width / em, height / (1 + (lines.length - 1) * leading));
     return { lines, size, width: em * size, height: size * (1 + (lines.length - 1) * leading) };
@@ -53,9 +60,9 @@ export function fitted(words: string, { width, height, most, isBold }: Room): Fi
 }
 
 /** The lines one below the other, with their middle at x and y. */
-export function centred({ lines, size }: Fitted, { x, y, ...look }: Omit<Look, "size" | "anchor">): string {
+export function drawCentredText({ lines, size }: FittedText, { x, y, ...look }: Omit<Look, "size" | "anchor">): string {
   const first = y + size * 0.36 - ((lines.length - 1) * size * leading) / 2;
   return lines
-    .map((line, at) => text(line, { ...look, x, y: first + at * size * leading, size, anchor: "middle" }))
+    .map((line, at) => drawText(line, { ...look, x, y: first + at * size * leading, size, anchor: "middle" }))
     .join("");
 }

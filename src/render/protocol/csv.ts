@@ -1,5 +1,5 @@
-import { clean } from "../../text/sanitize.ts";
-import { csvLine } from "../csv.ts";
+import { sanitize } from "../../text/sanitize.ts";
+import { formatCsvLine } from "../csv.ts";
 
 /** Columns of what the traces of all protocols tell. */
 const shared = `t type index sid from to reason term kind leader repeats
@@ -14,7 +14,7 @@ const namesIn = (text: string) => text.split(/\s+/);
  *
  * @param own those of its events, and of what its messages say (`content.term`), with blanks between; they come first
  */
-export function columnsOf(own: string): readonly string[] {
+export function buildCsvColumns(own: string): readonly string[] {
   return [...new Set(["t", "type", "index", ...namesIn(own), ...namesIn(shared)])];
 }
 
@@ -29,7 +29,7 @@ export function eventsToCsv(events: readonly object[], known: readonly string[])
   const rows = events.map((event) => new Map(fieldsOf("", event)));
   const columns = [...new Set([...known, ...rows.flatMap((row) => [...row.keys()])])];
   const lines = [columns, ...rows.map((row) => columns.map((column) => row.get(column) ?? ""))];
-  return lines.map((cells) => `${csvLine(cells.map(clean))}\r\n`).join("");
+  return lines.map((cells) => `${formatCsvLine(cells.map(sanitize))}\r\n`).join("");
 }
 
 function fieldsOf(name: string, value: unknown): [string, string][] {

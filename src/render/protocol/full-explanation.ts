@@ -1,25 +1,25 @@
 /** The frame of the explanations of all protocols but ZooKeeper's own. */
 
-import type { ExplanationWords } from "../../locales/en/explanation.ts";
+import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
-import type { Messages } from "../../locales/index.ts";
-import { ascending } from "../../trace/cluster/sids.ts";
+import type { TableMessages } from "../../locales/index.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Block } from "../blocks.ts";
 
 /** A sentence or a few, and the lines of the trace that prove them. */
-export interface ToldText {
+export interface TextWithEvidence {
   readonly text: string;
   readonly lines: readonly number[];
 }
 
 /** An explanation whose facts are in words. */
-export interface ToldExplanation {
-  readonly answer: ToldText;
+export interface FullExplanationText {
+  readonly answer: TextWithEvidence;
   readonly parts: readonly {
     readonly heading: string;
     /** Of a step: when it begins, in ms of the run. */
     readonly at?: number;
-    readonly told: readonly (ToldText & { readonly label?: string })[];
+    readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
   readonly today: readonly string[];
   /** The last line of a trace that is cut short. */
@@ -29,19 +29,19 @@ export interface ToldExplanation {
 }
 
 interface Frame {
-  readonly messages: Messages;
+  readonly messages: TableMessages;
   readonly words: ProtocolMessages;
-  readonly frame: ExplanationWords;
+  readonly frame: ExplanationMessages;
   /** Whether the lines of the trace are named. */
   readonly source: boolean;
 }
 
 /** The answer, the story part by part, what is no longer so. */
-export function protocolExplanationBlocks(
-  { answer, parts, today, cutAfter, unexpected }: ToldExplanation,
+export function buildFullExplanationBlocks(
+  { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
   { messages, words, frame, source }: Frame,
 ): Block[] {
-  const note = ({ lines }: ToldText) => (source && lines.length > 0 ? { note: runs(lines, words) } : {});
+  const note = ({ lines }: TextWithEvidence) => (source && lines.length > 0 ? { note: runs(lines, words) } : {});
   const blocks: Block[] = [{ kind: "line", text: answer.text, tone: "strong" }];
   if (source && answer.lines.length > 0) {
     blocks.push({ kind: "line", text: runs(answer.lines, words), tone: "quiet" });
@@ -77,7 +77,7 @@ const mostRuns = 12;
 
 /** Lines in a row as a range: 3, 7-9; of very many only the first and the last, and how many there are. */
 function runs(lines: readonly number[], words: ProtocolMessages): string {
-  const sorted = ascending(lines);
+  const sorted = sortUnique(lines);
   const texts: string[] = [];
   for (let at = 0; at < sorted.length; ) {
     let last = at;

@@ -1,10 +1,10 @@
 /** The frame of the short explanations of all protocols but ZooKeeper's own: it looks as ZooKeeper's does. */
-import type { ExplanationWords } from "../../locales/en/explanation.ts";
-import type { Messages } from "../../locales/index.ts";
+import type { ExplanationMessages } from "../../locales/en/explanation.ts";
+import type { TableMessages } from "../../locales/index.ts";
 import type { Block } from "../blocks.ts";
 
 /** A short explanation in words. */
-export interface ToldStory {
+export interface ShortExplanationText {
   readonly answer: string;
   /** A paragraph a step, and the number of the step. */
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
@@ -20,10 +20,10 @@ export interface ToldStory {
 }
 
 /** Who leads and why, what happened, why not the others. */
-export function protocolStoryBlocks(
-  { answer, steps, others, notes, cut, unexpected, isLed }: ToldStory,
-  words: ExplanationWords,
-  messages: Messages,
+export function buildShortExplanationBlocks(
+  { answer, steps, others, notes, cut, unexpected, isLed }: ShortExplanationText,
+  words: ExplanationMessages,
+  messages: TableMessages,
 ): Block[] {
   const blocks: Block[] = [{ kind: "line", text: answer, tone: "strong" }];
   if (unexpected) {

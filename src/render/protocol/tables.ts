@@ -1,26 +1,26 @@
 /** The frame of the tables of all protocols but ZooKeeper's own: a title, a heading a step, what it came to. */
 import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
-import type { Messages } from "../../locales/index.ts";
-import { clean, withoutControls } from "../../text/sanitize.ts";
+import type { TableMessages } from "../../locales/index.ts";
+import { sanitize, stripControlCharacters } from "../../text/sanitize.ts";
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import { type Segment, viewOf } from "../../trace/view/trace-view.ts";
 import type { Block } from "../blocks.ts";
-import { byState } from "../group-by-state.ts";
-import { headingBlock, titledBlock } from "../headings.ts";
-import type { Signs } from "../style.ts";
+import { groupByState } from "../group-by-state.ts";
+import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
+import type { Symbols } from "../style.ts";
 
 /** What is told of a trace, whatever its protocol. */
 interface Frame {
-  readonly messages: Messages;
+  readonly messages: TableMessages;
   readonly words: ProtocolMessages;
-  readonly signs: Signs;
+  readonly signs: Symbols;
   /** What the protocol calls the one whom it elects. */
   readonly office: string;
 }
 
 /** @param tell what the protocol says of one step */
-export function protocolBlocks(
+export function buildProtocolTableBlocks(
   trace: ProtocolTrace,
   tell: (segment: Segment<ProtocolEvent>) => readonly Block[],
   { messages, words, signs, office }: Frame,
@@ -28,14 +28,14 @@ export function protocolBlocks(
   const { header, result } = trace;
   const { cluster, protocol } = header;
   const { segments, steps } = viewOf(trace);
-  const servers = [clean(protocol), words.servers(cluster.servers.length)];
+  const servers = [sanitize(protocol), words.servers(cluster.servers.length)];
   const inOffice = cluster.leader == null ? [] : [words.inOffice(office, cluster.leader)];
-  const blocks: Block[] = [titledBlock(cluster, [...servers, ...inOffice], messages, signs)];
+  const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...inOffice], messages, signs)];
   for (const segment of segments) {
-    blocks.push(headingBlock(segment, segment.number, steps.length, messages), ...tell(segment).map(cleaned));
+    blocks.push(buildHeadingBlock(segment, segment.number, steps.length, messages), ...tell(segment).map(cleaned));
   }
   if (!result) return blocks;
-  const states = byState(new Map(result.servers.map(({ sid, state }) => [sid, state])));
+  const states = groupByState(new Map(result.servers.map(({ sid, state }) => [sid, state])));
   const leaders = viewOf(trace)
     .leadersAt(trace.events.length)
     .map(({ sid }) => sid);
@@ -52,13 +52,13 @@ export function protocolBlocks(
 /** What a protocol tells holds names from the trace. */
 function cleaned(block: Block): Block {
   if (block.kind === "board") return block;
-  if (block.kind !== "table") return { ...block, text: withoutControls(block.text) };
+  if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };
   const rows = block.table.rows.map((row) =>
     row.map((cell) =>
       cell.map((line) => ({
         ...line,
-        text: withoutControls(line.text),
-        ...(line.short !== undefined && { short: withoutControls(line.short) }),
+        text: stripControlCharacters(line.text),
+        ...(line.short !== undefined && { short: stripControlCharacters(line.short) }),
       })),
     ),
   );

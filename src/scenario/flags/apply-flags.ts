@@ -1,13 +1,13 @@
 /** The command line's flags that make a cluster description, or change one. */
-import { InputError, type Place, type PlacedFault } from "../../errors/input-error.ts";
-import { summary } from "../../errors/quote.ts";
+import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import type { Description, Path, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
-import { letteredAmong } from "../model/server-names.ts";
+import { findLetteredServers } from "../model/server-names.ts";
 import { isMapping } from "../schema/builders.ts";
-import { startsIn } from "../values/pod-start-order.ts";
-import { withoutPairs } from "../values/zxid-pairs.ts";
+import { startStepsFor } from "../values/pod-start-order.ts";
+import { convertZxidPairs } from "../values/zxid-pairs.ts";
 import {
   type FlagValues,
   parseFlags,
@@ -15,7 +15,7 @@ import {
   type StepFlag,
   type StepValue,
   stepFlags,
-  withPlainSigns,
+  toAsciiPunctuation,
 } from "./parse-flags.ts";
 
 export { type ScenarioFlags, type StepFlag, stepFlags };
@@ -48,7 +48,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   if (values.zxid) delete data.committed;
   if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
   const entries = chooseServers(written.servers, values.servers);
-  const faults: PlacedFault[] = [...(base?.faults ?? [])];
+  const faults: LocatedError[] = [...(base?.faults ?? [])];
   if (entries) data.servers = setFields(entries, values, written.epoch, faults);
   else if (values.servers) data.servers = values.servers[0];
   const isOrdered = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
@@ -64,7 +64,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
     ...(base?.votesAs && { votesAs: base.votesAs }),
     ...(base?.unread && { unread: base.unread }),
     ...(base?.lettered && { lettered: base.lettered }),
-    ...(flags.servers !== undefined && letteredAmong(withPlainSigns(flags.servers).split(/\s*,\s*/))),
+    ...(flags.servers !== undefined && findLetteredServers(toAsciiPunctuation(flags.servers).split(/\s*,\s*/))),
     ...(base?.isTable && !values.servers && { isTable: true }),
     ...(pods && { pods }),
     ...(isOrdered &&
@@ -92,7 +92,7 @@ function setPods(data: Data, pods: PodOrder | undefined, off: readonly unknown[]
   delete data.leader;
   delete data.steps;
   const { leader, steps } = pods
-    ? startsIn(
+    ? startStepsFor(
         pods,
         sidsIn(data.servers).filter((sid) => !off.includes(sid)),
       )
@@ -123,14 +123,14 @@ function count(n: unknown): number[] | undefined {
 }
 
 /** The servers with the zxids and epochs of the flags; `epoch` is that of servers which have none of their own. */
-function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown, faults: PlacedFault[]): unknown[] {
+function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown, faults: LocatedError[]): unknown[] {
   let servers = withObservers(entries, values.observers, faults);
   for (const field of ["zxid", "epoch"] as const) {
     const given: unknown[] | undefined = values[field];
     if (!given) continue;
     if (given.length !== 1 && given.length !== servers.length) {
       const sids = servers.map((server) => (isMapping(server) ? Number(server.sid) : Number.NaN));
-      faults.push({ path: `--${field}`, fault: ["valueCount", given.length, servers.length, summary(sids)] });
+      faults.push({ path: `--${field}`, fault: ["valueCount", given.length, servers.length, summarizeSids(sids)] });
       continue;
     }
     servers = servers.map((server, index) =>
@@ -138,15 +138,15 @@ function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown
     );
   }
   if (!values.zxid && !values.epoch) return servers;
-  const known = servers.every(isMapping) ? withoutPairs(servers) : servers;
+  const known = servers.every(isMapping) ? convertZxidPairs(servers) : servers;
   return known.map((server) => (isMapping(server) ? withoutOldPromise(server, epoch) : server));
 }
 
 /** The servers as they are written, those of the flag as observers: these count in no group. */
-function withObservers(entries: readonly Entry[], sids: readonly number[] = [], faults: PlacedFault[]): unknown[] {
+function withObservers(entries: readonly Entry[], sids: readonly number[] = [], faults: LocatedError[]): unknown[] {
   const known = entries.flatMap(({ server }) => (isMapping(server) ? Number(server.sid) : []));
   for (const sid of sids) {
-    if (!known.includes(sid)) faults.push({ path: "--observers", fault: ["noServer", sid, summary(known)] });
+    if (!known.includes(sid)) faults.push({ path: "--observers", fault: ["noServer", sid, summarizeSids(known)] });
   }
   return entries.map(({ server }) => {
     if (!isMapping(server) || !sids.some((sid) => sid === server.sid)) return server;
@@ -247,7 +247,7 @@ function flagPlace(
   steps: readonly (MadeStep | undefined)[],
   path: Path,
   entries: readonly Entry[] | undefined,
-): Place | undefined {
+): InputLocation | undefined {
   const flag = (name: keyof FlagValues) => (values[name] === undefined ? undefined : { path: `--${name}` });
   const [field, index, part] = path;
   switch (field) {
@@ -266,7 +266,7 @@ function flagPlace(
       return field === "leader" ? flag(field) : undefined;
   }
 
-  function serverPlace(): Place | undefined {
+  function serverPlace(): InputLocation | undefined {
     const fromFile = typeof index === "number" && entries?.[index]?.from !== undefined;
     return fromFile ? undefined : flag("servers");
   }
@@ -278,7 +278,7 @@ function basePlace(
   path: Path,
   key: string | undefined,
   entries: readonly Entry[] | undefined,
-): Place {
+): InputLocation {
   if (!base) return {};
   const [field, index, ...rest] = path;
   const from = field === "servers" && typeof index === "number" ? entries?.[index]?.from : undefined;

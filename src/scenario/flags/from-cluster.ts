@@ -7,7 +7,7 @@ import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
  * Flags that say of the cluster what flags can say: its servers with their zxids, epochs and roles, the leader at the start, and
  * who starts, fails and is cut off. What else it has they leave out. Undefined where a step, or a single link, has no flag.
  */
-export function flagsFor({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
+export function flagsFromCluster({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
   const sids = servers.map(({ sid }) => sid);
   const isCounted = sids.every((sid, index) => sid === index + 1);
   const hasOwnEpochs = servers.some(({ zxid, epoch }) => epoch !== epochOf(zxid));

@@ -1,11 +1,11 @@
 /** The flags of the command line as values: what each must look like, and what it says. */
-import type { Fault } from "../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote.ts";
 import { maxServers } from "../model/limits.ts";
-import { withoutNames } from "../model/server-names.ts";
-import { usualNumber } from "../values/units.ts";
+import { replaceNamesWithSids } from "../model/server-names.ts";
+import { parseNumberWithUnit } from "../values/units.ts";
 
 /**
  * The flags that make steps. `start`: one after another, `+` for together: `1+2,3`. `partition`: the sides between which
@@ -60,7 +60,7 @@ export interface FlagValues {
   loss?: number;
 }
 
-type Form = { readonly pattern: RegExp; readonly expected: Phrase };
+type Form = { readonly pattern: RegExp; readonly expected: MessagePart };
 type SingleFlag = Exclude<keyof ScenarioFlags, "steps">;
 
 /** What stands in brackets is one: a vote, or an epoch and a counter. */
@@ -89,7 +89,7 @@ const ofSids: readonly string[] = ["servers", "observers", "leader", ...stepFlag
 
 /** @throws {InputError} naming each flag that is malformed, as `--zxid` */
 export function parseFlags(flags: ScenarioFlags): FlagValues {
-  const faults: PlacedFault[] = [];
+  const faults: LocatedError[] = [];
   const parse = <Name extends SingleFlag>(
     name: Name,
     read: (text: string) => NonNullable<FlagValues[Name]>,
@@ -121,26 +121,26 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
     const text = plainText(name, written);
     const { pattern, expected } = forms[name];
     if (pattern.test(text)) return text;
-    const fault: Fault = ["expected", expected, ["written", quote(written)]];
+    const fault: ErrorCode = ["expected", expected, ["written", quote(written)]];
     faults.push({ path: `--${name}`, fault });
     return undefined;
   }
 }
 
 /** What a flag makes steps of when it is given that text, an item for each; undefined where the text has not its form. */
-export function stepGiven(flag: StepFlag["flag"], written: string): unknown[] | undefined {
+export function parseStepFlag(flag: StepFlag["flag"], written: string): unknown[] | undefined {
   const text = plainText(flag, written);
   return forms[flag].pattern.test(text) ? givenTo(flag, text) : undefined;
 }
 
 /** With the full-width signs of Chinese keyboards as the plain ones they stand for. */
-export function withPlainSigns(written: string): string {
+export function toAsciiPunctuation(written: string): string {
   return written.normalize("NFKC").replaceAll("、", ",").trim();
 }
 
 /** Without blanks between values. */
 function plainText(name: string, written: string): string {
-  const text = withPlainSigns(written)
+  const text = toAsciiPunctuation(written)
     // As a list of YAML or JSON.
     .replace(/^\[(.*)\]$/, "$1")
     .trim()
@@ -153,17 +153,17 @@ function plainText(name: string, written: string): string {
     // Numbers that only blanks part: 8 8 7.
     return whole.replace(/(?<=[\da-f)>⟩-])\s+(?=[\d(<⟨-])/gi, ",");
   }
-  if (name === "loss") return String(usualNumber(name, text));
+  if (name === "loss") return String(parseNumberWithUnit(name, text));
   if (name === "latency") {
     return text
       .split("-")
-      .map((part) => usualNumber(name, part))
+      .map((part) => parseNumberWithUnit(name, part))
       .join("-");
   }
   // As the output has an epoch: e1.
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
   if (!ofSids.includes(name)) return text;
-  const sids = withoutNames(text)
+  const sids = replaceNamesWithSids(text)
     // As the output has the sides of a network: S1 S2 | S3.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
@@ -172,8 +172,8 @@ function plainText(name: string, written: string): string {
 }
 
 /** Sids as they are typed where nothing else can be: `S1-S3`, `A、B`. */
-export function plainSids(written: string): string {
-  return withRanges(withoutNames(withPlainSigns(written)));
+export function normalizeSidList(written: string): string {
+  return withRanges(replaceNamesWithSids(toAsciiPunctuation(written)));
 }
 
 /** `1-4`, as the output sums up servers, written out. */

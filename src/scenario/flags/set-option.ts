@@ -1,12 +1,12 @@
 /** `--protocol` and `--set`: a description under another protocol, or with other options of one. */
 
-import { InputError, type Place } from "../../errors/input-error.ts";
+import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { parseShallowJson } from "../../text/json-depth.ts";
-import { type Description, formatPath, type Path, readPath } from "../model/description.ts";
-import type { DescriptionParts } from "../model/protocol-extension.ts";
-import { sameRelease } from "../model/release.ts";
+import { type Description, formatPath, type Path, parsePath } from "../model/description.ts";
+import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import { findEquivalentRelease } from "../model/release.ts";
 import { isMapping } from "../schema/builders.ts";
 
 interface Setting {
@@ -22,7 +22,7 @@ const release = "release";
  * The description under that protocol. Under one that it is not meant for, nothing is expected of it, and its source is
  * left out: it speaks of another.
  */
-export function withProtocol(base: Description, protocol: string): Description {
+export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
   const { protocol: meant = "zookeeper", ...data } = base.data;
   if (meant !== protocol) for (const field of ["expect", "source"]) delete data[field];
@@ -38,7 +38,7 @@ export function withProtocol(base: Description, protocol: string): Description {
  *
  * @throws {InputError} for one that is malformed, or of something else
  */
-export function withSettings(base: Description, texts: readonly string[], parts: DescriptionParts): Description {
+export function applySettings(base: Description, texts: readonly string[], parts: ProtocolExtensions): Description {
   const settings = texts.map((text) => readSetting(text, parts));
   let { data } = base;
   if (!isMapping(data)) return base;
@@ -51,9 +51,9 @@ export function withSettings(base: Description, texts: readonly string[], parts:
  *
  * @throws {InputError} as `withSettings`
  */
-export function protocolSettings(
+export function findProtocolSettings(
   texts: readonly string[],
-  parts: DescriptionParts,
+  parts: ProtocolExtensions,
 ): { readonly protocol: string; readonly name: string }[] {
   return texts
     .map((text) => readSetting(text, parts).path)
@@ -61,9 +61,9 @@ export function protocolSettings(
     .map((path) => ({ protocol: String(path[0]), name: formatPath(path) }));
 }
 
-function readSetting(text: string, parts: DescriptionParts): Setting {
+function readSetting(text: string, parts: ProtocolExtensions): Setting {
   const [, name = "", written] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
-  const path = readPath(name);
+  const path = parsePath(name);
   const [flag] = /^(?:servers|leader|zxid|epoch|latency|loss|seed)$/.exec(String(path.at(-1))) ?? [];
   if (flag !== undefined && written !== undefined && (path.length === 1 || path[0] === "network")) {
     throw new InputError([{ path: "--set", fault: ["unknownNear", "field", quote(name), [`--${flag} ${written}`]] }]);
@@ -73,14 +73,16 @@ function readSetting(text: string, parts: DescriptionParts): Setting {
   }
   const known = [...Object.keys(parts), timing, release];
   if (!known.includes(String(path[0]))) {
-    throw new InputError([{ path: `--set ${formatPath(path)}`, fault: unknownWord("field", String(path[0]), known) }]);
+    throw new InputError([
+      { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
+    ]);
   }
   // No schema would see it: it stands for what an object is made from, not for a field.
   if (path.includes("__proto__")) {
     throw new InputError([{ path: `--set ${formatPath(path)}`, fault: ["unknown", "field", quote("__proto__")] }]);
   }
   const value = readValue(written);
-  return { path, value: path[0] === release ? sameRelease(value) : value };
+  return { path, value: path[0] === release ? findEquivalentRelease(value) : value };
 }
 
 /** As JSON where it is JSON, else as text. */
@@ -103,7 +105,7 @@ function changed(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
 }
 
 /** The setting that gave what is at the path, or that made what holds it. */
-function settingPlace(settings: readonly Setting[], path: Path, key: string | undefined): Place | undefined {
+function settingPlace(settings: readonly Setting[], path: Path, key: string | undefined): InputLocation | undefined {
   const asked = key === undefined ? path : [...path, key];
   const found = settings.findLast((setting) => begins(asked, setting.path) || begins(setting.path, asked));
   return found && { path: `--set ${formatPath(found.path)}` };

@@ -7,7 +7,7 @@ interface ProtocolFlags {
 }
 
 /** Flags as the words of a command line that give them again. */
-export function argumentsOf(flags: ScenarioFlags, { protocol, set = [] }: ProtocolFlags): string[] {
+export function flagsToArgv(flags: ScenarioFlags, { protocol, set = [] }: ProtocolFlags): string[] {
   const { steps = [], ...others } = flags;
   return [
     ...Object.entries(others).flatMap(([name, text]) => (text === undefined ? [] : [`--${name}`, text])),

@@ -1,7 +1,7 @@
 /** The scenarios that come with the program, from fixtures/scenarios (see src/build/builtins.mjs). */
 import scenarios from "virtual:builtin-scenarios";
 import type { LocalizedText } from "../model/cluster.ts";
-import { type Description, placeOfPath } from "../model/description.ts";
+import { type Description, pathToLocation } from "../model/description.ts";
 
 /** All built-in scenarios in name order; `text` is the YAML with its comments, `protocol` the one they are meant for. */
 export function builtinScenarios(): { name: string; title: LocalizedText; text: string; protocol: string }[] {
@@ -15,11 +15,11 @@ export function builtinScenarios(): { name: string; title: LocalizedText; text: 
 export function builtinDescription(name: string): Description | undefined {
   const found = scenarios.find((scenario) => scenario.name === name);
   if (!found) return undefined;
-  return { data: found.description, faults: [], place: (path) => ({ file: name, ...placeOfPath(path) }) };
+  return { data: found.description, faults: [], place: (path) => ({ file: name, ...pathToLocation(path) }) };
 }
 
 /** To begin with: who wins, who stays, why a majority, and what becomes of writes. */
-export const firstOnes: readonly string[] = [
+export const starterScenarios: readonly string[] = [
   "five-server-restart",
   "five-server-cold-start",
   "five-server-zxid-wins",

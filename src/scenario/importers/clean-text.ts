@@ -1,4 +1,4 @@
-import { otherBlanks, withoutMargins } from "../../text/pasted-text.ts";
+import { stripPasteArtifacts, unicodeSpaces } from "../../text/pasted-text.ts";
 
 /** What editors make of a dash, or of a star, before an item. */
 const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
@@ -10,9 +10,9 @@ const promptSign = /(?<=[}\]])%(?=\s*$)/;
  * The text without what came along when it was copied or saved, and with the blanks of YAML where a value begins. It is as
  * long as before, so that places in it stay what they are.
  */
-export function tidied(text: string): string {
-  return withoutMargins(text)
+export function cleanText(text: string): string {
+  return stripPasteArtifacts(text)
     .replace(bullets, "$1-")
     .replace(promptSign, " ")
-    .replace(/[:,{[-]\s+/g, (blanks) => blanks.replace(otherBlanks, " "));
+    .replace(/[:,{[-]\s+/g, (blanks) => blanks.replace(unicodeSpaces, " "));
 }

@@ -11,7 +11,7 @@ const parts = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*
  * The text without the statement and the comments around an object of JavaScript, JSON5 or Python; any other text as it is.
  * It is as long as before.
  */
-export function objectAlone(text: string): string {
+export function extractObjectLiteral(text: string): string {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;
   const plain = text.replace(parts, (part) => {
     if (part === "None") return "null";

@@ -1,41 +1,41 @@
 /** From the text of a file to what it describes. */
 
-import type { Fault } from "../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFaultsBySource } from "../../errors/mask-errors.ts";
 import { quote } from "../../errors/quote.ts";
-import { tablesOfPage } from "../../parsers/html-table.ts";
-import { JsonSyntaxError, type JsonText, readJson } from "../../parsers/json.ts";
+import { htmlTablesToText } from "../../parsers/html-table.ts";
+import { JsonSyntaxError, type ParsedJson, readJson } from "../../parsers/json.ts";
 import { joinQuotedLines } from "../../parsers/quoted-cells.ts";
 import { readYaml } from "../../parsers/yaml.ts";
-import { slipIn } from "../../parsers/yaml-errors.ts";
-import { nearest } from "../../text/did-you-mean.ts";
+import { findPunctuationTypo } from "../../parsers/yaml-errors.ts";
+import { findClosestWord } from "../../text/did-you-mean.ts";
 import { positionAt } from "../../text/lines.ts";
 import { maxZxid } from "../../zxid.ts";
-import { type Description, type Path, placeOfPath } from "../model/description.ts";
+import { type Description, type Path, pathToLocation } from "../model/description.ts";
 import { isMapping } from "../schema/builders.ts";
-import { inexactZxid } from "../schema/zxid-errors.ts";
-import { inOneForm } from "./aliases/canonicalize.ts";
-import { chineseNames } from "./aliases/chinese-fields.ts";
-import { tidied } from "./clean-text.ts";
+import { inexactZxidErrorCode } from "../schema/zxid-errors.ts";
+import { canonicalize } from "./aliases/canonicalize.ts";
+import { chineseFieldNames } from "./aliases/chinese-fields.ts";
+import { cleanText } from "./clean-text.ts";
 import { readContainers } from "./config/containers.ts";
-import { kraftFault } from "./config/detect-kraft.ts";
+import { detectKraftConfig } from "./config/detect-kraft.ts";
 import { looksLikeZooCfg, readZooCfg } from "./config/zoo-cfg.ts";
-import { readServerLines } from "./list/server-list.ts";
-import { readVotes } from "./list/vote-list.ts";
-import { objectAlone } from "./object-literal.ts";
-import { isSentence, readQuestion } from "./prose/prose-only.ts";
-import { readExercise } from "./prose/prose-with-list.ts";
-import { refuseUnread } from "./prose/split-prose-from-list.ts";
+import { readServerList } from "./list/server-list.ts";
+import { readVoteList } from "./list/vote-list.ts";
+import { extractObjectLiteral } from "./object-literal.ts";
+import { isSentence, readProseOnly } from "./prose/prose-only.ts";
+import { readProseWithList } from "./prose/prose-with-list.ts";
+import { rejectUnparsedProse } from "./prose/split-prose-from-list.ts";
 import { readTable } from "./table/find-table.ts";
-import { mentions, otherText } from "./unsupported-input.ts";
+import { detectUnsupportedInput, mentionsField } from "./unsupported-input.ts";
 
 /** The fields that hold zxids, or lists of them. */
 const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
 
 /** A colon right behind one of these was meant to end it. */
 const knownFields: ReadonlySet<string> = new Set([
-  ...chineseNames,
+  ...chineseFieldNames,
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
   electionEpoch acceptedEpoch role group weight log snapshot start fail restart pause resume wipe partition cut heal write
   wait for at n reach latency loss seed slow from to between ms tickTime initLimit syncLimit`.split(/\s+/),
@@ -63,23 +63,25 @@ export async function readDescription(text: string, file: string): Promise<Descr
 }
 
 async function parseDescription(text: string, file: string): Promise<Description> {
-  const content = tidied(text.replace(/^\ufeff/, ""));
-  const page = tablesOfPage(content);
+  const content = cleanText(text.replace(/^\ufeff/, ""));
+  const page = htmlTablesToText(content);
   const onPage = page === undefined ? undefined : readTable(page, file);
   if (onPage) return onPage;
   refuseOthers(content, file);
   const containers = await readContainers(content, file);
   if (containers) return containers;
-  const kraft = kraftFault(content);
+  const kraft = detectKraftConfig(content);
   if (kraft) throw new InputError([{ file, fault: kraft }]);
-  if (isJson(content, file)) return inOneForm(fromJson(content, file));
+  if (isJson(content, file)) return canonicalize(fromJson(content, file));
   if (looksLikeZooCfg(content, file)) return readZooCfg(content, file);
-  const readList = (list: string) => readVotes(list, file) ?? tableIn(list, file) ?? readServerLines(list, file);
-  const exercise = readExercise(withWholeRows(content, file), file, readList);
-  if (!exercise) return inOneForm(await fromYaml(objectAlone(content), file));
+  const readList = (list: string) => readVoteList(list, file) ?? tableIn(list, file) ?? readServerList(list, file);
+  const exercise = readProseWithList(withWholeRows(content, file), file, readList);
+  if (!exercise) return canonicalize(await fromYaml(extractObjectLiteral(content), file));
   // What stands around a block of Markdown may be said of its servers.
   const whole = text.replace(fences, (line) => " ".repeat(line.length));
-  return whole === text ? exercise : (readExercise(withWholeRows(tidied(whole), file), file, readList) ?? exercise);
+  return whole === text
+    ? exercise
+    : (readProseWithList(withWholeRows(cleanText(whole), file), file, readList) ?? exercise);
 }
 
 const fences = /^[^\S\n]*(?:```|~~~).*/gm;
@@ -93,22 +95,22 @@ function withWholeRows(text: string, file: string): string {
 /** A table passes over what stands around it. */
 function tableIn(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
-  if (table) refuseUnread(text, file, table.tableLines);
+  if (table) rejectUnparsedProse(text, file, table.tableLines);
   return table;
 }
 
 /** What a text is that is too long for a description tells its beginning: expressions may fail on all of it. */
 function refuseLong(text: string, file: string): never {
-  const fault = otherText(tidied(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
+  const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
   throw new InputError([{ file, fault }]);
 }
 
 /** Turns away what is no description in any format. */
 function refuseOthers(text: string, file: string): void {
-  const refuse = (...fault: Fault): never => {
+  const refuse = (...fault: ErrorCode): never => {
     throw new InputError([{ file, fault }]);
   };
-  const other = otherText(text);
+  const other = detectUnsupportedInput(text);
   if (other) refuse(...other);
   const unreadable = text.indexOf("\ufffd");
   // A program, say: texts have no zeros, whatever their encoding.
@@ -126,14 +128,14 @@ function isJson(text: string, file: string): boolean {
 
 function fromJson(text: string, file: string): Description {
   const json = parseJson(text, file);
-  const at = (offset: number, path: Path) => ({ file, ...positionAt(text, offset), ...placeOfPath(path) });
-  const repeated = json.repeated.map(({ path, key, offset }): PlacedFault => {
+  const at = (offset: number, path: Path) => ({ file, ...positionAt(text, offset), ...pathToLocation(path) });
+  const repeated = json.repeated.map(({ path, key, offset }): LocatedError => {
     return { ...at(offset, path), fault: ["givenTwice", quote(key)] };
   });
   // Exact here, but not in most programs that read JSON: the file would mean different things to different readers.
   const rounded = json.bigints
     .filter(({ path, value }) => zxidFields.includes(fieldOf(path)) && value >= 0n && value <= maxZxid)
-    .map(({ path, value, offset }) => ({ ...at(offset, path), fault: inexactZxid(value) }));
+    .map(({ path, value, offset }) => ({ ...at(offset, path), fault: inexactZxidErrorCode(value) }));
   return {
     data: json.data,
     faults: [...repeated, ...rounded],
@@ -145,7 +147,7 @@ function fieldOf(path: Path): string | number | undefined {
   return path.findLast((part) => typeof part === "string");
 }
 
-function parseJson(text: string, file: string): JsonText {
+function parseJson(text: string, file: string): ParsedJson {
   try {
     return readJson(text);
   } catch (error) {
@@ -157,24 +159,24 @@ function parseJson(text: string, file: string): JsonText {
 /** Whether a colon in a sentence has made a field of what stands before it. */
 function isQuestion(data: unknown, text: string): boolean {
   const isField = (name: string) =>
-    knownFields.has(name) || (!/\s/.test(name) && nearest(name, [...knownFields]) !== undefined);
+    knownFields.has(name) || (!/\s/.test(name) && findClosestWord(name, [...knownFields]) !== undefined);
   return isMapping(data) && !Object.keys(data).some(isField) && isSentence(text);
 }
 
 async function fromYaml(text: string, file: string): Promise<Description> {
-  const slip = slipIn(text, knownFields);
+  const slip = findPunctuationTypo(text, knownFields);
   const broken = { data: undefined, errors: slip ? [slip] : [], isBroken: true, offset: () => 0 };
   const { data, errors, isBroken, offset } = slip ? broken : await readYaml(text);
   // What is wrong with its YAML matters only to who wrote a description.
-  if (isBroken && !mentions(text, knownFields)) return readQuestion(text, file);
+  if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
   }
   // A sentence is a text of YAML.
-  if (typeof data === "string" || isQuestion(data, text)) return readQuestion(text, file);
+  if (typeof data === "string" || isQuestion(data, text)) return readProseOnly(text, file);
   return {
     data,
     faults: [],
-    place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...placeOfPath(path) }),
+    place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),
   };
 }

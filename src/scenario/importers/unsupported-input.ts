@@ -1,8 +1,8 @@
 /** Texts that are no cluster description in any format, told by how they begin. */
-import type { Fault } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 
 /** How each begins, and what is said of it. */
-const kinds: readonly (readonly [begin: RegExp, fault: Fault])[] = [
+const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
   [/^(?:\s|#[^\n]*(?:\n|$))*$/, ["empty"]],
   // Its notes, where standard error was piped along.
   [/^\s*zk-elect: /, ["ownMessage"]],
@@ -15,13 +15,13 @@ const kinds: readonly (readonly [begin: RegExp, fault: Fault])[] = [
 ];
 
 /** Why a text is none; undefined where it may be one. */
-export function otherText(text: string): Fault | undefined {
+export function detectUnsupportedInput(text: string): ErrorCode | undefined {
   // All of the text is looked at for whether there is anything in it.
   return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
 }
 
 /** Whether anything in the text looks like a field of such a name, however it is written; a sentence may have its word in the middle. */
-export function mentions(text: string, fields: ReadonlySet<string>): boolean {
+export function mentionsField(text: string, fields: ReadonlySet<string>): boolean {
   return [...text.matchAll(/(?:^|[{,，[])[\s-]*["'“‘]?([\p{L}\w$-]+)["'”’]?\s*[:：=]/gmu)].some(([, name = ""]) =>
     fields.has(name),
   );

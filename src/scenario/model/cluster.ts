@@ -43,14 +43,14 @@ export type Release = (typeof releases)[number];
  * What a server has just done on its way to serve under a leader: written the epoch that it accepts, the transactions that it
  * got, or its currentEpoch, or acknowledged NEWLEADER.
  */
-export const moments = ["epoch-accepted", "transactions-written", "epoch-written", "acknowledged"] as const;
-export type Moment = (typeof moments)[number];
+export const crashPoints = ["epoch-accepted", "transactions-written", "epoch-written", "acknowledged"] as const;
+export type CrashPoint = (typeof crashPoints)[number];
 
 /** What a step does. */
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /** `at`: the step before lasts until they have come that far, if they do. */
-  | { kind: "fail"; sids: number[]; at?: Moment }
+  | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
   | { kind: "heal" }
   /** Nothing gets over these links until the next `heal`. */

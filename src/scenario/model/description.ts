@@ -1,7 +1,7 @@
 /** A cluster description before it is checked: plain data, and where each part of it was written. */
-import type { Fault } from "../../errors/error-codes.ts";
-import type { Place, PlacedFault } from "../../errors/input-error.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote.ts";
 import type { NamedServer } from "./server-names.ts";
 
@@ -9,9 +9,9 @@ import type { NamedServer } from "./server-names.ts";
 export type Path = readonly (string | number)[];
 
 /** One thing wrong with the data, by its path in the data. */
-export interface Finding {
+export interface ValidationIssue {
   path: Path;
-  fault: Fault;
+  fault: ErrorCode;
   /** The name of this field is at fault, not its value; `path` is then that of the object which holds the field. */
   key?: string;
 }
@@ -26,7 +26,7 @@ export interface Description {
   /** As parsed; nothing is known of its shape yet. Integers that a number cannot hold exactly are bigints. */
   readonly data: unknown;
   /** What reading the text or the flags has already found wrong. */
-  readonly faults: readonly PlacedFault[];
+  readonly faults: readonly LocatedError[];
   /** Fields of `data` that nobody wrote: what the form of the text means where it says nothing. */
   readonly implied?: readonly string[];
   /** How sentences were read: the arguments that say the same. */
@@ -50,7 +50,7 @@ export interface Description {
   /** The lines of the table, where the text may have others. */
   readonly tableLines?: ReadonlySet<number>;
   /** Place of the value at `path`, of the field name `key` in it, or of the nearest thing around them that was written. */
-  place(path: Path, key?: string): Place;
+  place(path: Path, key?: string): InputLocation;
 }
 
 /** `servers[2].zxid`. */
@@ -65,7 +65,7 @@ export function formatPath(path: Path): string {
 }
 
 /** The way back: `servers[2].zxid`, or `servers.2.zxid`, as a path. */
-export function readPath(text: string): Path {
+export function parsePath(text: string): Path {
   const parts = text.match(/\["(?:[^"\\]|\\.)*"\]|[^.[\]]+/g) ?? [];
   return parts.map((part) => (part.startsWith("[") ? String(JSON.parse(part.slice(1, -1))) : index(part)));
 }
@@ -75,11 +75,11 @@ function index(part: string): string | number {
 }
 
 /** What a problem calls another place: by its flag or field, else by its line. */
-export function nameOf({ path = "", line }: Place): Phrase {
+export function describeLocation({ path = "", line }: InputLocation): MessagePart {
   return path === "" && line !== undefined ? ["line", line] : ["written", path];
 }
 
 /** `path` among the problem's other fields, or none where it is the root. */
-export function placeOfPath(path: Path): Place {
+export function pathToLocation(path: Path): InputLocation {
   return path.length > 0 ? { path: formatPath(path) } : {};
 }

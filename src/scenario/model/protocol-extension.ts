@@ -6,7 +6,7 @@ import type { GenericSchema } from "valibot";
 import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
 /** One protocol's part: a field of the protocol's name with its options, and the commands that steps can give it. */
-export interface DescriptionPart<Options> {
+export interface ProtocolExtension<Options> {
   /** The shape of the field, made with the helpers of `fields.ts`. */
   readonly schema: GenericSchema;
   /**
@@ -17,15 +17,15 @@ export interface DescriptionPart<Options> {
    */
   options(written: unknown, cluster: Cluster): Options;
   /** Commands that only this protocol knows, by their names: a step gives one as `command: { name: argument }`. */
-  readonly commands?: Readonly<Record<string, Command>>;
+  readonly commands?: Readonly<Record<string, StepCommand>>;
   /** Fields and kinds of steps that mean nothing to the protocol: a run says that it ignores them. */
-  readonly ignores: readonly Ignorable[];
+  readonly ignores: readonly IgnorableField[];
 }
 
 /** The parts of several protocols, by the protocols' names. ZooKeeper's own has none. */
-export type DescriptionParts = Readonly<Record<string, DescriptionPart<unknown>>>;
+export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unknown>>>;
 
-export interface Command {
+export interface StepCommand {
   /** The shape of its argument. */
   readonly argument: GenericSchema;
   /** The argument is a list of sids, and these servers stop: a later step can `restart` them, but not `fail` them. */
@@ -33,7 +33,7 @@ export interface Command {
 }
 
 /** A field, wherever in a description it stands, a kind of step, or `observer` for servers of that role. */
-export type Ignorable =
+export type IgnorableField =
   | keyof Cluster
   | keyof Server
   | keyof Timing
@@ -43,7 +43,7 @@ export type Ignorable =
   | "observer";
 
 /** What a description says of ZooKeeper's own protocol alone: no other asks for it. */
-export const zookeepersAlone: readonly Ignorable[] = [
+export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "electionEpoch",
   "acceptedEpoch",
   "snapshot",
@@ -63,11 +63,11 @@ export const zookeepersAlone: readonly Ignorable[] = [
 ];
 
 /** Every command that one of the protocols knows, by its name. */
-export function commandsOf(parts: DescriptionParts): Readonly<Record<string, Command>> {
+export function collectStepCommands(parts: ProtocolExtensions): Readonly<Record<string, StepCommand>> {
   return Object.assign({}, ...Object.values(parts).map(({ commands }) => commands));
 }
 
 /** The names that `protocol` may have in a description: ZooKeeper's own protocol, and all others. */
-export function protocolNames(parts: DescriptionParts): string[] {
+export function protocolNames(parts: ProtocolExtensions): string[] {
   return ["zookeeper", ...Object.keys(parts)];
 }

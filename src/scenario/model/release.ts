@@ -11,7 +11,7 @@ const changes: readonly (readonly [upTo: readonly [eight: number, nine: number],
  * The first release of ZooKeeper that does as that version, `3.8.4`. What is no whole version stays what it is: `3.9` may be either
  * side of a change.
  */
-export function sameRelease(version: unknown): unknown {
+export function findEquivalentRelease(version: unknown): unknown {
   const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;
   if (!numbers) return version;
   const [minor = 0, patch = 0] = numbers.slice(1).map(Number);

@@ -17,7 +17,7 @@ function placeOf(name: string): string {
 }
 
 /** Servers by their numbers alone: 3 for `S3`, `zk-3` and `3号`, and for `C`. */
-export function withoutNames(text: string): string {
+export function replaceNamesWithSids(text: string): string {
   return text
     .replace(before, "")
     .replace(after, "")
@@ -28,8 +28,8 @@ export function withoutNames(text: string): string {
 const address = /^[^\d:=.]*[^\d:=.-]-?(\d{1,16})(?:[.:][\w.:-]*)?$/u;
 
 /** The digits of the sid that a name stands for; undefined for a name without any. */
-export function sidNamed(name: string): string | undefined {
-  const plain = withoutNames(name);
+export function sidFromName(name: string): string | undefined {
+  const plain = replaceNamesWithSids(name);
   return /^\d{1,16}$/.test(plain) ? plain : address.exec(name)?.[1];
 }
 
@@ -40,9 +40,9 @@ export interface NamedServer {
 }
 
 /** Those of the names that have a letter in place of a number, as a part of a description; nothing where none has. */
-export function letteredAmong(names: readonly unknown[]): { readonly lettered?: readonly NamedServer[] } {
+export function findLetteredServers(names: readonly unknown[]): { readonly lettered?: readonly NamedServer[] } {
   const lettered = names.flatMap((name) => {
-    const sid = typeof name === "string" && !/\d/.test(name) ? sidNamed(name) : undefined;
+    const sid = typeof name === "string" && !/\d/.test(name) ? sidFromName(name) : undefined;
     return sid === undefined ? [] : [{ name: String(name), sid }];
   });
   return lettered.length > 0 ? { lettered } : {};

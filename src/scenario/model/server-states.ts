@@ -1,6 +1,6 @@
 /** What the cells of a table say of a server: whether it leads, observes, or is down. */
 
-export interface Standing {
+export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
   /** Whether it is down; undefined where nothing says so. */
   readonly isDown?: boolean;
@@ -9,10 +9,10 @@ export interface Standing {
 }
 
 /** What a column may ask: each has its own answer for yes and no, but for `type`, which is answered by a word. */
-export const questions = ["isLeader", "isObserver", "isVoter", "isUp", "type"] as const;
-export type Question = (typeof questions)[number];
+export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "type"] as const;
+export type StatusColumn = (typeof statusColumns)[number];
 
-const words: readonly (readonly [RegExp, Standing])[] = [
+const words: readonly (readonly [RegExp, ReportedStatus])[] = [
   [/^(?:lead(?:er|ing|s)?|领导者|領導者|领导|主|主节点)$/, { role: "leader" }],
   [/^(?:observ(?:er|ing|es)|观察者|觀察者)$/, { role: "observer" }],
   [/^looking$/, { role: "participant", isLooking: true }],
@@ -28,7 +28,7 @@ const words: readonly (readonly [RegExp, Standing])[] = [
 const oneOfMany = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const each = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
 const answers = { isLeader: oneOfMany, isObserver: oneOfMany, isVoter: each, isUp: each } as const;
-const told: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", Standing>>>> = {
+const told: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", ReportedStatus>>>> = {
   isLeader: { yes: { role: "leader" }, no: {} },
   isObserver: { yes: { role: "observer" }, no: {} },
   isVoter: { yes: {}, no: { role: "observer" } },
@@ -36,7 +36,7 @@ const told: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", 
 };
 
 /** What can be said of a server, for who said something else. */
-export const standingWords = ["participant", "observer", "leader", "follower", "up", "down"] as const;
+export const statusWords = ["participant", "observer", "leader", "follower", "up", "down"] as const;
 
 /** Says nothing of its own. */
 const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|已经|和|的)$/;
@@ -50,7 +50,7 @@ const past = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|�
 const blanks = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-z])/u;
 
 /** The sum of the words in a cell, as `LEADING（宕机）` or `was leader, crashed`; undefined where one of them is not known. */
-export function standingOf(cell: string): Standing | undefined {
+export function parseStatusWords(cell: string): ReportedStatus | undefined {
   const text = cell.normalize("NFKC").toLowerCase();
   const parts = text
     .replace(past, "")
@@ -59,17 +59,17 @@ export function standingOf(cell: string): Standing | undefined {
     .filter((part) => part.trim() !== "");
   const found = parts.map(standingIn);
   if (found.includes(undefined) || found.length === 0) return undefined;
-  const standing: Standing = Object.assign({}, ...found);
+  const standing: ReportedStatus = Object.assign({}, ...found);
   return past.test(text) && !standing.isDown ? undefined : standing;
 }
 
 /** The words of a sentence: who was the leader there has failed since, or there would be no election to ask about. */
-export function withEnd(words: string): string {
-  return was.test(words.toLowerCase()) && !standingOf(words) ? `${words}, down` : words;
+export function markFormerLeaderDown(words: string): string {
+  return was.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }
 
 /** Of words without a sign between them: `leader down`; undefined where they contradict each other, as in `following leader`. */
-function standingIn(part: string): Standing | undefined {
+function standingIn(part: string): ReportedStatus | undefined {
   const said = part
     .replace(/^\s*[是为為](?=\p{Script=Han})/u, "")
     .split(blanks)
@@ -82,8 +82,8 @@ function standingIn(part: string): Standing | undefined {
 }
 
 /** The answer in a cell of such a column, where an empty one is no; undefined where it is none. */
-export function answerOf(question: Question, cell: string): Standing | undefined {
-  if (question === "type") return standingOf(cell);
+export function parseStatusCell(question: StatusColumn, cell: string): ReportedStatus | undefined {
+  if (question === "type") return parseStatusWords(cell);
   const text = cell.normalize("NFKC").trim().toLowerCase();
   const { yes, no } = answers[question];
   if (yes.test(text)) return told[question].yes;

@@ -1,12 +1,15 @@
 /** Servers of which nobody says what they logged last: they are taken to have as much as any other. */
 import { hexZxid, parseZxid } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
-import type { Finding } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import { isMapping } from "../schema/builders.ts";
 import { type ServerData, unknownZxid } from "../schema/cluster-schema.ts";
 
 /** The servers with the highest zxid of the others in place of each that is not known. */
-export function withKnownZxids(servers: readonly ServerData[], report: (finding: Finding) => void): ServerData[] {
+export function fillUnknownZxids(
+  servers: readonly ServerData[],
+  report: (finding: ValidationIssue) => void,
+): ServerData[] {
   const known = servers.flatMap(({ zxid, log }) => {
     const last = parseZxid(log?.at(-1) ?? zxid ?? 0);
     return typeof last === "bigint" ? [last] : [];
@@ -24,7 +27,7 @@ export function withKnownZxids(servers: readonly ServerData[], report: (finding:
  *
  * @param data what the cluster was made from
  */
-export function assumedZxids(
+export function findAssumedZxids(
   data: unknown,
   cluster: Cluster,
 ): { readonly sids: number[]; readonly zxid: bigint } | undefined {

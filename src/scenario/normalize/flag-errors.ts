@@ -1,5 +1,5 @@
 /** What is wrong with flags that make steps, in terms of flags. */
-import type { PlacedFault } from "../../errors/input-error.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
 
 /** What must have happened before, by the flag for it. */
 const before = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
@@ -17,8 +17,8 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
 }
 
 /** The same faults; of flags with the flags that would do, and a line for all servers that lack the same. */
-export function withFlags(faults: readonly PlacedFault[]): readonly PlacedFault[] {
-  return faults.flatMap((one): readonly PlacedFault[] => {
+export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
+  return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path = "" } = one;
     const [kind, sid] = fault;
     if (!path.startsWith("--") || typeof sid !== "number") return [one];

@@ -1,13 +1,13 @@
 /** Who leads or is up before the first step, and who may be expected to lead after the last. */
 
-import type { Fault } from "../../errors/error-codes.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
-import { summary } from "../../errors/quote.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import type { Server, Step } from "../model/cluster.ts";
-import type { Finding, Path } from "../model/description.ts";
-import type { Condition } from "./step-preconditions.ts";
+import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ServerCondition } from "./step-preconditions.ts";
 
-type Report = (finding: Finding) => void;
+type Report = (finding: ValidationIssue) => void;
 
 /** Each sid that a `start` step names, with the index of the first step that does. */
 function starts(steps: readonly Step[]): Map<number, number> {
@@ -20,19 +20,19 @@ function starts(steps: readonly Step[]): Map<number, number> {
 }
 
 /** There is no leader and no step starts anybody: then everybody starts first, in this step. */
-export function implicitStart(leader: number | null, servers: readonly Server[], steps: readonly Step[]): Step[] {
+export function implicitStartSteps(leader: number | null, servers: readonly Server[], steps: readonly Step[]): Step[] {
   if (leader !== null || starts(steps).size > 0) return [];
   return [{ action: { kind: "start", sids: servers.map((server) => server.sid) } }];
 }
 
 /** The condition of each server, in sid order, when the first step of `steps` as the user wrote them begins. */
-export function conditionsBefore(
+export function initialConditions(
   leader: number | null,
   servers: readonly Server[],
   steps: readonly Step[],
-): Map<number, Condition> {
+): Map<number, ServerCondition> {
   const started = starts(steps);
-  const others: Condition = leader !== null || started.size === 0 ? "up" : "absent";
+  const others: ServerCondition = leader !== null || started.size === 0 ? "up" : "absent";
   return new Map(servers.map(({ sid }) => [sid, started.has(sid) ? "absent" : others]));
 }
 
@@ -45,7 +45,7 @@ export function checkInitialLeader(
   leader: number,
   servers: readonly Server[],
   steps: readonly Step[],
-  called: (path: Path) => Phrase,
+  called: (path: Path) => MessagePart,
   report: Report,
 ): void {
   const path = ["leader"];
@@ -57,10 +57,10 @@ export function checkInitialLeader(
 }
 
 /** Checks that the server which the description expects to lead could; `conditions` are those after the last step. */
-export function checkExpected(
+export function checkExpectedLeader(
   leader: number,
   servers: readonly Server[],
-  conditions: ReadonlyMap<number, Condition>,
+  conditions: ReadonlyMap<number, ServerCondition>,
   report: Report,
 ): void {
   const condition = conditions.get(leader);
@@ -70,9 +70,9 @@ export function checkExpected(
 }
 
 /** Why a server can never lead. */
-function unfit(leader: number, servers: readonly Server[]): Fault | undefined {
+function unfit(leader: number, servers: readonly Server[]): ErrorCode | undefined {
   const server = servers.find(({ sid }) => sid === leader);
-  if (!server) return ["noServer", leader, summary([...new Set(servers.map(({ sid }) => sid))])];
+  if (!server) return ["noServer", leader, summarizeSids([...new Set(servers.map(({ sid }) => sid))])];
   if (server.role === "observer") return ["leaderObserves", leader];
   return server.weight === 0 ? ["leaderWeightless", leader] : undefined;
 }

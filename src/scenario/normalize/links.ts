@@ -1,13 +1,13 @@
 /** Single links of a description: both directions of one as two, and whether there are such links. */
-import { summary } from "../../errors/quote.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import type { LinkEnds } from "../model/cluster.ts";
-import type { Finding, Path } from "../model/description.ts";
+import type { Path, ValidationIssue } from "../model/description.ts";
 
 /** A link as a description names it. */
 export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };
 
 /** The directions that are meant. */
-export function linkEnds(link: NamedLink): LinkEnds[] {
+export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   if ("between" in link) {
     const [a, b] = link.between;
     return [
@@ -24,7 +24,7 @@ export function checkLinks(
   links: readonly NamedLink[],
   path: Path,
   sids: readonly number[],
-  report: (finding: Finding) => void,
+  report: (finding: ValidationIssue) => void,
 ): void {
   for (const [index, link] of links.entries()) {
     const at = [...path, index];
@@ -40,7 +40,7 @@ export function checkLinks(
     if (!one) report({ path: at, fault: ["linkNowhere"] });
     else if (one.sid === other?.sid) report({ path: at, fault: ["linkToItself"] });
     for (const { sid, where } of named) {
-      if (!sids.includes(sid)) report({ path: where, fault: ["noServer", sid, summary(sids)] });
+      if (!sids.includes(sid)) report({ path: where, fault: ["noServer", sid, summarizeSids(sids)] });
     }
   }
 }

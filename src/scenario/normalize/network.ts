@@ -1,11 +1,11 @@
 /** Network conditions and timing with their defaults. */
 import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
-import type { Finding, Path } from "../model/description.ts";
+import type { Path, ValidationIssue } from "../model/description.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
-import { checkLinks, linkEnds } from "./links.ts";
+import { checkLinks, expandLinkDirections } from "./links.ts";
 
-type Report = (finding: Finding) => void;
+type Report = (finding: ValidationIssue) => void;
 
 /** @param sids of the servers; undefined where they are not known, and links are not checked */
 export function normalizeNetwork(
@@ -23,7 +23,7 @@ export function normalizeNetwork(
     ...others,
     ...(latency !== undefined && { latency: latencyOf(latency, ["network"], report) }),
     ...(slow && { slow: slow.flatMap((link, index) => slowLinks(link, ["network", "slow", index], report)) }),
-    ...(cut && { cut: cut.flatMap(linkEnds) }),
+    ...(cut && { cut: cut.flatMap(expandLinkDirections) }),
   };
 }
 
@@ -44,7 +44,7 @@ function slowLinks(link: SlowData, path: Path, report: Report): SlowLink[] {
     ...(latency !== undefined && { latency: latencyOf(latency, path, report) }),
     ...(loss !== undefined && { loss }),
   };
-  return linkEnds(link).map((ends) => ({ ...ends, ...conditions }));
+  return expandLinkDirections(link).map((ends) => ({ ...ends, ...conditions }));
 }
 
 export function normalizeTiming(data: ClusterData["timing"] = {}, report: Report): Timing {

@@ -1,21 +1,21 @@
 /** From a description to the cluster that it means, or to everything that is wrong with it. */
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
-import { withoutColours } from "../../errors/quote.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { stripColours } from "../../errors/quote.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
-import { type Description, type Finding, nameOf, type Path } from "../model/description.ts";
-import type { DescriptionParts } from "../model/protocol-extension.ts";
+import { type Description, describeLocation, type Path, type ValidationIssue } from "../model/description.ts";
+import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { isMapping } from "../schema/builders.ts";
-import { checkStructure } from "../schema/check-shape.ts";
-import { withFlags } from "./flag-errors.ts";
-import { checkExpected, checkInitialLeader, conditionsBefore, implicitStart } from "./initial-leader.ts";
+import { checkShape } from "../schema/check-shape.ts";
+import { rewriteFlagErrors } from "./flag-errors.ts";
+import { checkExpectedLeader, checkInitialLeader, implicitStartSteps, initialConditions } from "./initial-leader.ts";
 import { normalizeNetwork, normalizeTiming } from "./network.ts";
-import { checkOptions, partsOf } from "./protocol-options.ts";
+import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
 import { checkCommitted } from "./server-history.ts";
 import { normalizeServers } from "./servers.ts";
-import { followSteps } from "./step-preconditions.ts";
-import { checkCuts, checkMoments, checkReach, normalizeStep, withAllSides } from "./steps.ts";
+import { checkStepPreconditions } from "./step-preconditions.ts";
+import { checkCrashPoints, checkCuts, checkWriteTargets, completePartitions, normalizeStep } from "./steps.ts";
 
 /**
  * The cluster that a description means, every default filled in.
@@ -23,10 +23,10 @@ import { checkCuts, checkMoments, checkReach, normalizeStep, withAllSides } from
  * @param parts what the description may say to single protocols; it may name no other
  * @throws {InputError} with every problem, in the order in which they stand in the input.
  */
-export function normalize(description: Description, parts: DescriptionParts): Cluster {
-  const cluster = clusterIn(description, parts);
+export function normalize(description: Description, parts: ProtocolExtensions): Cluster {
+  const cluster = normalizeForAnyProtocol(description, parts);
   // Whether its protocol can do with it shows only when it is whole.
-  checkUse(cluster, description, parts);
+  checkProtocolSupport(cluster, description, parts);
   return cluster;
 }
 
@@ -36,11 +36,11 @@ export function normalize(description: Description, parts: DescriptionParts): Cl
  * @param description where the cluster comes from
  * @throws {InputError} when the protocol has no use for it
  */
-export function checkUse(cluster: Cluster, description: Description, parts: DescriptionParts): void {
-  const findings: Finding[] = [];
+export function checkProtocolSupport(cluster: Cluster, description: Description, parts: ProtocolExtensions): void {
+  const findings: ValidationIssue[] = [];
   const steps = isMapping(description.data) ? description.data["steps"] : undefined;
   const written = Array.isArray(steps) ? steps.length : 0;
-  checkOptions(cluster, written, parts, (finding) => findings.push(finding));
+  checkProtocolOptions(cluster, written, parts, (finding) => findings.push(finding));
   throwAny(description, findings);
 }
 
@@ -49,34 +49,34 @@ export function checkUse(cluster: Cluster, description: Description, parts: Desc
  *
  * @throws {InputError} as `normalize`, of what is wrong under any protocol
  */
-export function clusterIn(description: Description, parts: DescriptionParts): Cluster {
-  const { data, broken, findings } = checkStructure(description.data, parts);
-  const report = (finding: Finding) => findings.push(finding);
+export function normalizeForAnyProtocol(description: Description, parts: ProtocolExtensions): Cluster {
+  const { data, broken, findings } = checkShape(description.data, parts);
+  const report = (finding: ValidationIssue) => findings.push(finding);
 
   // What depends on a field of the wrong shape is left unchecked: it would be reported twice, or wrongly.
   const whole = (...fields: string[]) => !fields.some((field) => broken.has(field));
-  const called = (path: Path) => nameOf(description.place(path));
+  const called = (path: Path) => describeLocation(description.place(path));
   const servers = whole("servers") ? normalizeServers(data, called, report) : [];
   const leader = data.leader ?? null;
   const committed = data.committed === undefined ? undefined : readZxid(data.committed);
   if (committed !== undefined && whole("servers")) checkCommitted(committed, servers, leader, report);
   const steps = (data.steps ?? []).map(normalizeStep);
-  if (whole("servers", "steps")) checkReach(steps, servers, report);
-  if (whole("steps")) checkMoments(steps, report);
+  if (whole("servers", "steps")) checkWriteTargets(steps, servers, report);
+  if (whole("steps")) checkCrashPoints(steps, report);
   if (whole("servers")) checkCuts(data.steps ?? [], servers, report);
-  const before = conditionsBefore(leader, servers, steps);
+  const before = initialConditions(leader, servers, steps);
   if (whole("servers", "leader", "steps")) {
     if (leader !== null) checkInitialLeader(leader, servers, steps, called, report);
-    const conditions = followSteps(before, steps, parts, report);
+    const conditions = checkStepPreconditions(before, steps, parts, report);
     const expected = whole("expect") ? data.expect?.leader : null;
-    if (typeof expected === "number") checkExpected(expected, servers, conditions, report);
+    if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
   }
   const sids = whole("servers") ? servers.map(({ sid }) => sid) : undefined;
   const network = normalizeNetwork(data.network, sids, report);
   const timing = normalizeTiming(data.timing, report);
 
   throwAny(description, findings);
-  const own = partsOf(data, parts);
+  const own = extractProtocolFields(data, parts);
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
     ...(data.source !== undefined && { source: oneLine(data.source) }),
@@ -88,7 +88,7 @@ export function clusterIn(description: Description, parts: DescriptionParts): Cl
     commitLogCount: data.commitLogCount ?? defaultCommitLogCount,
     ...(data.release !== undefined && data.release !== defaultRelease && { release: data.release }),
     until: data.until ?? "established",
-    steps: [...implicitStart(leader, servers, steps), ...withAllSides(steps, servers)],
+    steps: [...implicitStartSteps(leader, servers, steps), ...completePartitions(steps, servers)],
     network,
     timing,
     ...(data.expect && { expect: { leader: data.expect.leader } }),
@@ -98,12 +98,12 @@ export function clusterIn(description: Description, parts: DescriptionParts): Cl
 /** Nobody reads more, and to find the place of each takes its time. */
 export const mostFaults = 100;
 
-function throwAny(description: Description, findings: readonly Finding[]): void {
+function throwAny(description: Description, findings: readonly ValidationIssue[]): void {
   // What nobody wrote is wrong where something else is.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const own = written.length > 0 ? written : findings;
   const told = own.slice(0, mostFaults).map((finding) => located(finding, description));
-  const faults = [...description.faults, ...withFlags(told)];
+  const faults = [...description.faults, ...rewriteFlagErrors(told)];
   if (faults.length === 0) return;
   const more = own.length - told.length;
   throw new InputError([...inOrder(faults), ...(more > 0 ? [{ fault: ["moreProblems", String(more)] } as const] : [])]);
@@ -121,17 +121,17 @@ function normalizeTitle(title: LocalizedText): LocalizedText {
 
 /** Text that is printed as one line and cannot steer a terminal. */
 function oneLine(text: string): string {
-  return withoutColours(text)
+  return stripColours(text)
     .replace(/[\s\p{Cc}]+/gu, " ")
     .trim();
 }
 
-function located({ path, key, fault }: Finding, description: Description): PlacedFault {
+function located({ path, key, fault }: ValidationIssue, description: Description): LocatedError {
   return { ...description.place(path, key), fault };
 }
 
 /** By line and column; what has none, as a flag, comes first. What one flag gave to many servers is said once. */
-function inOrder(faults: readonly PlacedFault[]): PlacedFault[] {
+function inOrder(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
 }

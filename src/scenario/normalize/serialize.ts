@@ -2,9 +2,9 @@
 import { hexZxid } from "../../zxid.ts";
 import type {
   Cluster,
+  CrashPoint,
   LinkEnds,
   LocalizedText,
-  Moment,
   Network,
   Server,
   SlowLink,
@@ -14,13 +14,13 @@ import type {
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../model/defaults.ts";
 
 /** A server as descriptions write it: without what goes without saying. */
-export interface TellingServer extends Omit<Server, "acceptedEpoch"> {
+export interface CompactServer extends Omit<Server, "acceptedEpoch"> {
   /** Only where it is not the epoch. */
   acceptedEpoch?: number;
 }
 
 /** zxids are `0x…` in lower case. */
-interface ServerJson extends Omit<TellingServer, "zxid" | "log" | "snapshot"> {
+interface ServerJson extends Omit<CompactServer, "zxid" | "log" | "snapshot"> {
   zxid: string;
   log?: string[];
   snapshot?: string;
@@ -31,7 +31,7 @@ type LatencyJson = number | [number, number];
 /** One step in the form of the description: one action, and `for` where the step is limited in time. */
 export type StepJson = (
   | { start: number[] }
-  | { fail: number[]; at?: Moment }
+  | { fail: number[]; at?: CrashPoint }
   | { restart: number[] }
   | { wipe: number[] }
   | { pause: number[] }
@@ -72,7 +72,7 @@ export interface ClusterJson {
 }
 
 /** A description that gives an equal cluster when it is read. Shares nothing with `cluster`. */
-export function describeCluster(cluster: Cluster): ClusterJson {
+export function serializeCluster(cluster: Cluster): ClusterJson {
   const { title, source, protocol, committed, commitLogCount, release, expect, parts } = cluster;
   const network = describeNetwork(cluster.network);
   const timing = differing(cluster.timing, defaultTiming);
@@ -86,7 +86,7 @@ export function describeCluster(cluster: Cluster): ClusterJson {
     ...(commitLogCount !== defaultCommitLogCount && { commitLogCount }),
     ...(release !== undefined && { release }),
     until: cluster.until,
-    steps: cluster.steps.map(actionJson),
+    steps: cluster.steps.map(serializeStep),
     ...(Object.keys(network).length > 0 && { network }),
     ...(Object.keys(timing).length > 0 && { timing }),
     ...(expect && { expect: { ...expect } }),
@@ -95,7 +95,7 @@ export function describeCluster(cluster: Cluster): ClusterJson {
 }
 
 /** The server without what goes without saying. Shares nothing with it. */
-export function tellingServer(server: Server): TellingServer {
+export function omitServerDefaults(server: Server): CompactServer {
   const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, snapshot, ...others } = server;
   return {
     ...{ sid, zxid, epoch, electionEpoch },
@@ -107,7 +107,7 @@ export function tellingServer(server: Server): TellingServer {
 }
 
 function serverJson(server: Server): ServerJson {
-  const { log, snapshot, ...others } = tellingServer(server);
+  const { log, snapshot, ...others } = omitServerDefaults(server);
   return {
     ...others,
     zxid: hexZxid(server.zxid),
@@ -117,7 +117,7 @@ function serverJson(server: Server): ServerJson {
 }
 
 /** `{ fail: [3, 5] }`; with `for` when the step has it. */
-export function actionJson(step: Step): StepJson {
+export function serializeStep(step: Step): StepJson {
   const { action, forMs } = step;
   return { ...bareAction(action), ...(forMs !== undefined && { for: forMs }) };
 }

@@ -1,10 +1,10 @@
 /** What a description says of the servers' disks, and whether it can be: epochs, logs, snapshots, what is committed. */
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
-import type { Finding, Path } from "../model/description.ts";
+import type { Path, ValidationIssue } from "../model/description.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
-type Report = (finding: Finding) => void;
+type Report = (finding: ValidationIssue) => void;
 
 /** Checks what a server has by itself; `written` is what the description says, `path` is where. */
 export function checkHistory(server: Server, written: ServerData, path: Path, report: Report): void {

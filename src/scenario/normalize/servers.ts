@@ -1,10 +1,10 @@
 /** From the servers of a description to those of a cluster: defaults, and what holds between servers. */
-import type { Phrase } from "../../errors/message-parts.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
-import type { Finding, Path } from "../model/description.ts";
+import type { Path, ValidationIssue } from "../model/description.ts";
 import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
-import { withKnownZxids } from "./default-zxids.ts";
+import { fillUnknownZxids } from "./default-zxids.ts";
 import { checkHistory } from "./server-history.ts";
 
 /** The servers as a list of objects: `5` is short for sids 1 to 5. */
@@ -21,10 +21,10 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
  */
 export function normalizeServers(
   description: Partial<ClusterData>,
-  called: (path: Path) => Phrase,
-  report: (finding: Finding) => void,
+  called: (path: Path) => MessagePart,
+  report: (finding: ValidationIssue) => void,
 ): Server[] {
-  const list = withKnownZxids(listServers(description.servers ?? []), report);
+  const list = fillUnknownZxids(listServers(description.servers ?? []), report);
   checkSids(list, called, report);
   const hierarchical = checkGroups(list, report);
   if (!list.some(votes)) {
@@ -87,8 +87,8 @@ function diskOf(data: ServerData): Pick<Server, "log" | "zxid" | "snapshot"> {
 
 function checkSids(
   list: readonly ServerData[],
-  called: (path: Path) => Phrase,
-  report: (finding: Finding) => void,
+  called: (path: Path) => MessagePart,
+  report: (finding: ValidationIssue) => void,
 ): void {
   const firstIndex = new Map<number, number>();
   for (const [index, { sid }] of list.entries()) {
@@ -102,7 +102,7 @@ function checkSids(
  * Whether quorums are hierarchical. ZooKeeper reads weights only together with groups, and a participant outside
  * every group would never count (QuorumHierarchical.parse).
  */
-function checkGroups(list: readonly ServerData[], report: (finding: Finding) => void): boolean {
+function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
   const hierarchical = list.some((server) => votes(server) && server.group !== undefined);
   const without = list.filter((server) => votes(server) && server.group === undefined).map((server) => server.sid);
   for (const [index, server] of list.entries()) {

@@ -3,33 +3,33 @@
  * a step that cannot happen.
  */
 
-import type { Fault } from "../../errors/error-codes.ts";
-import { summary } from "../../errors/quote.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import type { Action, Step } from "../model/cluster.ts";
-import type { Finding, Path } from "../model/description.ts";
-import { commandsOf, type DescriptionParts } from "../model/protocol-extension.ts";
+import type { Path, ValidationIssue } from "../model/description.ts";
+import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-extension.ts";
 
 /** `absent`: it has not started yet; `down`: it has crashed. */
-export type Condition = "absent" | "up" | "paused" | "down";
+export type ServerCondition = "absent" | "up" | "paused" | "down";
 
 type Change = Extract<Action, { sids: number[] }>["kind"];
 
 /** A server whose disk is wiped stays as it is. */
-const after: Record<Change, Condition | undefined> = {
+const after: Record<Change, ServerCondition | undefined> = {
   ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
   wipe: undefined,
 };
 
 /** Faults that a sid completes. */
 type Reason = Extract<
-  Fault[0],
+  ErrorCode[0],
   | `already${"Up" | "Down" | "Paused"}`
   | ("notStarted" | "isDown" | "isUp" | "isNotPaused")
   | ("startInstead" | "resumeInstead" | "restartCrashed" | "restartDown")
 >;
 
 /** Why a server in this condition cannot do this; what is left out, it can. */
-const impossible: Record<Change, Partial<Record<Condition, Reason>>> = {
+const impossible: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
   restart: { absent: "startInstead", up: "isUp", paused: "resumeInstead" },
@@ -42,13 +42,13 @@ const impossible: Record<Change, Partial<Record<Condition, Reason>>> = {
  * The condition of each server after the last step; `before` is that before the first, in sid order, and is left as
  * it is. A step that cannot happen is reported and taken as done, so that it is reported once.
  */
-export function followSteps(
-  before: ReadonlyMap<number, Condition>,
+export function checkStepPreconditions(
+  before: ReadonlyMap<number, ServerCondition>,
   steps: readonly Step[],
-  parts: DescriptionParts,
-  report: (finding: Finding) => void,
-): Map<number, Condition> {
-  const commands = commandsOf(parts);
+  parts: ProtocolExtensions,
+  report: (finding: ValidationIssue) => void,
+): Map<number, ServerCondition> {
+  const commands = collectStepCommands(parts);
   const conditions = new Map(before);
   for (const [index, { action }] of steps.entries()) {
     const path = ["steps", index, action.kind];
@@ -78,13 +78,13 @@ function checkNamed(
   path: Path,
   sids: readonly number[],
   known: ReadonlyMap<number, unknown>,
-  report: (finding: Finding) => void,
+  report: (finding: ValidationIssue) => void,
 ): { sid: number; at: Path }[] {
   const seen = new Set<number>();
   const named: { sid: number; at: Path }[] = [];
   for (const [index, sid] of sids.entries()) {
     const at = [...path, index];
-    if (!known.has(sid)) report({ path: at, fault: ["noServer", sid, summary([...known.keys()])] });
+    if (!known.has(sid)) report({ path: at, fault: ["noServer", sid, summarizeSids([...known.keys()])] });
     else if (seen.has(sid)) report({ path: at, fault: ["listedTwice", sid] });
     else named.push({ sid, at });
     seen.add(sid);

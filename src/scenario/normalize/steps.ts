@@ -1,13 +1,13 @@
 /** From the steps of a description to those of a cluster. */
-import type { PlacedFault } from "../../errors/input-error.ts";
-import { summary } from "../../errors/quote.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import type { Action, Server, Step } from "../model/cluster.ts";
-import { type Finding, formatPath, type Path } from "../model/description.ts";
+import { formatPath, type Path, type ValidationIssue } from "../model/description.ts";
 import type { StepData } from "../schema/step-schema.ts";
-import { checkLinks, linkEnds } from "./links.ts";
+import { checkLinks, expandLinkDirections } from "./links.ts";
 
 /** The steps with every server on a side of each partition: those that no group names are together on one. */
-export function withAllSides(steps: readonly Step[], servers: readonly Server[]): Step[] {
+export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
   return steps.map((step) => {
     const { action } = step;
     if (action.kind !== "partition") return step;
@@ -32,7 +32,7 @@ function toAction(data: StepData): Action {
   if ("resume" in data) return { kind: "resume", sids: data.resume };
   if ("partition" in data) return { kind: "partition", groups: data.partition };
   if ("heal" in data) return { kind: "heal" };
-  if ("cut" in data) return { kind: "cut", links: data.cut.flatMap(linkEnds) };
+  if ("cut" in data) return { kind: "cut", links: data.cut.flatMap(expandLinkDirections) };
   if ("write" in data) return toWrite(data.write);
   if ("command" in data) return toCommand(data.command);
   return { kind: "wait", ms: data.wait };
@@ -49,10 +49,10 @@ function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Actio
 }
 
 /** Checks that no write names an observer: a leader proposes to participants alone (Leader.sendPacket). */
-export function checkReach(
+export function checkWriteTargets(
   steps: readonly Step[],
   servers: readonly Server[],
-  report: (finding: Finding) => void,
+  report: (finding: ValidationIssue) => void,
 ): void {
   const sidsOf = (role: Server["role"]) => servers.filter((server) => server.role === role).map(({ sid }) => sid);
   const observers = new Set(sidsOf("observer"));
@@ -60,13 +60,13 @@ export function checkReach(
     if (action.kind !== "write") continue;
     for (const [at, sid] of (action.reach ?? []).entries()) {
       const path = ["steps", index, "write", "reach", at];
-      if (observers.has(sid)) report({ path, fault: ["reachObserver", sid, summary(sidsOf("participant"))] });
+      if (observers.has(sid)) report({ path, fault: ["reachObserver", sid, summarizeSids(sidsOf("participant"))] });
     }
   }
 }
 
 /** Checks that `at` is said of one server: several would have to wait for each other. */
-export function checkMoments(steps: readonly Step[], report: (finding: Finding) => void): void {
+export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {
     if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
     report({ path: ["steps", index, "at"], fault: ["momentOfMany", action.sids] });
@@ -77,7 +77,7 @@ export function checkMoments(steps: readonly Step[], report: (finding: Finding) 
 export function checkCuts(
   steps: readonly StepData[],
   servers: readonly Server[],
-  report: (finding: Finding) => void,
+  report: (finding: ValidationIssue) => void,
 ): void {
   const sids = servers.map(({ sid }) => sid);
   for (const [index, step] of steps.entries()) {
@@ -86,7 +86,7 @@ export function checkCuts(
 }
 
 /** The commands of that name among the steps, each with the path of what it is given. */
-export function commandsAmong(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
+export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
   return steps.flatMap(({ action }, index) =>
     action.kind === "command" && action.name === name
       ? [{ argument: action.argument, path: ["steps", index, "command", name] }]
@@ -95,9 +95,9 @@ export function commandsAmong(steps: readonly Step[], name: string): { argument:
 }
 
 /** Those of the sids in the list at `path` that no server has. */
-export function unknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): PlacedFault[] {
+export function findUnknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): LocatedError[] {
   const known = servers.map(({ sid }) => sid);
-  return sids.flatMap((sid, at): PlacedFault[] =>
-    known.includes(sid) ? [] : [{ path: formatPath([...path, at]), fault: ["noServer", sid, summary(known)] }],
+  return sids.flatMap((sid, at): LocatedError[] =>
+    known.includes(sid) ? [] : [{ path: formatPath([...path, at]), fault: ["noServer", sid, summarizeSids(known)] }],
   );
 }

@@ -3,9 +3,9 @@
  * which looks at the input first, so that the message is about what the user meant and not about a union.
  */
 import * as v from "valibot";
-import type { Fault } from "../../errors/error-codes.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
-import { show } from "../../errors/quote.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { describeValue } from "../../errors/quote.ts";
 import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;
@@ -17,17 +17,17 @@ export function either<Documented extends Schema>(documented: Documented, choose
 }
 
 /** A fault as a message function of valibot, whose messages are texts. */
-export function issueMessage<Issue>(fault: (issue: Issue) => Fault): (issue: Issue) => string {
+export function issueMessage<Issue>(fault: (issue: Issue) => ErrorCode): (issue: Issue) => string {
   return (issue) => JSON.stringify(fault(issue));
 }
 
 /** What `saying` has put into an issue's message. */
-export function faultOf(issue: v.BaseIssue<unknown>): Fault {
-  return JSON.parse(issue.message) as Fault;
+export function errorCodeOfIssue(issue: v.BaseIssue<unknown>): ErrorCode {
+  return JSON.parse(issue.message) as ErrorCode;
 }
 
 /** Accepts nothing. */
-export function reject(fault: (input: unknown) => Fault): Schema {
+export function reject(fault: (input: unknown) => ErrorCode): Schema {
   return v.custom<never>(
     () => false,
     issueMessage((issue) => fault(issue.input)),
@@ -35,8 +35,8 @@ export function reject(fault: (input: unknown) => Fault): Schema {
 }
 
 /** "expected an integer from 0 to 10, found …", as a message function of valibot. */
-export function expected(what: Phrase) {
-  return issueMessage((issue: { input: unknown }) => ["expected", what, show(issue.input)]);
+export function expectedMessage(what: MessagePart) {
+  return issueMessage((issue: { input: unknown }) => ["expected", what, describeValue(issue.input)]);
 }
 
 export function isMapping(input: unknown): input is Record<string, unknown> {
@@ -47,10 +47,10 @@ export function isMapping(input: unknown): input is Record<string, unknown> {
  * An object with these fields and no others. A field that must be there is named in `required`, with what it is
  * expected to be.
  */
-export function fields<Entries extends v.ObjectEntries>(
-  what: Phrase,
+export function objectSchema<Entries extends v.ObjectEntries>(
+  what: MessagePart,
   entries: Entries,
-  required: Partial<Record<keyof Entries, Phrase>> = {},
+  required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
   // strictObject would stop at the first unknown field. A field's name is not known where the message is made, so
   // the message carries the known names to `structure.ts`, which names the fault.
@@ -64,7 +64,7 @@ export function fields<Entries extends v.ObjectEntries>(
     return ["missingField", required[key] ?? ["value"]];
   });
   const shape = v.objectWithRest(entries, known, missing);
-  const other = reject((input) => ["expected", what, show(input)]);
+  const other = reject((input) => ["expected", what, describeValue(input)]);
   return either(v.strictObject(entries), (input) => (isMapping(input) ? shape : other));
 }
 
@@ -72,7 +72,7 @@ type RangePhrase = "integer" | "sid" | "sidOrNull" | "serverCount" | "transactio
 
 /** An integer from `min` to `max`; `what` is what it counts or names. */
 export function integer(min: number, max: number, what: RangePhrase = "integer") {
-  const message = expected([what, min, max]);
+  const message = expectedMessage([what, min, max]);
   return v.pipe(v.number(message), v.integer(message), v.minValue(min, message), v.maxValue(max, message));
 }
 
@@ -80,10 +80,10 @@ export const sid = integer(0, maxSid, "sid");
 export const ms = integer(0, maxMs, "milliseconds");
 
 /** A list of one to `max` items, or of none where `min` allows it; `what` names the list, with an example. */
-export function list<Item extends Schema>(item: Item, what: Phrase, max: number, min = 1) {
+export function listSchema<Item extends Schema>(item: Item, what: MessagePart, max: number, min = 1) {
   return v.pipe(
-    v.array(item, expected(what)),
-    v.minLength(min, expected(what)),
+    v.array(item, expectedMessage(what)),
+    v.minLength(min, expectedMessage(what)),
     v.maxLength(
       max,
       issueMessage((issue: { input: unknown[] }) => ["tooManyItems", max, issue.input.length]),

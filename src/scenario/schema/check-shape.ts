@@ -1,26 +1,26 @@
 /** Checks the shape of the data, and names everything that is wrong with it. */
 import * as v from "valibot";
-import { quote, show } from "../../errors/quote.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
-import { type Finding, formatPath } from "../model/description.ts";
-import type { DescriptionParts } from "../model/protocol-extension.ts";
-import { faultOf, isMapping } from "./builders.ts";
-import { type ClusterData, schemaWith } from "./cluster-schema.ts";
+import { describeValue, quote } from "../../errors/quote.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { formatPath, type ValidationIssue } from "../model/description.ts";
+import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import { errorCodeOfIssue, isMapping } from "./builders.ts";
+import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 
 interface Structure {
   /** The fields whose shape is right; unknown fields inside them do no harm. */
   data: Partial<ClusterData>;
   /** The fields that were given but are not in `data`. */
   broken: ReadonlySet<string>;
-  findings: Finding[];
+  findings: ValidationIssue[];
 }
 
-export function checkStructure(data: unknown, parts: DescriptionParts): Structure {
+export function checkShape(data: unknown, parts: ProtocolExtensions): Structure {
   if (!isMapping(data)) {
-    const fault = ["expected", ["clusterDescription"], show(data)] as const;
+    const fault = ["expected", ["clusterDescription"], describeValue(data)] as const;
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
-  const result = v.safeParse(schemaWith(parts).cluster, data, { abortPipeEarly: true });
+  const result = v.safeParse(buildClusterSchema(parts).cluster, data, { abortPipeEarly: true });
   if (result.success) return { data: result.output, broken: new Set(), findings: [] };
   const issues: readonly v.BaseIssue<unknown>[] = result.issues;
   const broken = new Set(issues.filter((issue) => issue.type !== "never").map((issue) => String(keys(issue)[0])));
@@ -33,7 +33,7 @@ export function checkStructure(data: unknown, parts: DescriptionParts): Structur
 }
 
 /** One line for one mistake: a field that is misspelt is not missing as well, and what has no field of ours is something else. */
-function told(findings: readonly Finding[], data: Readonly<Record<string, unknown>>): Finding[] {
+function told(findings: readonly ValidationIssue[], data: Readonly<Record<string, unknown>>): ValidationIssue[] {
   const names = Object.keys(data);
   const strange = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownOf");
   if (names.length > 0 && strange.length === names.length) {
@@ -60,13 +60,13 @@ const owners: Readonly<Record<string, readonly string[]>> = {
   timing: ["tickTime", "initLimit", "syncLimit", "finalizeWait"],
 };
 
-function finding(issue: v.BaseIssue<unknown>): Finding {
+function finding(issue: v.BaseIssue<unknown>): ValidationIssue {
   const path = keys(issue);
-  if (issue.type !== "never") return { path, fault: faultOf(issue) };
+  if (issue.type !== "never") return { path, fault: errorCodeOfIssue(issue) };
   const key = String(path.at(-1));
   const owner = path.length === 1 && Object.keys(owners).find((name) => owners[name]?.includes(key));
   if (owner) return { path: [], key, fault: ["fieldOf", quote(key), owner] };
-  return { path: path.slice(0, -1), key, fault: unknownWord("field", key, issue.message.split(" ")) };
+  return { path: path.slice(0, -1), key, fault: unknownNameErrorCode("field", key, issue.message.split(" ")) };
 }
 
 function keys(issue: v.BaseIssue<unknown>): (string | number)[] {

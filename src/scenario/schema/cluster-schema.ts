@@ -3,36 +3,36 @@
  * the servers, say) is checked where the description is normalised.
  */
 import * as v from "valibot";
-import { show } from "../../errors/quote.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
+import { describeValue } from "../../errors/quote.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { maxCount, maxLinks, maxLog, maxMs, maxSeed, maxServers, maxSid, maxSteps, maxTicks } from "../model/limits.ts";
-import { type DescriptionParts, protocolNames } from "../model/protocol-extension.ts";
-import { standingOf, standingWords } from "../model/server-states.ts";
+import { type ProtocolExtensions, protocolNames } from "../model/protocol-extension.ts";
+import { parseStatusWords, statusWords } from "../model/server-states.ts";
 import {
   either,
-  expected,
-  fields,
+  expectedMessage,
   integer,
   issueMessage,
-  list,
+  listSchema,
   ms,
+  objectSchema,
   optional,
   reject,
   required,
   sid,
 } from "./builders.ts";
-import { linkSchema, links } from "./link-schema.ts";
+import { cutLinksSchema, linkSchema } from "./link-schema.ts";
 import { stepSchema } from "./step-schema.ts";
-import { zxidFault } from "./zxid-errors.ts";
+import { invalidZxidErrorCode } from "./zxid-errors.ts";
 
 const epoch = integer(0, maxEpoch);
 const positiveMs = integer(1, maxMs, "milliseconds");
 const ticks = integer(1, maxTicks, "ticks");
 
-const text = v.string(expected(["text"]));
-const translated = fields(
+const text = v.string(expectedMessage(["text"]));
+const translated = objectSchema(
   ["title"],
   { en: required(text, "English"), "zh-CN": optional(text, "简体中文"), "zh-TW": optional(text, "繁體中文") },
   { en: ["englishTitle"] },
@@ -41,7 +41,7 @@ const title = either(v.union([text, translated]), (input) => (typeof input === "
 
 const writtenZxid = v.custom<number | string>(
   (input) => typeof parseZxid(input) === "bigint",
-  issueMessage((issue) => zxidFault(issue.input)),
+  issueMessage((issue) => invalidZxidErrorCode(issue.input)),
 );
 const zxid = either(
   v.union([
@@ -63,11 +63,11 @@ const lastZxid = either(
 
 /** Readers take other words, too, where nothing else in the description says the same. */
 const otherRole = issueMessage(({ input }: { input: unknown }) => {
-  const isKnown = typeof input !== "string" || standingOf(input) !== undefined;
-  return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", standingWords], show(input)];
+  const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
+  return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
 });
 
-const server = fields(
+const server = objectSchema(
   ["server", "{ sid: 1, zxid: 8 }"],
   {
     sid: required(sid, "Server id (myid), unique"),
@@ -75,7 +75,7 @@ const server = fields(
     epoch: optional(epoch, "currentEpoch; default: the top-level epoch, else the zxid's upper 32 bits"),
     acceptedEpoch: optional(epoch, "Highest epoch that it has promised a leader to accept; default: its epoch"),
     log: optional(
-      list(zxid, ["zxidList", '["1:7", "1:8"]'], maxLog, 0),
+      listSchema(zxid, ["zxidList", '["1:7", "1:8"]'], maxLog, 0),
       "zxids of the transactions it has logged since its last snapshot; default: what the others have, up to its zxid",
     ),
     snapshot: optional(zxid, "Up to which zxid its last snapshot holds everything; default: it has logged all it has"),
@@ -91,39 +91,39 @@ const server = fields(
 );
 const count = integer(1, maxServers, "serverCount");
 const servers = either(
-  v.union([required(count, "Servers with sids 1 to n"), list(server, ["servers"], maxServers)]),
+  v.union([required(count, "Servers with sids 1 to n"), listSchema(server, ["servers"], maxServers)]),
   (input) => {
     if (typeof input === "number") return count;
-    return Array.isArray(input) ? list(server, ["servers"], maxServers) : noServers;
+    return Array.isArray(input) ? listSchema(server, ["servers"], maxServers) : noServers;
   },
 );
-const noServers = reject((input) => ["expected", ["serversOrCount"], show(input)]);
+const noServers = reject((input) => ["expected", ["serversOrCount"], describeValue(input)]);
 
-const range = v.strictTuple([ms, ms], expected(["latencyRange"]));
+const range = v.strictTuple([ms, ms], expectedMessage(["latencyRange"]));
 const latency = either(v.union([ms, range]), (input) => {
   if (typeof input === "number") return ms;
   return Array.isArray(input) && input.length === 2 ? range : noLatency;
 });
-const noLatency = reject((input) => ["expected", ["latency"], show(input)]);
+const noLatency = reject((input) => ["expected", ["latency"], describeValue(input)]);
 
-const probability = expected(["probability"]);
+const probability = expectedMessage(["probability"]);
 const loss = v.pipe(v.number(probability), v.minValue(0, probability), v.maxValue(1, probability));
 const slowLink = linkSchema("{ from: 1, to: 2, latency: 400 }", {
   latency: optional(latency, "As of the whole network; default: the network's"),
   loss: optional(loss, "As of the whole network; default: the network's"),
 });
-const network = fields(["objectSuchAs", "{ latency: 1, loss: 0, seed: 1 }"], {
+const network = objectSchema(["objectSuchAs", "{ latency: 1, loss: 0, seed: 1 }"], {
   latency: optional(latency, "One-way latency in ms, or the range that it is drawn from; default 1"),
   loss: optional(loss, "Probability that a notification is lost; default 0"),
   seed: optional(integer(0, maxSeed), "Seed of everything drawn at random; default 1"),
   slow: optional(
-    list(slowLink, ["links", "[{ from: 1, to: 2, latency: 400 }]"], maxLinks),
+    listSchema(slowLink, ["links", "[{ from: 1, to: 2, latency: 400 }]"], maxLinks),
     "Links that are slower, or lose more; of several that name a link the last holds",
   ),
-  cut: optional(links, "Links over which nothing ever gets"),
+  cut: optional(cutLinksSchema, "Links over which nothing ever gets"),
 });
 
-const timing = fields(["objectSuchAs", "{ tickTime: 2000 }"], {
+const timing = objectSchema(["objectSuchAs", "{ tickTime: 2000 }"], {
   tickTime: optional(positiveMs, "Length of a tick in ms; default 2000"),
   initLimit: optional(ticks, "Ticks a follower may take to connect and synchronise; default 10"),
   syncLimit: optional(ticks, "Ticks without a sign of life after which the other side is given up; default 5"),
@@ -135,7 +135,7 @@ const timing = fields(["objectSuchAs", "{ tickTime: 2000 }"], {
 const noLeader = integer(0, maxSid, "sidOrNull");
 const leader = either(v.nullable(sid), (input) => (input === null ? v.null() : noLeader));
 
-const expect = fields(
+const expect = objectSchema(
   ["objectSuchAs", "{ leader: 2 }"],
   { leader: required(leader, "null: none is elected") },
   { leader: ["anySidOrNull"] },
@@ -145,15 +145,17 @@ function protocolSchema(names: readonly string[]) {
   return v.picklist(
     names,
     issueMessage(({ input }: { input: unknown }) =>
-      typeof input === "string" ? unknownWord("protocol", input, names) : ["expected", ["text"], show(input)],
+      typeof input === "string"
+        ? unknownNameErrorCode("protocol", input, names)
+        : ["expected", ["text"], describeValue(input)],
     ),
   );
 }
 
 /** The whole description, in the order in which its fields are told. */
-function clusterSchema(parts: DescriptionParts, step: ReturnType<typeof stepSchema>["step"]) {
+function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
   const own = Object.entries(parts).map(([name, { schema }]) => [name, optional(schema, `For protocol ${name} alone`)]);
-  return fields(
+  return objectSchema(
     ["clusterDescription"],
     {
       title: optional(title, "One line about the scenario"),
@@ -171,16 +173,16 @@ function clusterSchema(parts: DescriptionParts, step: ReturnType<typeof stepSche
         "How many committed proposals a leader keeps for followers that lack them; default 500",
       ),
       release: optional(
-        v.picklist(releases, expected(["oneOf", releases])),
+        v.picklist(releases, expectedMessage(["oneOf", releases])),
         "How followers are brought up to date: as in 3.8.0 (the default), from 3.8.5 on, or from 3.9.3 on",
       ),
       until: optional(
-        v.picklist(["elected", "established"], expected(["either", "elected", "established"])),
+        v.picklist(["elected", "established"], expectedMessage(["either", "elected", "established"])),
         "How far each election is followed: to the decisions, or (the default) until a quorum follows the leader",
       ),
       steps: optional(
         v.pipe(
-          v.array(step, expected(["steps", "[{ fail: [3] }]"])),
+          v.array(step, expectedMessage(["steps", "[{ fail: [3] }]"])),
           v.maxLength(
             maxSteps,
             issueMessage((issue: { input: unknown[] }) => ["tooManySteps", maxSteps, issue.input.length]),
@@ -199,7 +201,7 @@ function clusterSchema(parts: DescriptionParts, step: ReturnType<typeof stepSche
   );
 }
 
-function descriptionSchema(parts: DescriptionParts) {
+function descriptionSchema(parts: ProtocolExtensions) {
   const { step, named } = stepSchema(parts);
   const own = Object.fromEntries(Object.entries(parts).map(([name, { schema }]) => [name, schema]));
   return {
@@ -228,13 +230,13 @@ function descriptionSchema(parts: DescriptionParts) {
 
 type DescriptionSchema = ReturnType<typeof descriptionSchema>;
 
-const made = new WeakMap<DescriptionParts, DescriptionSchema>();
+const made = new WeakMap<ProtocolExtensions, DescriptionSchema>();
 
 /**
  * The shape of a description with these parts, which is made once: `cluster` is all of it, for anything but what is no
  * object at all; `named` is what JSON Schema names under `$defs`.
  */
-export function schemaWith(parts: DescriptionParts): DescriptionSchema {
+export function buildClusterSchema(parts: ProtocolExtensions): DescriptionSchema {
   const schema = made.get(parts) ?? descriptionSchema(parts);
   made.set(parts, schema);
   return schema;

@@ -1,11 +1,11 @@
 /** The shape of single links: which they are, and what else is said of them. */
 import * as v from "valibot";
-import { show } from "../../errors/quote.ts";
+import { describeValue } from "../../errors/quote.ts";
 import { maxLinks } from "../model/limits.ts";
-import { either, fields, isMapping, list, optional, reject, required, sid } from "./builders.ts";
+import { either, isMapping, listSchema, objectSchema, optional, reject, required, sid } from "./builders.ts";
 
 const pair = v.strictTuple([sid, sid]);
-const noPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], show(input)]);
+const noPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
 const twoSids = either(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : noPair));
 
 /**
@@ -15,12 +15,12 @@ const twoSids = either(pair, (input) => (Array.isArray(input) && input.length ==
  * @param more its other fields
  */
 export function linkSchema<More extends v.ObjectEntries>(example: string, more: More) {
-  const oneWay = fields(["objectSuchAs", example], {
+  const oneWay = objectSchema(["objectSuchAs", example], {
     from: optional(sid, "Where it begins; default: at every server"),
     to: optional(sid, "Where it ends; default: at every server"),
     ...more,
   });
-  const bothWays = fields(["objectSuchAs", example], {
+  const bothWays = objectSchema(["objectSuchAs", example], {
     between: required(twoSids, "The two ends of a link, of which both directions are meant"),
     ...more,
   });
@@ -29,6 +29,6 @@ export function linkSchema<More extends v.ObjectEntries>(example: string, more: 
   );
 }
 
-export const cutLink = linkSchema("{ from: 1, to: 2 }", {});
+export const cutLinkSchema = linkSchema("{ from: 1, to: 2 }", {});
 
-export const links = list(cutLink, ["links", "[{ from: 1, to: 2 }]"], maxLinks);
+export const cutLinksSchema = listSchema(cutLinkSchema, ["links", "[{ from: 1, to: 2 }]"], maxLinks);

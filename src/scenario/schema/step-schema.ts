@@ -1,43 +1,43 @@
 /** The shape of one step of a scenario: an object with one action, and optionally `for`. */
 import * as v from "valibot";
-import type { Phrase } from "../../errors/message-parts.ts";
-import { printable, show } from "../../errors/quote.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
-import { moments } from "../model/cluster.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { describeValue, escapeControlCharacters } from "../../errors/quote.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
+import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";
-import { type Command, commandsOf, type DescriptionParts } from "../model/protocol-extension.ts";
+import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-extension.ts";
 import {
   either,
-  expected,
-  fields,
+  expectedMessage,
   integer,
   isMapping,
   issueMessage,
-  list,
+  listSchema,
   ms,
+  objectSchema,
   optional,
   reject,
   required,
   sid,
 } from "./builders.ts";
-import { cutLink, links } from "./link-schema.ts";
+import { cutLinkSchema, cutLinksSchema } from "./link-schema.ts";
 
-const sids = list(sid, ["sidList", "[3]"], maxServers);
+const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
 /** One after another, as the flag has them, or together? */
-const order = reject((input) => ["startUnclear", show(input)]);
+const order = reject((input) => ["startUnclear", describeValue(input)]);
 const started = either(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? order : sids));
-const groups = list(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
-const on = v.literal(true, expected(["written", "true"]));
+const groups = listSchema(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
+const on = v.literal(true, expectedMessage(["written", "true"]));
 const transactions = integer(1, maxCount, "transactions");
 const example = "{ n: 2, reach: [3] }";
 const reachedSids = v.pipe(
-  v.array(sid, expected(["sidList", "[3]"])),
+  v.array(sid, expectedMessage(["sidList", "[3]"])),
   v.maxLength(
     maxServers,
     issueMessage((issue: { input: unknown[] }) => ["tooManyItems", maxServers, issue.input.length]),
   ),
 );
-const limitedWrite = fields(
+const limitedWrite = objectSchema(
   ["objectSuchAs", example],
   {
     n: required(transactions, "So many transactions"),
@@ -53,70 +53,73 @@ const written = either(v.union([transactions, limitedWrite]), (input) =>
 );
 const forMs = optional(ms, "Move on after this many ms of virtual time; without it, when the cluster has settled");
 
-const what: Phrase = ["step", "{ fail: [3] }"];
+const what: MessagePart = ["step", "{ fail: [3] }"];
 
 /** One shape a kind of step, by the name of its action: those that every protocol knows. */
 const commonShapes = {
-  start: fields(what, { start: required(started, "These start together, LOOKING"), for: forMs }),
-  fail: fields(what, {
+  start: objectSchema(what, { start: required(started, "These start together, LOOKING"), for: forMs }),
+  fail: objectSchema(what, {
     fail: required(sids, "These crash, and what was in flight to and from them is lost"),
     at: optional(
-      v.picklist(moments, expected(["oneOf", moments])),
+      v.picklist(crashPoints, expectedMessage(["oneOf", crashPoints])),
       "In the middle of the step before, as soon as they have done that on their way to serve under a leader",
     ),
     for: forMs,
   }),
-  restart: fields(what, {
+  restart: objectSchema(what, {
     restart: required(sids, "These crashed servers come back with what they had logged"),
     for: forMs,
   }),
-  wipe: fields(what, { wipe: required(sids, "These servers are down, and get an empty disk"), for: forMs }),
-  pause: fields(what, { pause: required(sids, "These processes stop, their sockets open"), for: forMs }),
-  resume: fields(what, { resume: required(sids, "These paused processes go on"), for: forMs }),
-  partition: fields(what, { partition: required(groups, "Only servers of one group reach each other"), for: forMs }),
-  cut: fields(what, { cut: required(links, "Nothing gets over these links any more"), for: forMs }),
-  heal: fields(what, {
+  wipe: objectSchema(what, { wipe: required(sids, "These servers are down, and get an empty disk"), for: forMs }),
+  pause: objectSchema(what, { pause: required(sids, "These processes stop, their sockets open"), for: forMs }),
+  resume: objectSchema(what, { resume: required(sids, "These paused processes go on"), for: forMs }),
+  partition: objectSchema(what, {
+    partition: required(groups, "Only servers of one group reach each other"),
+    for: forMs,
+  }),
+  cut: objectSchema(what, { cut: required(cutLinksSchema, "Nothing gets over these links any more"), for: forMs }),
+  heal: objectSchema(what, {
     heal: required(on, "All servers reach each other again, but for what the network's own cut names"),
     for: forMs,
   }),
-  write: fields(what, {
+  write: objectSchema(what, {
     write: required(
       written,
       "The leader proposes this many transactions, and commits them once a quorum has logged them",
     ),
     for: forMs,
   }),
-  wait: fields(what, { wait: required(ms, "This much virtual time passes, in ms"), for: forMs }),
+  wait: objectSchema(what, { wait: required(ms, "This much virtual time passes, in ms"), for: forMs }),
 };
 
 /** What `command` holds: one of these commands, with its argument. */
-function commandSchema(commands: Readonly<Record<string, Command>>) {
+function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   const names = Object.keys(commands);
-  const oneCommand: Phrase = ["objectSuchAs", `{ ${names[0]}: … }`];
+  const oneCommand: MessagePart = ["objectSuchAs", `{ ${names[0]}: … }`];
   const shapes = new Map(
     Object.entries(commands).map(([name, { argument }]) => [
       name,
-      fields(oneCommand, { [name]: required(argument, "What it is given") }),
+      objectSchema(oneCommand, { [name]: required(argument, "What it is given") }),
     ]),
   );
   return either(v.union([...shapes.values()]), (input) => {
     const [name, ...more] = isMapping(input) ? Object.keys(input) : [];
-    if (name === undefined) return reject(() => ["expected", oneCommand, show(input)]);
-    if (more.length > 0) return reject(() => ["severalActions", [name, ...more].map(printable)]);
-    return shapes.get(name) ?? reject(() => unknownWord("command", name, names));
+    if (name === undefined) return reject(() => ["expected", oneCommand, describeValue(input)]);
+    if (more.length > 0) return reject(() => ["severalActions", [name, ...more].map(escapeControlCharacters)]);
+    return shapes.get(name) ?? reject(() => unknownNameErrorCode("command", name, names));
   }) as v.GenericSchema<Readonly<Record<string, unknown>>>;
 }
 
 /** The shapes of steps; `command` is one where a protocol knows any. */
-function shapesWith(parts: DescriptionParts) {
-  const commands = commandsOf(parts);
+function shapesWith(parts: ProtocolExtensions) {
+  const commands = collectStepCommands(parts);
   if (Object.keys(commands).length === 0) return commonShapes;
   const command = required(commandSchema(commands), "What only some protocols know, by its name");
-  return { ...commonShapes, command: fields(what, { command, for: forMs }) };
+  return { ...commonShapes, command: objectSchema(what, { command, for: forMs }) };
 }
 
 /** The shape of one step, and what JSON Schema names of it. */
-export function stepSchema(parts: DescriptionParts) {
+export function stepSchema(parts: ProtocolExtensions) {
   const shapes = shapesWith(parts);
   const byKind = new Map(Object.entries(shapes));
   const kinds = [...byKind.keys()];
@@ -125,18 +128,18 @@ export function stepSchema(parts: DescriptionParts) {
     // Checked against the one shape whose action the input names.
     return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);
   });
-  return { step, named: { written, limitedWrite, cutLink, ...shapes } };
+  return { step, named: { written, limitedWrite, cutLink: cutLinkSchema, ...shapes } };
 }
 
 export type StepData = v.InferOutput<ReturnType<typeof stepSchema>["step"]>;
 
 function notOneAction(kinds: readonly string[]): v.GenericSchema {
   return reject((input) => {
-    if (!isMapping(input)) return ["expected", what, show(input)];
+    if (!isMapping(input)) return ["expected", what, describeValue(input)];
     const words = Object.keys(input).filter((word) => word !== "for");
     const actions = words.filter((word) => kinds.includes(word));
     if (actions.length > 1) return ["severalActions", actions];
     const [unknown] = words;
-    return unknown === undefined ? ["noAction", kinds] : unknownWord("step", unknown, kinds);
+    return unknown === undefined ? ["noAction", kinds] : unknownNameErrorCode("step", unknown, kinds);
   });
 }

@@ -1,7 +1,7 @@
 /** What the columns of a table of servers are called, and what their cells mean. */
 
-import { sidNamed } from "../model/server-names.ts";
-import { type Question, questions } from "../model/server-states.ts";
+import { sidFromName } from "../model/server-names.ts";
+import { type StatusColumn, statusColumns } from "../model/server-states.ts";
 import { unknownZxid } from "../schema/cluster-schema.ts";
 
 /** Fields of a server that fit a cell. */
@@ -20,8 +20,8 @@ export type Field = (typeof fields)[number];
 export const columnFields: readonly Field[] = fields;
 
 /** What a column may be for: a field, the lower half of a zxid whose upper one is the epoch, or a question. */
-export type Column = Field | "counter" | Question;
-const columns: readonly Column[] = [...fields, "counter", ...questions];
+export type Column = Field | "counter" | StatusColumn;
+const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
 /** Other names, without case, blanks and signs. Of several columns that name a server, the first here has its sid. */
 const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
@@ -54,7 +54,7 @@ function plain(name: string): string {
 const explained = /^(.*)[(（]([^()（）]*)[)）]$/su;
 
 /** What a column is for, and how well its name says so (0 is best); undefined for any other column. */
-export function columnOf(name: string): { readonly column: Column; readonly rank: number } | undefined {
+export function matchColumnName(name: string): { readonly column: Column; readonly rank: number } | undefined {
   for (const part of [name, ...(explained.exec(name) ?? []).slice(1)].map(plain)) {
     const column = columns.find((one) => one.toLowerCase() === part);
     if (column) return { column, rank: 0 };
@@ -66,7 +66,7 @@ export function columnOf(name: string): { readonly column: Column; readonly rank
 }
 
 /** What else people say of a server, which is nothing to an election. */
-export const remarks =
+export const ignoredColumnPattern =
   /^(?:(?:.*\W)?(?:name|host|hostname|ip|address|port)|comment|notes?|remarks?|description|名称|主机|端口|备注|说明)$/i;
 
 /** Names of columns whose numbers are hexadecimal. */
@@ -81,10 +81,10 @@ const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不�
  *
  * @param name of the column, which may say that its numbers are hexadecimal
  */
-export function cellValue(field: Field, cell: string, name = ""): unknown {
+export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
   if (field === "zxid" && unknown.test(text)) return unknownZxid;
-  const named = field === "sid" ? sidNamed(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
+  const named = field === "sid" ? sidFromName(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
   // As Zab's epoch and counter are also written: 1-3.

@@ -24,7 +24,7 @@ export function podOrderOf(spec: unknown): PodOrder | undefined {
 }
 
 /** What a description has in which they start so. */
-export function startsIn(
+export function startStepsFor(
   order: PodOrder,
   sids: readonly unknown[],
 ): { readonly leader?: unknown; readonly steps?: readonly { readonly start: readonly unknown[] }[] } {
@@ -35,14 +35,14 @@ export function startsIn(
 }
 
 /** The same ensemble, started so; those that are off stay down. */
-export function startedIn(order: PodOrder | undefined, description: Description): Description {
+export function applyPodOrder(order: PodOrder | undefined, description: Description): Description {
   const data = fieldsOf(description.data);
   const { servers } = data;
   const { off = [], implied = [] } = description;
   const sids = Array.isArray(servers) ? servers.map((server) => fieldsOf(server)["sid"]) : sidsTo(servers);
   const up = sids.filter((sid) => !off.some((one) => one === sid));
   if (up.length === 0 || sids.length < 2 || (!order && off.length === 0)) return description;
-  const start = order ? startsIn(order, up) : {};
+  const start = order ? startStepsFor(order, up) : {};
   const steps = start.steps ?? (off.length > 0 && start.leader === undefined ? [{ start: up }] : undefined);
   return {
     ...description,

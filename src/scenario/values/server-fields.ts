@@ -1,12 +1,18 @@
 /** What names and values say of servers, in whatever form these are written. */
 
-import { answerOf, type Question, questions, type Standing, standingOf } from "../model/server-states.ts";
+import {
+  parseStatusCell,
+  parseStatusWords,
+  type ReportedStatus,
+  type StatusColumn,
+  statusColumns,
+} from "../model/server-states.ts";
 import { unknownZxid } from "../schema/cluster-schema.ts";
-import { type Column, cellValue } from "./field-names.ts";
-import { withoutPairs } from "./zxid-pairs.ts";
+import { type Column, parseCellValue } from "./field-names.ts";
+import { convertZxidPairs } from "./zxid-pairs.ts";
 
 /** One thing that is said of a server. */
-export interface Said {
+export interface ServerField {
   readonly column: Column;
   /** The name that the column or the field has where it was written. */
   readonly name: string;
@@ -14,29 +20,29 @@ export interface Said {
 }
 
 /** A server as a description has it, and what else was said of it. */
-export interface Told {
+export interface ParsedServer {
   readonly server: Readonly<Record<string, unknown>>;
-  readonly standing: Standing;
+  readonly standing: ReportedStatus;
 }
 
-export function isQuestion(column: Column | undefined): column is Question {
-  return questions.some((question) => question === column);
+export function isStatusColumn(column: Column | undefined): column is StatusColumn {
+  return statusColumns.some((question) => question === column);
 }
 
 /** The server of which all that was said; what means nothing stays as it is, for the schema to turn away. */
-export function tellServer(said: readonly Said[]): Told {
+export function buildServerFromFields(said: readonly ServerField[]): ParsedServer {
   const server: Record<string, unknown> = {};
   let counter: unknown;
-  let standing: Standing = {};
+  let standing: ReportedStatus = {};
   for (const { column, name, value } of said) {
     const text = typeof value === "object" && value !== null ? undefined : String(value ?? "");
-    if (isQuestion(column)) standing = { ...standing, ...answerOf(column, text ?? "") };
-    else if (column === "counter") counter = cellValue("epoch", text ?? "");
+    if (isStatusColumn(column)) standing = { ...standing, ...parseStatusCell(column, text ?? "") };
+    else if (column === "counter") counter = parseCellValue("epoch", text ?? "");
     else if (column === "role") {
-      const found = standingOf(text ?? "");
+      const found = parseStatusWords(text ?? "");
       if (found) standing = { ...standing, ...found };
       else server["role"] = value;
-    } else server[column] = typeof value === "string" ? cellValue(column, value, name) : value;
+    } else server[column] = typeof value === "string" ? parseCellValue(column, value, name) : value;
   }
   if (counter !== undefined) server["zxid"] = counter === "" ? unknownZxid : `${server["epoch"] ?? ""}:${counter}`;
   return { server, standing };
@@ -48,8 +54,8 @@ export function tellServer(said: readonly Said[]): Told {
  *
  * @param isLed whether something else says who leads
  */
-export function describeTold(
-  told: readonly Told[],
+export function serversToDescription(
+  told: readonly ParsedServer[],
   isLed = false,
 ): {
   readonly servers: readonly object[];
@@ -57,7 +63,7 @@ export function describeTold(
   readonly steps?: readonly object[];
 } {
   const leader = told.find(({ standing }) => standing.role === "leader");
-  const written = withoutPairs(told.map(({ server }) => server));
+  const written = convertZxidPairs(told.map(({ server }) => server));
   const servers = told.map((one, at) => {
     const { role } = one.standing;
     // A second leader is turned away.

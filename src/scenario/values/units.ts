@@ -1,5 +1,5 @@
 /** Texts in place of numbers, as people write them who name the unit, or the server. */
-import { cellValue } from "./field-names.ts";
+import { parseCellValue } from "./field-names.ts";
 
 const fields = {
   sid: "leader start fail restart pause resume wipe partition reach from to between",
@@ -21,7 +21,7 @@ const inMs: readonly (readonly [unit: RegExp, ms: number])[] = [
 ];
 
 const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
-  sid: (text) => cellValue("sid", text),
+  sid: (text) => parseCellValue("sid", text),
   ms: (text) => {
     const [, number, name = ""] = /^(\d+(?:\.\d+)?)\s*(\D+)$/.exec(text.trim()) ?? [];
     const [, factor] = inMs.find(([unit]) => unit.test(name)) ?? [];
@@ -45,7 +45,7 @@ function kindOf(field: string): Kind | undefined {
 }
 
 /** The number that a text stands for in a field of that name: `30s`, `10%`, `S3`; any other text as it is. */
-export function usualNumber(field: string, text: string): unknown {
+export function parseNumberWithUnit(field: string, text: string): unknown {
   const kind = kindOf(field);
   return kind ? readers[kind](text) : text;
 }
@@ -55,17 +55,17 @@ export function usualNumber(field: string, text: string): unknown {
  *
  * @param made what has been made of objects, by the field that they stood in: aliases may stand for one many times
  */
-export function withNumbers(field: string, value: unknown, made = new Map<string, Map<object, unknown>>()): unknown {
-  if (typeof value === "string") return usualNumber(field, value);
+export function convertUnits(field: string, value: unknown, made = new Map<string, Map<object, unknown>>()): unknown {
+  if (typeof value === "string") return parseNumberWithUnit(field, value);
   if (typeof value !== "object" || value === null) return value;
   const inField = made.get(kindOf(field) ?? "") ?? new Map<object, unknown>();
   made.set(kindOf(field) ?? "", inField);
   const known = inField.get(value);
   if (known !== undefined) return known;
   const plain = Array.isArray(value)
-    ? value.map((item) => withNumbers(field, item, made))
+    ? value.map((item) => convertUnits(field, item, made))
     : Object.fromEntries(
-        Object.entries(value).map(([key, item]) => [key, others.includes(key) ? item : withNumbers(key, item, made)]),
+        Object.entries(value).map(([key, item]) => [key, others.includes(key) ? item : convertUnits(key, item, made)]),
       );
   inField.set(value, plain);
   return plain;

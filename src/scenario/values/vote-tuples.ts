@@ -1,32 +1,35 @@
 /** Votes as articles print them: the numbers of a server in brackets, `(1, 8)` or `（1，8，1）`, and above them perhaps what each is. */
-import type { Fault } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote.ts";
 import type { Cell, Row } from "../../parsers/table-rows.ts";
 import type { Description } from "../model/description.ts";
-import { sidNamed } from "../model/server-names.ts";
-import { type Column, columnOf } from "./field-names.ts";
+import { sidFromName } from "../model/server-names.ts";
+import { type Column, matchColumnName } from "./field-names.ts";
 
 /** A number of a vote: a zxid may have its epoch before it. */
-export const number = String.raw`(?:0x[\da-f]+|\d+(?::\d+)?)`;
+export const voteNumberPattern = String.raw`(?:0x[\da-f]+|\d+(?::\d+)?)`;
 const open = String.raw`[(<⟨[]\s*`;
 const close = String.raw`\s*[)>⟩\]]`;
 
 /** Two or three numbers in brackets, in a text with plain signs. */
-export const votePattern = new RegExp(`${open}(${number}(?:\\s*[,、]\\s*${number}){1,2})${close}`, "giu");
+export const votePattern = new RegExp(
+  `${open}(${voteNumberPattern}(?:\\s*[,、]\\s*${voteNumberPattern}){1,2})${close}`,
+  "giu",
+);
 const alone = new RegExp(`^${votePattern.source}$`, "iu");
 
 /** Names in brackets: `(EPOCH, ZXID, SID)`. */
 export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
 
 /** The numbers of a vote that is all there is in the text. */
-export function numbersOf(text: string): readonly string[] | undefined {
+export function parseVoteTuple(text: string): readonly string[] | undefined {
   return alone.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
 }
 
 /** What the numbers below are, where the text says it in brackets: `vote (myid, ZXID)`. */
-export function headingIn(text: string): readonly Column[] | undefined {
+export function parseTupleHeading(text: string): readonly Column[] | undefined {
   for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
-    const columns = names.split(/[,、]/).map((name) => columnOf(name.trim())?.column);
+    const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
     const known = columns.filter((column) => column !== undefined);
     if (known.length === columns.length && known.includes("zxid")) return known;
   }
@@ -46,7 +49,7 @@ const usual: readonly (readonly Column[])[] = [
  *
  * @param sids of the servers whose votes these are; without them the numbers must tell the servers apart
  */
-export function orderOf(
+export function detectTupleOrder(
   votes: readonly (readonly string[])[],
   sids: readonly string[] | undefined,
   heading?: readonly Column[],
@@ -70,12 +73,12 @@ export function orderOf(
 }
 
 /** What votes of three numbers were taken for where no heading says it, as a part of a description. */
-export function votesAs(vote: readonly string[], order: readonly Column[]): Pick<Description, "votesAs"> {
+export function recordAssumedOrder(vote: readonly string[], order: readonly Column[]): Pick<Description, "votesAs"> {
   return order.length === 3 ? { votesAs: { vote: `(${vote.join(", ")})`, order: `(${order.join(", ")})` } } : {};
 }
 
 /** Of a text with votes for which there is no such order. */
-export function orderFault(found: string): Fault {
+export function tupleOrderErrorCode(found: string): ErrorCode {
   return ["expected", ["columnNames", "(epoch, zxid, sid)"], ["written", quote(found)]];
 }
 
@@ -85,19 +88,19 @@ interface Columns {
 }
 
 /** The same table with a column for each number in a column of votes, where it has no such column yet. */
-export function withVotesSpread<Table extends Columns>(table: Table, sidAt: number): Table {
+export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
-  const known = header.cells.map(({ text }) => columnOf(text)?.column);
+  const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
   for (const [at, cell] of header.cells.entries()) {
-    const heading = headingIn(cell.text);
+    const heading = parseTupleHeading(cell.text);
     // `(1, 3)` under the name zxid is write 3 of epoch 1.
     const isZxid = known[at] === "zxid" && !heading;
     if (sidAt === -1 || at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
     const given = rows.filter((row) => textAt(row, at) !== "");
-    const votes = given.flatMap((row) => [numbersOf(textAt(row, at)) ?? []]);
-    const sids = given.map((row) => sidNamed(textAt(row, sidAt)) ?? "");
-    const order = votes.length > 0 && orderOf(votes, sids, heading);
+    const votes = given.flatMap((row) => [parseVoteTuple(textAt(row, at)) ?? []]);
+    const sids = given.map((row) => sidFromName(textAt(row, sidAt)) ?? "");
+    const order = votes.length > 0 && detectTupleOrder(votes, sids, heading);
     if (!order) continue;
     const added = order.flatMap((column, index) =>
       known.includes(column) && column !== known[at] ? [] : [{ column, index }],
@@ -111,7 +114,7 @@ export function withVotesSpread<Table extends Columns>(table: Table, sidAt: numb
       ...table,
       header: spread(header, ({ column }) => column),
       rows: rows.map((row) =>
-        row.cells.length > at ? spread(row, ({ index }) => numbersOf(textAt(row, at))?.[index] ?? "") : row,
+        row.cells.length > at ? spread(row, ({ index }) => parseVoteTuple(textAt(row, at))?.[index] ?? "") : row,
       ),
     };
   }

@@ -2,14 +2,14 @@
 import { compareZxids } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
 
-export interface Ahead {
+export interface FollowersAhead {
   readonly sids: readonly number[];
   readonly leader: number;
   readonly by: "epoch" | "zxid";
 }
 
 /** Who follows at first, and has a newer epoch than its leader, or else newer writes. */
-export function aheadOfLeader({ leader, servers, steps }: Cluster): Ahead | undefined {
+export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const first = servers.find(({ sid }) => sid === leader);
   if (!first) return undefined;
   const later = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));

@@ -1,4 +1,4 @@
-import type { DescriptionParts } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { isMapping } from "../schema/builders.ts";
 
 /**
@@ -7,7 +7,7 @@ import { isMapping } from "../schema/builders.ts";
  *
  * @param data a description of the right shape
  */
-export function ignoredIn(data: unknown, protocol: string, parts: DescriptionParts): string[] {
+export function findIgnoredFields(data: unknown, protocol: string, parts: ProtocolExtensions): string[] {
   const part = parts[protocol];
   const said = wordsOf(data);
   const commands = commandsIn(data).filter((name) => !Object.hasOwn(part?.commands ?? {}, name));

@@ -5,7 +5,7 @@ import { isMapping } from "../schema/builders.ts";
 const looksHexadecimal = /^[1-9]\d?0\d{7}$/;
 
 /** The first number among the zxids of a description that looks so. */
-export function bareHex(data: unknown): string | undefined {
+export function findMissingHexPrefix(data: unknown): string | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const zxids = servers.map((server: unknown) => (isMapping(server) ? server["zxid"] : undefined));
   return zxids

@@ -3,13 +3,16 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 
 /** The servers of a table, and how many there may be with those that it leaves out. */
-export interface LeftOut {
+export interface MissingServers {
   readonly sids: readonly number[];
   readonly of: number;
 }
 
 /** Undefined where the table tells of servers that are down, or where no sid is missing up to an odd number of servers. */
-export function leftOut({ isTable }: Description, { servers, leader, steps }: Cluster): LeftOut | undefined {
+export function findMissingServers(
+  { isTable }: Description,
+  { servers, leader, steps }: Cluster,
+): MissingServers | undefined {
   const [first, ...others] = steps;
   const sids = servers.map(({ sid }) => sid);
   const isWhole = first?.action.kind === "start" && first.action.sids.length === sids.length && others.length === 0;

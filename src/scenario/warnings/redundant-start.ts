@@ -9,7 +9,7 @@ import { isMapping } from "../schema/builders.ts";
  *
  * @param cluster what the description means
  */
-export function startsTogether(
+export function findRedundantStart(
   { data, implied = [], place }: Description,
   { servers }: Cluster,
 ): readonly number[] | undefined {

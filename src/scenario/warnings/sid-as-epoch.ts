@@ -10,7 +10,7 @@ export interface SidsAsEpochs {
 }
 
 /** Undefined unless all servers, of which there are several, have such a zxid: no ensemble comes to that. */
-export function sidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
+export function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const pairs = servers.flatMap((server: unknown) => {
     const { sid, zxid } = isMapping(server) ? server : {};

@@ -1,14 +1,14 @@
 /** A cluster with changes. */
-import { InputError, type Place, type PlacedFault } from "../../errors/input-error.ts";
-import { summary } from "../../errors/quote.ts";
+import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import type { Path } from "../model/description.ts";
-import type { DescriptionParts } from "../model/protocol-extension.ts";
+import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { type Change, formatChange } from "../model/what-if-change.ts";
 import { normalize } from "../normalize/normalize.ts";
-import { describeCluster } from "../normalize/serialize.ts";
-import { changeSteps } from "./change-steps.ts";
-import { whatIf } from "./parse-changes.ts";
+import { serializeCluster } from "../normalize/serialize.ts";
+import { applyChangesToSteps } from "./change-steps.ts";
+import { whatIfFlag } from "./parse-changes.ts";
 
 /**
  * The cluster with these changes. What it was expected to come to, its title and its source are left out: they speak
@@ -17,23 +17,23 @@ import { whatIf } from "./parse-changes.ts";
  * @param parts what the cluster may say to single protocols
  * @throws {InputError} when there is no such cluster, with every reason
  */
-export function applyChanges(cluster: Cluster, changes: readonly Change[], parts: DescriptionParts): Cluster {
+export function applyChanges(cluster: Cluster, changes: readonly Change[], parts: ProtocolExtensions): Cluster {
   const { title, source, expect, ...rest } = cluster;
   checkServers(cluster, changes);
   const servers = cluster.servers.map((server) => changeServer(server, changes));
-  const steps = changeSteps(cluster, changes);
-  const place = (path: Path): Place => ({ path: changedAt(path, servers, changes) ?? whatIf });
-  return normalize({ data: describeCluster({ ...rest, servers, steps }), faults: [], place }, parts);
+  const steps = applyChangesToSteps(cluster, changes);
+  const place = (path: Path): InputLocation => ({ path: changedAt(path, servers, changes) ?? whatIfFlag });
+  return normalize({ data: serializeCluster({ ...rest, servers, steps }), faults: [], place }, parts);
 }
 
 function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
   const known = servers.map(({ sid }) => sid);
-  const faults: PlacedFault[] = [];
+  const faults: LocatedError[] = [];
   for (const change of changes) {
     const named = change.field === "start" ? change.order.flat() : [change.sid];
     for (const sid of named) {
       if (known.includes(sid)) continue;
-      faults.push({ path: `${whatIf}: ${formatChange(change)}`, fault: ["noServer", sid, summary(known)] });
+      faults.push({ path: `${whatIfFlag}: ${formatChange(change)}`, fault: ["noServer", sid, summarizeSids(known)] });
     }
   }
   if (faults.length > 0) throw new InputError(faults);
@@ -65,5 +65,5 @@ function changedAt(
   if (list !== "servers" || typeof index !== "number") return undefined;
   const sid = servers[index]?.sid;
   const change = changes.find((one) => one.field === field && "sid" in one && one.sid === sid);
-  return change && `${whatIf}: ${formatChange(change)}`;
+  return change && `${whatIfFlag}: ${formatChange(change)}`;
 }

@@ -2,13 +2,13 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster, Step } from "../model/cluster.ts";
 import type { Change } from "../model/what-if-change.ts";
-import { whatIf } from "./parse-changes.ts";
+import { whatIfFlag } from "./parse-changes.ts";
 
 /**
  * The steps of the cluster with these changes.
  * @throws {InputError} when there is nobody to start
  */
-export function changeSteps(cluster: Cluster, changes: readonly Change[]): Step[] {
+export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]): Step[] {
   const { leader } = cluster;
   let { steps } = cluster;
   const start = changes.find((change) => change.field === "start");
@@ -19,7 +19,7 @@ export function changeSteps(cluster: Cluster, changes: readonly Change[]): Step[
   }
   const down = changes.flatMap((change) => (change.field === "down" ? [change.sid] : []));
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
-    throw new InputError([{ path: whatIf, fault: ["nobodyToStart"] }]);
+    throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
   // Who is named in no start step is up when there is a leader.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
@@ -29,7 +29,7 @@ export function changeSteps(cluster: Cluster, changes: readonly Change[]): Step[
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
   if (last < 0) {
-    throw new InputError([{ path: `${whatIf}: start`, fault: ["nobodyStarts", leader ?? 0] }]);
+    throw new InputError([{ path: `${whatIfFlag}: start`, fault: ["nobodyStarts", leader ?? 0] }]);
   }
   const left = order.map((sids): Step => ({ action: { kind: "start", sids: [...sids] } }));
   return steps.flatMap((step, index) => {

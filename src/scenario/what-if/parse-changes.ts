@@ -1,16 +1,16 @@
 /** Reads the text of `--what-if`. */
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote.ts";
-import { unknownWord } from "../../text/did-you-mean.ts";
+import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { parseZxid } from "../../zxid.ts";
-import { withPlainSigns } from "../flags/parse-flags.ts";
-import { withoutNames } from "../model/server-names.ts";
+import { toAsciiPunctuation } from "../flags/parse-flags.ts";
+import { replaceNamesWithSids } from "../model/server-names.ts";
 import { type Change, numberFields, targetOf } from "../model/what-if-change.ts";
-import { zxidFault } from "../schema/zxid-errors.ts";
+import { invalidZxidErrorCode } from "../schema/zxid-errors.ts";
 
 /** Where problems with a change are. */
-export const whatIf = "--what-if";
+export const whatIfFlag = "--what-if";
 
 const fields = ["zxid", ...numberFields, "role", "up", "down"] as const;
 type Field = (typeof fields)[number];
@@ -28,14 +28,14 @@ const example = "4.zxid=9";
  * @throws {InputError} with everything that is wrong with the text
  */
 export function parseChanges(text: string): Change[] {
-  const faults: PlacedFault[] = [];
+  const faults: LocatedError[] = [];
   const changes: Change[] = [];
-  const parts = withPlainSigns(text)
+  const parts = toAsciiPunctuation(text)
     .replace(/\s*([=.+])\s*/g, "$1")
-    .replace(namesOfServers, withoutNames)
+    .replace(namesOfServers, replaceNamesWithSids)
     .split(between)
     .filter((part) => part !== "");
-  if (parts.length === 0) faults.push(expected(whatIf, ["change", example], ["nothing"]));
+  if (parts.length === 0) faults.push(expected(whatIfFlag, ["change", example], ["nothing"]));
   for (const part of parts) {
     const change = parseChange(part);
     if ("fault" in change) faults.push(change);
@@ -46,31 +46,36 @@ export function parseChanges(text: string): Change[] {
   return changes;
 }
 
-function contradictions(changes: readonly Change[]): PlacedFault[] {
+function contradictions(changes: readonly Change[]): LocatedError[] {
   const targets = changes.map(targetOf);
   const twice = new Set(targets.filter((target, index) => targets.indexOf(target) !== index));
-  return [...twice].map((target) => ({ path: whatIf, fault: ["changedTwice", target.replace(/\.up$/, ".up/.down")] }));
+  return [...twice].map((target) => ({
+    path: whatIfFlag,
+    fault: ["changedTwice", target.replace(/\.up$/, ".up/.down")],
+  }));
 }
 
-function parseChange(text: string): Change | PlacedFault {
+function parseChange(text: string): Change | LocatedError {
   const [isStart, order] = /^start(?:=(.*))?$/i.exec(text) ?? [];
   if (isStart !== undefined) return parseStart(order ?? "");
   const [, digits, name = "", value] = /^(\d+)\.([^=]*)(?:=(.*))?$/.exec(text) ?? [];
-  if (digits === undefined) return expected(whatIf, ["change", example], ["written", quote(text)]);
+  if (digits === undefined) return expected(whatIfFlag, ["change", example], ["written", quote(text)]);
   const field = fields.find((known) => known.toLowerCase() === name.toLowerCase());
-  return field ? parseValue(Number(digits), field, value) : { path: whatIf, fault: unknownWord("field", name, fields) };
+  return field
+    ? parseValue(Number(digits), field, value)
+    : { path: whatIfFlag, fault: unknownNameErrorCode("field", name, fields) };
 }
 
-function parseStart(value: string): Change | PlacedFault {
+function parseStart(value: string): Change | LocatedError {
   const order = value.replace(/\s*,\s*/g, ",");
   if (!/^\d+([+,]\d+)*$/.test(order)) {
-    return expected(`${whatIf}: start`, ["startOrder"], ["written", quote(value)]);
+    return expected(`${whatIfFlag}: start`, ["startOrder"], ["written", quote(value)]);
   }
   return { field: "start", order: order.split(",").map((sids) => sids.split("+").map(Number)) };
 }
 
-function parseValue(sid: number, field: Field, value: string | undefined): Change | PlacedFault {
-  const path = `${whatIf}: ${sid}.${field}`;
+function parseValue(sid: number, field: Field, value: string | undefined): Change | LocatedError {
+  const path = `${whatIfFlag}: ${sid}.${field}`;
   if (field === "up" || field === "down") {
     return value === undefined ? { field, sid } : { path, fault: ["takesNoValue", quote(value)] };
   }
@@ -78,7 +83,7 @@ function parseValue(sid: number, field: Field, value: string | undefined): Chang
   if (field === "zxid") {
     const written = /^\d+$/.test(value) ? BigInt(value) : value;
     const zxid = parseZxid(written);
-    return typeof zxid === "bigint" ? { field, sid, value: zxid } : { path, fault: zxidFault(written) };
+    return typeof zxid === "bigint" ? { field, sid, value: zxid } : { path, fault: invalidZxidErrorCode(written) };
   }
   if (field === "role") {
     const role = (["participant", "observer"] as const).find((known) => known === value.toLowerCase());
@@ -89,6 +94,6 @@ function parseValue(sid: number, field: Field, value: string | undefined): Chang
   return { field, sid, value: Number(value) };
 }
 
-function expected(path: string, what: Phrase, found: Phrase): PlacedFault {
+function expected(path: string, what: MessagePart, found: MessagePart): LocatedError {
   return { path, fault: ["expected", what, found] };
 }

@@ -1,18 +1,18 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
-import { hexed } from "../../trace/format/encode.ts";
+import { zxidsToHex } from "../../trace/format/encode.ts";
 import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
 import { Links } from "../links.ts";
-import { randomNumbers } from "../random.ts";
+import { createSeededRandom } from "../random.ts";
 import { Timeline } from "../timeline.ts";
 import { WaitForecast } from "../wait-forecast.ts";
 import { Backlog } from "./backlog.ts";
-import type { Opening, TimerEffect } from "./initial-state.ts";
+import type { InitialState, TimerEffect } from "./initial-state.ts";
 import { type Envelope, isAwaited, Network } from "./network.ts";
 import { Presence } from "./presence.ts";
-import type { Address, Effect, Ensemble, Input, Message, Protocol, UntimedEvent, View } from "./protocol.ts";
+import type { Address, ClusterView, Effect, Ensemble, Input, Message, Protocol, UntimedEvent } from "./protocol.ts";
 import { type Emit, Reporter } from "./reporter.ts";
-import type { Observer } from "./run-listener.ts";
+import type { RunListener } from "./run-listener.ts";
 import { Timers } from "./timers.ts";
 
 /** Sets what timers draw apart from what the network draws. */
@@ -30,12 +30,12 @@ export const maxKeptWaitLines = 500_000;
 const catchUpMs = 1;
 
 /** A cluster under a virtual clock, whose servers run a protocol other than ZooKeeper's own. */
-export class Actors<S, M extends Message, E extends UntimedEvent, O> {
+export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #protocol: Protocol<S, M, E, O>;
   readonly #cluster: Cluster;
   readonly #ensemble: Ensemble<O>;
   readonly #report: Reporter<M, E>;
-  readonly #observer: Observer | undefined;
+  readonly #observer: RunListener | undefined;
   readonly #states: Map<Address, S>;
   readonly #presence: Presence;
   readonly #timers: Timers;
@@ -55,9 +55,9 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
   constructor(
     protocol: Protocol<S, M, E, O>,
     cluster: Cluster,
-    opening: Opening<S, M, E, O>,
+    opening: InitialState<S, M, E, O>,
     emit?: Emit,
-    observer?: Observer,
+    observer?: RunListener,
   ) {
     this.#protocol = protocol;
     this.#cluster = cluster;
@@ -68,7 +68,7 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
     const links = Links.of(cluster);
     this.#hasLinks = links !== null;
     this.#network = new Network(cluster.network, links, onDraw);
-    this.#random = randomNumbers((cluster.network.seed ^ seedOfTimers) >>> 0, onDraw);
+    this.#random = createSeededRandom((cluster.network.seed ^ seedOfTimers) >>> 0, onDraw);
     this.#states = new Map(opening.states);
     this.#presence = new Presence(opening.up, links);
     this.#timers = new Timers(this.#presence.stalled);
@@ -366,7 +366,7 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
     return this.#protocol.outcome(this.#view(), this.#ensemble);
   }
 
-  #view(): View<S> {
+  #view(): ClusterView<S> {
     const { runs: running, reachable } = this.#presence;
     return { states: this.#states, running, reachable };
   }
@@ -379,12 +379,12 @@ export class Actors<S, M extends Message, E extends UntimedEvent, O> {
       leader,
       eligible,
       messages: this.#report.messages,
-      ...(hexed(more) as typeof more),
+      ...(zxidsToHex(more) as typeof more),
       t: this.#now,
       ...(expected && { expect: expected.leader === leader ? "met" : "failed" }),
       servers: this.#cluster.servers.map(({ sid }) => {
         const status = this.#protocol.status(this.#state(sid));
-        return { sid, ...(hexed(status) as typeof status) };
+        return { sid, ...(zxidsToHex(status) as typeof status) };
       }),
     };
   }

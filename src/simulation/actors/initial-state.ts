@@ -2,7 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Address, Effect, Ensemble, Message, Protocol, UntimedEvent } from "./protocol.ts";
 
 /** How a run begins. Chance has no part in it: the runs of one cluster with many seeds share it. */
-export interface Opening<S, M, E, O> {
+export interface InitialState<S, M, E, O> {
   readonly ensemble: Ensemble<O>;
   readonly states: ReadonlyMap<Address, S>;
   readonly up: readonly number[];
@@ -13,11 +13,11 @@ export interface Opening<S, M, E, O> {
 export type TimerEffect<M, E> = Extract<Effect<M, E>, { kind: "timer" }>;
 
 /** Everybody down; with a leader at the start, everybody up but who is started later. Nothing of it is told. */
-export function openingOf<S, M extends Message, E extends UntimedEvent, O>(
+export function createInitialState<S, M extends Message, E extends UntimedEvent, O>(
   protocol: Protocol<S, M, E, O>,
   cluster: Cluster,
   options: O,
-): Opening<S, M, E, O> {
+): InitialState<S, M, E, O> {
   const { servers, leader, timing, steps } = cluster;
   const ensemble: Ensemble<O> = { servers, leader, timing, options };
   const states = new Map(protocol.begin(ensemble));

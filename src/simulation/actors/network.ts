@@ -1,7 +1,7 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
 import { Channels } from "../channel.ts";
 import type { Links } from "../links.ts";
-import { randomNumbers } from "../random.ts";
+import { createSeededRandom } from "../random.ts";
 import { Timeline } from "../timeline.ts";
 import { interleave } from "./interleave.ts";
 import type { Address } from "./protocol.ts";
@@ -35,7 +35,7 @@ export class Network<M> {
 
   /** @param links what single ones are like; null: all are alike */
   constructor(conditions: Conditions, links: Links | null, onDraw?: () => void) {
-    this.#random = randomNumbers(conditions.seed, onDraw);
+    this.#random = createSeededRandom(conditions.seed, onDraw);
     const conditionsOf = links ? (from: Address, to: Address) => links.conditions(from, to) : undefined;
     this.#channels = new Channels(conditions, this.#random, conditionsOf);
   }

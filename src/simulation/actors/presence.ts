@@ -1,5 +1,5 @@
 import type { LinkEnds } from "../../scenario/model/cluster.ts";
-import { sideOfZooKeeper } from "../../trace/trackers/network-split.ts";
+import { findZooKeeperSide } from "../../trace/trackers/network-split.ts";
 import type { Links } from "../links.ts";
 import type { Address } from "./protocol.ts";
 
@@ -95,6 +95,6 @@ export class Presence {
 
 /** ZooKeeper's ensemble is elsewhere, and on the side of one group. */
 function withService(groups: readonly (readonly number[])[]): ReadonlySet<Address>[] {
-  const side = sideOfZooKeeper(groups);
+  const side = findZooKeeperSide(groups);
   return groups.map((group) => new Set<Address>(group === side ? [...group, "zookeeper"] : group));
 }

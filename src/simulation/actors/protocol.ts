@@ -72,7 +72,7 @@ export interface Step<S, M, E> {
 }
 
 /** A configured server, as a cluster description has it. */
-export interface Configured {
+export interface ConfiguredServer {
   readonly sid: number;
   readonly zxid: bigint;
   readonly epoch: number;
@@ -83,7 +83,7 @@ export interface Configured {
 /** What a protocol is told of the cluster. */
 export interface Ensemble<O> {
   /** In sid order. */
-  readonly servers: readonly Configured[];
+  readonly servers: readonly ConfiguredServer[];
   readonly leader: number | null;
   readonly timing: { readonly tickTime: number };
   /** The protocol's own part of the description, every default filled in. */
@@ -91,7 +91,7 @@ export interface Ensemble<O> {
 }
 
 /** What all are now. */
-export interface View<S> {
+export interface ClusterView<S> {
   readonly states: ReadonlyMap<Address, S>;
   /** Up and not paused. */
   readonly running: (sid: number) => boolean;
@@ -123,12 +123,12 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   takesWrites?(state: S): boolean;
   /** After how many ms in which nothing new happens nothing more will. */
   quietMs(ensemble: Ensemble<O>): number;
-  outcome(view: View<S>, ensemble: Ensemble<O>): Outcome;
+  outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
    * Whether nothing new can come before something else happens to the cluster, while no counted message is on its way.
    * No is always safe: then that is awaited, for `quietMs`. Absent: no.
    *
    * @param latencyMs how long a message takes at most; none gets lost
    */
-  atRest?(view: View<S>, ensemble: Ensemble<O>, latencyMs: number): boolean;
+  atRest?(view: ClusterView<S>, ensemble: Ensemble<O>, latencyMs: number): boolean;
 }

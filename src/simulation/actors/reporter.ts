@@ -1,6 +1,6 @@
 import type { Step } from "../../scenario/model/cluster.ts";
-import { actionJson } from "../../scenario/normalize/serialize.ts";
-import { hexed } from "../../trace/format/encode.ts";
+import { serializeStep } from "../../scenario/normalize/serialize.ts";
+import { zxidsToHex } from "../../trace/format/encode.ts";
 import type { SettledEvent, StepEvent } from "../../trace/format/events.ts";
 import type { MessageEvent, OwnEvent, RoleEvent } from "../../trace/format/protocol-events.ts";
 import type { ActorState, Address, Effect, Message, UntimedEvent } from "./protocol.ts";
@@ -32,7 +32,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   }
 
   step(t: number, step: Step, index: number): void {
-    this.#emit?.({ type: "step", t, index, action: actionJson(step) });
+    this.#emit?.({ type: "step", t, index, action: serializeStep(step) });
   }
 
   crash(t: number, sid: number, from: ActorState): void {
@@ -54,7 +54,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
       const { kind: _, ...content } = message;
       this.#last = {
         message,
-        said: Object.keys(content).length > 0 ? { content: hexed(content) as typeof content } : {},
+        said: Object.keys(content).length > 0 ? { content: zxidsToHex(content) as typeof content } : {},
       };
     }
     const { kind } = message;

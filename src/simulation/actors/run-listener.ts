@@ -1,5 +1,5 @@
 /** What the caller of a run needs besides its trace. */
-export interface Observer {
+export interface RunListener {
   /** False: messages are counted but not emitted. */
   readonly messages?: boolean;
   /** The caller keeps all events in memory, so waits may add only a limited number of them. */

@@ -1,10 +1,10 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
-import { Actors } from "./actor-simulation.ts";
-import { type Opening, openingOf } from "./initial-state.ts";
+import { ActorSimulation } from "./actor-simulation.ts";
+import { createInitialState, type InitialState } from "./initial-state.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
 import type { Emit } from "./reporter.ts";
-import type { Observer } from "./run-listener.ts";
+import type { RunListener } from "./run-listener.ts";
 
 /**
  * Runs a cluster's steps under a protocol other than ZooKeeper's own, and tells what happened. As with `simulate`, the
@@ -22,10 +22,10 @@ export function runProtocol<S, M extends Message, E extends UntimedEvent, O>(
   cluster: Cluster,
   options: O,
   emit?: Emit,
-  observer?: Observer,
-  opening: Opening<S, M, E, O> = openingOf(protocol, cluster, options),
+  observer?: RunListener,
+  opening: InitialState<S, M, E, O> = createInitialState(protocol, cluster, options),
 ): ProtocolResult {
-  const actors = new Actors(protocol, cluster, opening, emit, observer);
+  const actors = new ActorSimulation(protocol, cluster, opening, emit, observer);
   cluster.steps.forEach((step, index) => {
     actors.run(step, index);
   });

@@ -1,7 +1,7 @@
 import type { ServerState, TraceCluster } from "../format/events.ts";
 
 /** What each server is before the first event: all are down, or there is a leader and all that no step starts up. */
-export function statesBefore({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
+export function initialServerStates({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
   const late = startedLater(steps);
   return new Map(
     servers.map(({ sid, role, state }) => {

@@ -8,7 +8,7 @@ export interface Link {
 }
 
 /** The links of a list; what is none is left out. */
-export function linksIn(value: unknown): Link[] {
+export function parseLinks(value: unknown): Link[] {
   return mappingsIn(value).flatMap(({ from, to }) => {
     const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
     return "from" in link || "to" in link ? [link] : [];
@@ -16,19 +16,19 @@ export function linksIn(value: unknown): Link[] {
 }
 
 /** Links over which nothing ever gets. */
-export function cutFromFirst(cluster: TraceCluster): Link[] {
+export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
-  return [...linksIn(cut), ...linksIn(mappingsIn(slow).filter(({ loss }) => loss === 1))];
+  return [...parseLinks(cut), ...parseLinks(mappingsIn(slow).filter(({ loss }) => loss === 1))];
 }
 
-export function joins(link: Link, from: number, to: number): boolean {
+export function linkConnects(link: Link, from: number, to: number): boolean {
   return (link.from ?? from) === from && (link.to ?? to) === to;
 }
 
 /** How long a message takes from one server to the other, in ms, where that link has a latency of its own. */
-export function ownLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
+export function linkLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
   const slow = mappingsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
-  const own = slow.findLast((entry) => linksIn([entry]).some((link) => joins(link, from, to)));
+  const own = slow.findLast((entry) => parseLinks([entry]).some((link) => linkConnects(link, from, to)));
   const [min, max = min] = [own?.["latency"]].flat();
   return typeof min === "number" && typeof max === "number" ? [min, max] : undefined;
 }

@@ -3,7 +3,7 @@ import type { MembersEvent, TraceCluster, TraceServer } from "../format/events.t
 type Lists = Pick<MembersEvent, "voters" | "observers">;
 
 /** Servers after their membership has changed: whoever is on neither list has no vote, and is no member. */
-export function serversWith<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
+export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
   servers: readonly Server[],
   { voters, observers = [] }: Lists,
 ): Server[] {
@@ -15,6 +15,6 @@ export function serversWith<Server extends Pick<TraceServer, "sid" | "role" | "m
 }
 
 /** The ensemble after that. */
-export function withMembers(cluster: TraceCluster, lists: Lists): TraceCluster {
-  return { ...cluster, servers: serversWith(cluster.servers, lists) };
+export function applyMembershipToCluster(cluster: TraceCluster, lists: Lists): TraceCluster {
+  return { ...cluster, servers: applyMembership(cluster.servers, lists) };
 }

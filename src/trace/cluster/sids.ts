@@ -1,9 +1,9 @@
 /** Numbers in ascending order, each once. */
-export function ascending(numbers: Iterable<number>): number[] {
+export function sortUnique(numbers: Iterable<number>): number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
 /** Whose items these are, in sid order. */
 export function sidsOf(items: Iterable<{ readonly sid: number }>): number[] {
-  return ascending(Array.from(items, ({ sid }) => sid));
+  return sortUnique(Array.from(items, ({ sid }) => sid));
 }

@@ -1,4 +1,4 @@
-import { safeJson } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { PhaseEvent, TraceEvent, TraceLine, Vote } from "./events.ts";
 import type { AnyLine } from "./protocol-events.ts";
@@ -7,7 +7,7 @@ import type { AnyLine } from "./protocol-events.ts";
 export function encodeLine(line: TraceLine | AnyLine): string {
   const json = JSON.stringify(toJson(line));
   // Only what is said of the cluster, and lines of real logs, have texts that somebody else has written.
-  return `${line.type === "trace" || "log" in line ? safeJson(json) : json}\n`;
+  return `${line.type === "trace" || "log" in line ? escapeJsonForTerminal(json) : json}\n`;
 }
 
 /** A line of a trace of any protocol as plain JSON data: the same fields, zxids as `"0x…"`. */
@@ -28,7 +28,7 @@ export function toJson(line: TraceLine | AnyLine): object {
       return { ...event, detail: phaseJson(event.detail) };
     default:
   }
-  return hexed(line) as object;
+  return zxidsToHex(line) as object;
 }
 
 function isVote(vote: Vote | undefined): boolean {
@@ -36,15 +36,15 @@ function isVote(vote: Vote | undefined): boolean {
 }
 
 function phaseJson({ leader, epoch, zxid, mode, ...more }: PhaseEvent["detail"]): object {
-  return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(hexed(more) as object) };
+  return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(zxidsToHex(more) as object) };
 }
 
 /** The same data, with every zxid in it as text; itself where there is none. */
-export function hexed(value: unknown): unknown {
+export function zxidsToHex(value: unknown): unknown {
   if (typeof value === "bigint") return hexZxid(value);
   if (!holdsBigint(value)) return value;
-  if (Array.isArray(value)) return value.map(hexed);
-  return Object.fromEntries(Object.entries(value as object).map(([key, part]) => [key, hexed(part)]));
+  if (Array.isArray(value)) return value.map(zxidsToHex);
+  return Object.fromEntries(Object.entries(value as object).map(([key, part]) => [key, zxidsToHex(part)]));
 }
 
 function holdsBigint(value: unknown): boolean {

@@ -3,7 +3,7 @@
  * them. Objects are loose: within version 1 fields may be added. Fields stand in the order in which they are written.
  */
 import * as v from "valibot";
-import { logged, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
+import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
 
 /** The schema of one type of line: a loose object, its `type` a literal. */
 export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };
@@ -50,7 +50,7 @@ const step = v.looseObject({
   t: time,
   index: nonNegativeInteger("place among the steps, from 0"),
   action: v.record(v.string(), v.unknown()),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const settled = v.looseObject({
@@ -60,12 +60,12 @@ const settled = v.looseObject({
   repeats: v.optional(
     v.pipe(time, v.description("it comes to no end: from here on the same happens again, every so many ms")),
   ),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const party = v.union([sid, v.literal("zookeeper")]);
 
-export const state = v.looseObject({
+export const stateEventSchema = v.looseObject({
   type: v.literal("state"),
   t: time,
   sid,
@@ -95,7 +95,7 @@ const result = v.looseObject({
 });
 
 /** The lines of every trace. */
-export const sharedSchemas: readonly LineSchema[] = [header, step, settled, state, message, result];
+export const sharedSchemas: readonly LineSchema[] = [header, step, settled, stateEventSchema, message, result];
 
 /**
  * The schema of each type of line in a trace of one protocol; a reader skips other types.

@@ -1,11 +1,21 @@
 /** The schemas of the events in traces of ZooKeeper's; the header and what every protocol has are in schema.ts. */
 import * as v from "valibot";
 import type { LineSchema } from "./schema.ts";
-import { from, logged, nonNegativeInteger, notMember, serverState, sid, sids, time, zxid } from "./schema-fields.ts";
+import {
+  integerFrom,
+  logOnlyFields,
+  nonNegativeInteger,
+  notMember,
+  serverState,
+  sid,
+  sids,
+  time,
+  zxid,
+} from "./schema-fields.ts";
 
 const electionEpoch = nonNegativeInteger("logical clock: which election this is");
 /** As a notification has it. */
-const itsElectionEpoch = from(-1, "logical clock of the sender: which election this is; -1 before it knows any");
+const itsElectionEpoch = integerFrom(-1, "logical clock of the sender: which election this is; -1 before it knows any");
 const round = nonNegativeInteger("causal depth of the vote in its election; an initial vote is 1");
 
 const ranges = v.array(v.array(zxid));
@@ -13,7 +23,7 @@ const ranges = v.array(v.array(zxid));
 const vote = v.looseObject({
   leader: v.pipe(v.nullable(sid), v.description("null for a server that may not vote")),
   zxid,
-  peerEpoch: from(-1, "currentEpoch of the proposed server; -1 where it is not known"),
+  peerEpoch: integerFrom(-1, "currentEpoch of the proposed server; -1 where it is not known"),
 });
 
 const peerState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"]);
@@ -29,7 +39,7 @@ const state = v.looseObject({
   reason: v.pipe(v.string(), v.description("why: start, crash, leader-lost, elected, …")),
   detail: v.optional(v.pipe(v.string(), v.description("the reason in the words of the log"))),
   zxid: v.optional(zxid),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const voteEvent = v.looseObject({
@@ -41,7 +51,7 @@ const voteEvent = v.looseObject({
   vote,
   was: v.nullable(vote),
   by: v.picklist(["initial", "electionEpoch", "peerEpoch", "zxid", "sid", "weight", "equal"]),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const send = v.looseObject({
@@ -54,7 +64,7 @@ const send = v.looseObject({
   vote,
   state: peerState,
   lost: v.optional(v.literal(true)),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const receive = v.looseObject({
@@ -70,7 +80,7 @@ const receive = v.looseObject({
   by: v.pipe(v.string(), v.description("the rule that settled it, or the reason it was ignored")),
   rule: v.optional(rule),
   claimed: v.optional(v.pipe(v.literal(true), v.description("heard by another process that claims the same sid"))),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const tally = v.looseObject({
@@ -81,7 +91,7 @@ const tally = v.looseObject({
   vote,
   supporters: v.pipe(sids, v.description("whose last vote equals this one")),
   quorum: v.pipe(v.boolean(), v.description("whether they are a quorum")),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const timeout = v.looseObject({
@@ -90,7 +100,7 @@ const timeout = v.looseObject({
   sid,
   electionEpoch,
   wait: nonNegativeInteger("ms waited in vain"),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const decide = v.looseObject({
@@ -103,7 +113,7 @@ const decide = v.looseObject({
   vote,
   round,
   supporters: v.pipe(sids, v.description("whom it had counted when they were a quorum; others may vote so, too")),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const phase = v.looseObject({
@@ -126,7 +136,7 @@ const phase = v.looseObject({
     ),
     received: v.optional(v.pipe(ranges, v.description("what it gets"))),
   }),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const epochEvent = v.looseObject({
@@ -138,7 +148,7 @@ const epochEvent = v.looseObject({
   epoch: nonNegativeInteger("written to that file"),
   was: nonNegativeInteger("what stood there"),
   heard: v.optional(v.array(v.looseObject({ sid, epoch: nonNegativeInteger("its acceptedEpoch") }))),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const refuse = v.looseObject({
@@ -148,7 +158,7 @@ const refuse = v.looseObject({
   from: sid,
   currentEpoch: nonNegativeInteger("of the follower, which is ahead of the leader"),
   zxid,
-  ...logged,
+  ...logOnlyFields,
 });
 
 const propose = v.looseObject({
@@ -158,7 +168,7 @@ const propose = v.looseObject({
   count: nonNegativeInteger("transactions proposed"),
   zxid,
   reach: v.optional(v.pipe(sids, v.description("who gets them before the next step"))),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const loggedEvent = v.looseObject({
@@ -168,7 +178,7 @@ const loggedEvent = v.looseObject({
   leader: sid,
   count: nonNegativeInteger("transactions logged"),
   zxid,
-  ...logged,
+  ...logOnlyFields,
 });
 
 const commit = v.looseObject({
@@ -178,7 +188,7 @@ const commit = v.looseObject({
   count: nonNegativeInteger("transactions committed"),
   zxid,
   servers: sids,
-  ...logged,
+  ...logOnlyFields,
 });
 
 const members = v.looseObject({
@@ -186,7 +196,7 @@ const members = v.looseObject({
   t: time,
   voters: v.pipe(sids, v.description("who votes from now on")),
   observers: v.optional(v.pipe(sids, v.description("members without a vote"))),
-  ...logged,
+  ...logOnlyFields,
 });
 
 const result = v.looseObject({

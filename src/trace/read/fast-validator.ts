@@ -5,23 +5,23 @@
  */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import type { LineSchema } from "../format/schema.ts";
-import { readZxid } from "../format/schema-fields.ts";
+import { zxidTransform } from "../format/schema-fields.ts";
 
 /**
  * Gives what the schema makes of a value that JSON.parse has made; undefined when it is left to valibot. It may change the
  * value even then.
  */
-export type Check = (value: unknown) => unknown;
+export type FastValidator = (value: unknown) => unknown;
 
-const leave: Check = () => undefined;
+const leave: FastValidator = () => undefined;
 
 /** The check for the lines of a schema. */
-export function quickCheck(schema: LineSchema): Check {
+export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
     // Any other transformation is an error: no JSON Schema tells of it.
     overrideAction: ({ valibotAction, jsonSchema }) =>
-      valibotAction === readZxid ? { ...jsonSchema, format: "zxid" } : undefined,
+      valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
   return checkOf(json);
 }
@@ -32,7 +32,7 @@ const keywords = new Set([
   ...["items", "properties", "required", "propertyNames", "additionalProperties"],
 ]);
 
-function checkOf(schema: JsonSchema): Check {
+function checkOf(schema: JsonSchema): FastValidator {
   if (Object.keys(schema).some((keyword) => !keywords.has(keyword))) return leave;
   if (schema.anyOf) return anyOf(schema.anyOf as JsonSchema[]);
   if (schema.const !== undefined) return oneOf([schema.const]);
@@ -56,7 +56,7 @@ function checkOf(schema: JsonSchema): Check {
   }
 }
 
-function anyOf(schemas: readonly JsonSchema[]): Check {
+function anyOf(schemas: readonly JsonSchema[]): FastValidator {
   // A value that one check has changed must not get to another.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return leave;
   const checks = schemas.map(checkOf);
@@ -69,11 +69,11 @@ function anyOf(schemas: readonly JsonSchema[]): Check {
   };
 }
 
-function oneOf(values: readonly unknown[]): Check {
+function oneOf(values: readonly unknown[]): FastValidator {
   return (value) => (values.includes(value) ? value : undefined);
 }
 
-function number({ type, minimum = -Infinity, maximum = Infinity }: JsonSchema): Check {
+function number({ type, minimum = -Infinity, maximum = Infinity }: JsonSchema): FastValidator {
   const isInteger = type === "integer";
   return (value) => {
     if (typeof value !== "number" || value < minimum || value > maximum) return undefined;
@@ -81,7 +81,7 @@ function number({ type, minimum = -Infinity, maximum = Infinity }: JsonSchema): 
   };
 }
 
-function string({ pattern, format }: JsonSchema): Check {
+function string({ pattern, format }: JsonSchema): FastValidator {
   const expression = new RegExp(pattern ?? "");
   const isZxid = format === "zxid";
   return (value) => {
@@ -90,7 +90,7 @@ function string({ pattern, format }: JsonSchema): Check {
   };
 }
 
-function array(check: Check): Check {
+function array(check: FastValidator): FastValidator {
   return (value) => {
     if (!Array.isArray(value)) return undefined;
     for (let at = 0; at < value.length; at++) {
@@ -103,7 +103,7 @@ function array(check: Check): Check {
 }
 
 /** An object with no other fields than those that the schema names. */
-function object({ properties = {}, required = [] }: JsonSchema): Check {
+function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   const fields = Object.entries(properties).map(([key, schema]) => {
     return { key, isRequired: required.includes(key), check: checkOf(schema as JsonSchema) };
   });
@@ -127,7 +127,7 @@ function object({ properties = {}, required = [] }: JsonSchema): Check {
 }
 
 /** Any fields, but for names that mean something to every object: valibot leaves those out. */
-function record({ additionalProperties }: JsonSchema): Check {
+function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];
   return (value) => {

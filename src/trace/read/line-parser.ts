@@ -1,18 +1,18 @@
 import * as v from "valibot";
-import type { Fault } from "../../errors/error-codes.ts";
-import type { Phrase } from "../../errors/message-parts.ts";
-import { show } from "../../errors/quote.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { describeValue } from "../../errors/quote.ts";
 import { TraceError } from "../../errors/trace-error.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/json-depth.ts";
 import type { TraceLine } from "../format/events.ts";
 import type { LineSchema } from "../format/schema.ts";
-import type { Check } from "./fast-validator.ts";
-import type { Piece } from "./split-json.ts";
+import type { FastValidator } from "./fast-validator.ts";
+import type { JsonFragment } from "./split-json.ts";
 
 /** Reads the lines of a trace, each by the schema of its type. */
 export class LineParser {
   readonly #schemas: ReadonlyMap<string, LineSchema>;
-  #checks: ReadonlyMap<string, Check> = new Map();
+  #checks: ReadonlyMap<string, FastValidator> = new Map();
 
   constructor(schemas: ReadonlyMap<string, LineSchema>) {
     this.#schemas = schemas;
@@ -21,8 +21,8 @@ export class LineParser {
   /** Takes a few ms, after which lines are read in half the time. */
   async hurry(): Promise<void> {
     if (this.#checks.size > 0) return;
-    const { quickCheck } = await import("./fast-validator.ts");
-    this.#checks = new Map([...this.#schemas].map(([type, schema]) => [type, quickCheck(schema)]));
+    const { createFastValidator } = await import("./fast-validator.ts");
+    this.#checks = new Map([...this.#schemas].map(([type, schema]) => [type, createFastValidator(schema)]));
   }
 
   /**
@@ -30,7 +30,7 @@ export class LineParser {
    * @returns undefined for a type without a schema: a later version may have it
    * @throws TraceError when the line is not valid
    */
-  parse(piece: Piece, mayBeCut: boolean): TraceLine | undefined {
+  parse(piece: JsonFragment, mayBeCut: boolean): TraceLine | undefined {
     const value = parseJson(piece, mayBeCut);
     const type = typeof value === "object" && value !== null && "type" in value ? value.type : undefined;
     if (typeof type !== "string") throw new TraceError(piece.line, "type", ["noType"]);
@@ -43,7 +43,7 @@ export class LineParser {
   }
 }
 
-function parseJson({ text, line }: Piece, mayBeCut: boolean): unknown {
+function parseJson({ text, line }: JsonFragment, mayBeCut: boolean): unknown {
   if (isJsonTooDeep(text)) throw new TraceError(line, "", ["deepJson", maxDepth]);
   try {
     return JSON.parse(text);
@@ -73,13 +73,13 @@ function fieldPath(issue: v.BaseIssue<unknown>): string {
   return keys.join("").replace(/^\./, "");
 }
 
-function complaint(issue: v.BaseIssue<unknown>): Fault {
+function complaint(issue: v.BaseIssue<unknown>): ErrorCode {
   if (issue.input === undefined) return ["missing"];
   const { input, received } = issue;
-  return ["expected", expected(issue), typeof input === "string" ? show(input) : ["json", received]];
+  return ["expected", expected(issue), typeof input === "string" ? describeValue(input) : ["json", received]];
 }
 
-function expected(issue: v.BaseIssue<unknown>): Phrase {
+function expected(issue: v.BaseIssue<unknown>): MessagePart {
   switch (issue.type) {
     case "regex":
       return ["hexZxid"];

@@ -1,4 +1,4 @@
-import { statesBefore } from "../cluster/initial-states.ts";
+import { initialServerStates } from "../cluster/initial-states.ts";
 import type { ServerState } from "../format/events.ts";
 import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
@@ -38,7 +38,7 @@ export class GapFinder {
   /** @param place of the line, as it is to be told */
   add(line: AnyLine, place: number): void {
     if (isHeader(line)) {
-      this.#states = statesBefore(line.cluster);
+      this.#states = initialServerStates(line.cluster);
       this.#isWhole = line.source === "simulation";
       this.#votes = line.protocol === "zookeeper";
       // To some protocols an observer is a server like any other.
@@ -74,7 +74,7 @@ export class GapFinder {
 }
 
 /** The same lines; `found` is called behind the last of them where some are missing. */
-export async function* watchedForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
+export async function* watchForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
   batches: AsyncIterable<readonly Line[]>,
   found: (gap: Gap) => void,
 ): AsyncGenerator<readonly Line[]> {

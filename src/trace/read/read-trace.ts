@@ -1,19 +1,26 @@
-import type { Fault } from "../../errors/error-codes.ts";
-import { quote, show } from "../../errors/quote.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { describeValue, quote } from "../../errors/quote.ts";
 import { TraceError } from "../../errors/trace-error.ts";
-import { hasMargins } from "../../text/pasted-text.ts";
+import { mayHavePasteArtifacts } from "../../text/pasted-text.ts";
 import type { TraceLine } from "../format/events.ts";
 import type { AnyLine } from "../format/protocol-events.ts";
 import { type LineSchema, lineSchemas } from "../format/schema.ts";
 import { zookeeperSchemas } from "../format/zookeeper-schemas.ts";
 import { LineParser } from "./line-parser.ts";
-import { arraySplitter, copySplitter, LineSplitter, objectSplitter, type Piece, type Splitter } from "./split-json.ts";
+import {
+  arraySplitter,
+  type JsonFragment,
+  LineSplitter,
+  objectSplitter,
+  pastedTextSplitter,
+  type Splitter,
+} from "./split-json.ts";
 
 /** For fewer, making quick checks takes longer than they save. */
 const fewLines = 5000;
 
 /** A line of a trace and its place. */
-export interface PlacedLine<Line extends AnyLine = TraceLine> {
+export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly line: Line;
   /** 1-based line of the text on which it begins; of several in one line the next counts on, for places tell their order. */
   readonly place: number;
@@ -23,13 +30,13 @@ export interface PlacedLine<Line extends AnyLine = TraceLine> {
  * What a reader must be told of a protocol: the schemas of the lines that it has beside those that all share, or what is
  * wrong with its name.
  */
-export type EventSchemas = (protocol: string) => Promise<{ own: readonly LineSchema[] } | { fault: Fault }>;
+export type EventSchemas = (protocol: string) => Promise<{ own: readonly LineSchema[] } | { fault: ErrorCode }>;
 
 /** Knows no other protocol. */
 const onlyZooKeeper: EventSchemas = async (protocol) =>
   protocol === "zookeeper"
     ? { own: zookeeperSchemas }
-    : { fault: ["expected", ["written", '"zookeeper"'], show(protocol)] };
+    : { fault: ["expected", ["written", '"zookeeper"'], describeValue(protocol)] };
 
 /**
  * Reads a trace, NDJSON or a JSON array, as it comes in. Lines of unknown type are skipped. The lines of a chunk are
@@ -45,24 +52,24 @@ const onlyZooKeeper: EventSchemas = async (protocol) =>
 export function readTraceInBatches(
   chunks: AsyncIterable<string> | Iterable<string>,
   unwanted?: ReadonlySet<string>,
-): AsyncGenerator<readonly PlacedLine[]>;
+): AsyncGenerator<readonly NumberedTraceLine[]>;
 export function readTraceInBatches(
   chunks: AsyncIterable<string> | Iterable<string>,
   unwanted: ReadonlySet<string> | undefined,
   schemasOf: EventSchemas,
-): AsyncGenerator<readonly PlacedLine<AnyLine>[]>;
+): AsyncGenerator<readonly NumberedTraceLine<AnyLine>[]>;
 export async function* readTraceInBatches(
   chunks: AsyncIterable<string> | Iterable<string>,
   unwanted: ReadonlySet<string> = new Set(),
   schemasOf: EventSchemas = onlyZooKeeper,
-): AsyncGenerator<readonly PlacedLine<AnyLine>[]> {
+): AsyncGenerator<readonly NumberedTraceLine<AnyLine>[]> {
   const reader = new LineReader();
   let count = 0;
   let place = 0;
   for await (const batch of pieces(chunks)) {
     if (count > fewLines) await reader.hurry();
     count += batch.length;
-    const lines: PlacedLine<AnyLine>[] = [];
+    const lines: NumberedTraceLine<AnyLine>[] = [];
     try {
       for (const piece of batch) {
         const line = reader.read(piece);
@@ -101,7 +108,7 @@ class LineReader {
   }
 
   /** Undefined for a type that this version does not know. */
-  read(piece: Piece): TraceLine | undefined {
+  read(piece: JsonFragment): TraceLine | undefined {
     this.#last = piece.line;
     const previous = this.#previous;
     if (previous === undefined && !headerStart.test(piece.text)) throw withoutHeader(piece);
@@ -127,7 +134,7 @@ class LineReader {
   }
 
   /** Whether a trace that is cut short could end like this: not in its header, and after its result not in a line. */
-  #endsBy({ text, open }: Piece): boolean {
+  #endsBy({ text, open }: JsonFragment): boolean {
     return open && this.#previous !== undefined && (this.#previous !== "result" || text === "");
   }
 }
@@ -142,7 +149,7 @@ function notATrace(line: number): TraceError {
 }
 
 /** What begins with something else: other lines of a trace, another document, or anything. */
-function withoutHeader({ text, line }: Piece): TraceError {
+function withoutHeader({ text, line }: JsonFragment): TraceError {
   try {
     const { t, type } = JSON.parse(text) as { readonly t?: unknown; readonly type?: unknown };
     if (typeof t === "number") return new TraceError(line, "", ["headless", header]);
@@ -153,7 +160,7 @@ function withoutHeader({ text, line }: Piece): TraceError {
   return notATrace(line);
 }
 
-async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncGenerator<Piece[]> {
+async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncGenerator<JsonFragment[]> {
   let begin = "";
   let splitter: Splitter | undefined;
   for await (const chunk of chunks) {
@@ -188,7 +195,9 @@ function withoutMark(begin: string): string {
 }
 
 function splitterOf(begin: string): Splitter {
-  return hasMargins(begin.slice(0, marginLength)) ? copySplitter(plainSplitterOf) : plainSplitterOf(begin);
+  return mayHavePasteArtifacts(begin.slice(0, marginLength))
+    ? pastedTextSplitter(plainSplitterOf)
+    : plainSplitterOf(begin);
 }
 
 function plainSplitterOf(begin: string): Splitter {

@@ -1,7 +1,7 @@
-import { jsonLines, withoutMargins } from "../../text/pasted-text.ts";
+import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts";
 
 /** A top-level JSON value as it stands in a text, and the line it begins on. */
-export interface Piece {
+export interface JsonFragment {
   readonly text: string;
   readonly line: number;
   /** Whether the text ends with it, before anything says that the value is whole. */
@@ -10,9 +10,9 @@ export interface Piece {
 
 /** Takes a text in arbitrary chunks and hands out its pieces, many at a time. */
 export interface Splitter {
-  take(chunk: string): Iterable<Piece[]>;
+  take(chunk: string): Iterable<JsonFragment[]>;
   /** What is left at the end of the text. */
-  end(): Iterable<Piece[]>;
+  end(): Iterable<JsonFragment[]>;
 }
 
 /** Pieces handed out at a time at most: a chunk may be a whole trace. */
@@ -23,8 +23,8 @@ export class LineSplitter implements Splitter {
   #rest = "";
   #line = 1;
 
-  *take(chunk: string): Generator<Piece[]> {
-    let pieces: Piece[] = [];
+  *take(chunk: string): Generator<JsonFragment[]> {
+    let pieces: JsonFragment[] = [];
     let begin = 0;
     for (let end = chunk.indexOf("\n"); end >= 0; end = chunk.indexOf("\n", begin)) {
       this.#add(this.#rest + chunk.slice(begin, end), false, pieces);
@@ -40,32 +40,32 @@ export class LineSplitter implements Splitter {
     yield pieces;
   }
 
-  *end(): Generator<Piece[]> {
-    const pieces: Piece[] = [];
+  *end(): Generator<JsonFragment[]> {
+    const pieces: JsonFragment[] = [];
     this.#add(this.#rest, true, pieces);
     yield pieces;
   }
 
-  #add(text: string, open: boolean, pieces: Piece[]): void {
+  #add(text: string, open: boolean, pieces: JsonFragment[]): void {
     if (text.trim() !== "") pieces.push({ text, line: this.#line, open });
   }
 }
 
 /** Gathers a text until its end, and splits it then. */
 class WholeSplitter implements Splitter {
-  readonly #split: (text: string) => Piece[];
+  readonly #split: (text: string) => JsonFragment[];
   #text = "";
 
-  constructor(split: (text: string) => Piece[]) {
+  constructor(split: (text: string) => JsonFragment[]) {
     this.#split = split;
   }
 
-  take(chunk: string): Piece[][] {
+  take(chunk: string): JsonFragment[][] {
     this.#text += chunk;
     return [];
   }
 
-  *end(): Generator<Piece[]> {
+  *end(): Generator<JsonFragment[]> {
     const pieces = this.#split(this.#text);
     for (let at = 0; at < pieces.length; at += maxPieces) yield pieces.slice(at, at + maxPieces);
   }
@@ -85,9 +85,9 @@ export const objectSplitter = (): Splitter => new WholeSplitter(splitObjects);
  *
  * @param splitterOf gives the splitter for a text by its beginning
  */
-export const copySplitter = (splitterOf: (text: string) => Splitter): Splitter =>
+export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Splitter =>
   new WholeSplitter((copied) => {
-    const text = jsonLines(withoutMargins(copied));
+    const text = extractJsonLines(stripPasteArtifacts(copied));
     const splitter = splitterOf(text);
     return [...splitter.take(text), ...splitter.end()].flat();
   });
@@ -97,8 +97,8 @@ function joined(text: string): string {
   return text.replace(/\r?\n/g, "");
 }
 
-function splitObjects(text: string): Piece[] {
-  const pieces: Piece[] = [];
+function splitObjects(text: string): JsonFragment[] {
+  const pieces: JsonFragment[] = [];
   let line = 1;
   let depth = 0;
   let begin = -1;
@@ -122,8 +122,8 @@ function splitObjects(text: string): Piece[] {
  * The elements of a JSON array, split at the commas between them. What is wrong inside an element, or left over after
  * the array, is handed out as it stands and shows when it is parsed.
  */
-function splitArray(text: string): Piece[] {
-  const pieces: Piece[] = [];
+function splitArray(text: string): JsonFragment[] {
+  const pieces: JsonFragment[] = [];
   let line = 1;
   let depth = 0;
   let quoted = false;

@@ -7,7 +7,7 @@ import type { AnyEvent } from "../format/protocol-events.ts";
  * The time between a step's last event and `settled` is no part of the story: in it a simulation only makes sure that
  * nothing more comes, each protocol for as long as it must. What a `wait` step lets pass counts.
  */
-export class StoryClock {
+export class ActiveTimeClock {
   #now = 0;
   /** Up to when, in the trace's own time, everything is counted. */
   #counted = 0;

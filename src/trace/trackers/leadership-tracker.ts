@@ -50,11 +50,11 @@ export class LeadershipTracker {
 
   #stepped({ action }: StepEvent): void {
     if (action["start"]) this.#expected = true;
-    for (const sid of sidsIn(action["pause"])) {
+    for (const sid of parseSidList(action["pause"])) {
       this.#paused.add(sid);
       this.#review(sid);
     }
-    for (const sid of sidsIn(action["resume"])) {
+    for (const sid of parseSidList(action["resume"])) {
       this.#paused.delete(sid);
       this.#review(sid);
     }
@@ -67,6 +67,6 @@ export class LeadershipTracker {
 }
 
 /** The sids that a step's action names; none where it names none, or a trace has something else there. */
-export function sidsIn(value: unknown): readonly number[] {
+export function parseSidList(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }

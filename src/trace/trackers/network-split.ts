@@ -1,10 +1,10 @@
-import { cutFromFirst, joins, type Link, linksIn } from "../cluster/links.ts";
-import { ascending } from "../cluster/sids.ts";
+import { initiallyCutLinks, type Link, linkConnects, parseLinks } from "../cluster/links.ts";
+import { sortUnique } from "../cluster/sids.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
-import { sidsIn } from "./leadership-tracker.ts";
+import { parseSidList } from "./leadership-tracker.ts";
 
 /** Of the sides of a partition the largest reaches a ZooKeeper that runs elsewhere, of equals the first. */
-export function sideOfZooKeeper(groups: readonly (readonly number[])[]): readonly number[] {
+export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
 }
 
@@ -23,14 +23,14 @@ export class NetworkSplit {
   }
 
   static atFirst(cluster: TraceCluster): NetworkSplit {
-    return new NetworkSplit(cluster, undefined, cutFromFirst(cluster));
+    return new NetworkSplit(cluster, undefined, initiallyCutLinks(cluster));
   }
 
   /** After a step: the same object where that changes nothing. */
   after({ partition, heal, cut }: StepAction): NetworkSplit {
     if (heal) return NetworkSplit.atFirst(this.#cluster);
-    if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(sidsIn), this.#cut);
-    const links = linksIn(cut);
+    if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
+    const links = parseLinks(cut);
     return links.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...links]);
   }
 
@@ -44,14 +44,14 @@ export class NetworkSplit {
     const groups = this.#groups;
     if (!groups) return undefined;
     const own = groups.flatMap((group, at) => (group.includes(sid) ? [at] : []));
-    const side = this.#sides.get(own.join()) ?? ascending([sid, ...own.flatMap((at) => groups[at] ?? [])]);
+    const side = this.#sides.get(own.join()) ?? sortUnique([sid, ...own.flatMap((at) => groups[at] ?? [])]);
     if (own.length > 0) this.#sides.set(own.join(), side);
     return side;
   }
 
   /** Whether it reaches a ZooKeeper that runs elsewhere. */
   reachesZooKeeper(sid: number): boolean {
-    return this.#groups === undefined || sideOfZooKeeper(this.#groups).includes(sid);
+    return this.#groups === undefined || findZooKeeperSide(this.#groups).includes(sid);
   }
 
   /** Those with whom it exchanges messages in both directions, itself among them; undefined: all. */
@@ -68,6 +68,6 @@ export class NetworkSplit {
   }
 
   #carries(from: number, to: number): boolean {
-    return !this.#cut.some((link) => joins(link, from, to));
+    return !this.#cut.some((link) => linkConnects(link, from, to));
   }
 }

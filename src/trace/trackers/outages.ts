@@ -1,6 +1,6 @@
 /** When nobody could commit a write, in a trace of ZooKeeper's own protocol. */
 
-import { withMembers } from "../cluster/members.ts";
+import { applyMembershipToCluster } from "../cluster/members.ts";
 import { supportOf } from "../cluster/quorum.ts";
 import type {
   DecideEvent,
@@ -12,7 +12,7 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../format/events.ts";
-import { StoryClock } from "./active-time.ts";
+import { ActiveTimeClock } from "./active-time.ts";
 import { Reachability } from "./reachability.ts";
 
 /**
@@ -70,7 +70,7 @@ interface Candidacy {
  */
 export class OutageTracker {
   #cluster: TraceCluster;
-  readonly #clock = new StoryClock();
+  readonly #clock = new ActiveTimeClock();
   readonly #reachability: Reachability;
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
@@ -159,7 +159,7 @@ export class OutageTracker {
         this.#entered(event);
         break;
       case "members":
-        this.#cluster = withMembers(this.#cluster, event);
+        this.#cluster = applyMembershipToCluster(this.#cluster, event);
         this.#changed = true;
     }
   }

@@ -1,6 +1,6 @@
 import type { ServerState, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
-import { sidsIn } from "./leadership-tracker.ts";
+import { parseSidList } from "./leadership-tracker.ts";
 import { NetworkSplit } from "./network-split.ts";
 
 /** Follows which servers run, and which of them reach each other, while the events of a trace of any protocol go by. */
@@ -65,8 +65,8 @@ export class Reachability {
 
   #stepped({ action }: StepEvent): boolean {
     const { pause, resume } = action;
-    for (const sid of sidsIn(pause)) this.#paused.add(sid);
-    for (const sid of sidsIn(resume)) this.#paused.delete(sid);
+    for (const sid of parseSidList(pause)) this.#paused.add(sid);
+    for (const sid of parseSidList(resume)) this.#paused.delete(sid);
     const before = this.#split;
     this.#split = before.after(action);
     return this.#split !== before || pause !== undefined || resume !== undefined;

@@ -1,13 +1,13 @@
 /** What every server is while the events of a trace go by: running or not, and what it can reach. */
 
-import { statesBefore } from "../cluster/initial-states.ts";
+import { initialServerStates } from "../cluster/initial-states.ts";
 import { supportOf } from "../cluster/quorum.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
-import { sidsIn } from "./leadership-tracker.ts";
+import { parseSidList } from "./leadership-tracker.ts";
 import { NetworkSplit } from "./network-split.ts";
 import { ServerTimeline } from "./server-timeline.ts";
-import { silencesIn } from "./silent-servers.ts";
+import { findSilentServers } from "./silent-servers.ts";
 
 /**
  * Whether a server's process runs. `off`: it has not started yet; `stopped`: it was shut down, or ended by itself;
@@ -36,7 +36,7 @@ export interface ServerStatus {
  *
  * @param end when the trace ends, in ms; undefined where it is cut short
  */
-export function serverStatuses(
+export function trackServerStatuses(
   header: Header,
   events: readonly AnyEvent[],
   end?: number,
@@ -45,7 +45,7 @@ export function serverStatuses(
   let split = NetworkSplit.atFirst(cluster);
   const reachAtFirst = reachIn(split, cluster);
   const states = statesAtFirst(cluster, events);
-  const silences = silencesIn(header, events, states, end);
+  const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
       // A part of a log may begin when the others have a new leader, and the old one has not noticed.
@@ -66,8 +66,9 @@ export function serverStatuses(
       become(change.sid, index, (before) => afterState(before, change));
     } else if (event.type === "step") {
       const { action } = event as StepEvent;
-      for (const sid of sidsIn(action["pause"])) become(sid, index, (before) => ({ ...before, presence: "paused" }));
-      for (const sid of sidsIn(action["resume"])) become(sid, index, (before) => ({ ...before, presence: "up" }));
+      for (const sid of parseSidList(action["pause"]))
+        become(sid, index, (before) => ({ ...before, presence: "paused" }));
+      for (const sid of parseSidList(action["resume"])) become(sid, index, (before) => ({ ...before, presence: "up" }));
       const before = split;
       split = split.after(action);
       if (split === before) return;
@@ -88,7 +89,7 @@ export function serverStatuses(
 
 /** As the header has it; who starts later is down, also where the header does not list the steps. */
 function statesAtFirst(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
-  const states = statesBefore(cluster);
+  const states = initialServerStates(cluster);
   const told = new Set<number>();
   for (const event of events) {
     if (told.size === states.size) break;

@@ -1,6 +1,6 @@
 /** Which servers of real logs the others heard nothing from, though no log says that they were down. */
 
-import { withMembers } from "../cluster/members.ts";
+import { applyMembershipToCluster } from "../cluster/members.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
@@ -26,7 +26,7 @@ const noticedMs = 1000;
  * @param end when the trace ends, in ms
  * @returns the index of an event, and what begins there
  */
-export function silencesIn(
+export function findSilentServers(
   { source, cluster }: Header,
   events: readonly AnyEvent[],
   states: ReadonlyMap<number, ServerState>,
@@ -90,7 +90,7 @@ class Sides {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#follow(event);
     else if (event.type === "phase") this.#leaders.set(event.sid, event.detail.leader);
-    else if (any.type === "members") this.#cluster = withMembers(this.#cluster, any as never);
+    else if (any.type === "members") this.#cluster = applyMembershipToCluster(this.#cluster, any as never);
     else if (event.type === "state") this.#become(event);
     else return false;
     this.#noteFollowed();

@@ -1,2 +1,2 @@
 /** In a larger ensemble tables tell of groups of servers, and single notifications are not kept. */
-export const condensedAbove = 9;
+export const condenseThreshold = 9;

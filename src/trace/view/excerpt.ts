@@ -12,7 +12,7 @@ export interface Excerpt<E extends AnyEvent = AnyEvent> {
 }
 
 /** @param number of the step, which the trace must have; the first is 1 */
-export function excerptOf<E extends AnyEvent>(view: TraceView<E>, number: number): Excerpt<E> {
+export function excerptStep<E extends AnyEvent>(view: TraceView<E>, number: number): Excerpt<E> {
   const step = view.steps[number - 1];
   if (!step) throw new RangeError(`no step ${number} of ${view.steps.length}`);
   return { view: viewUntil(view, step.to), before: viewUntil(view, step.from) };

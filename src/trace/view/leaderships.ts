@@ -40,7 +40,7 @@ export interface Leaderships {
  * @param initial who leads before the first event
  * @param occurrence an event of the trace with its place, by its index
  */
-export function leadershipsIn(
+export function findLeaderships(
   events: readonly AnyEvent[],
   initial: readonly number[],
   occurrence: (index: number) => Occurrence,

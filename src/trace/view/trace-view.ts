@@ -6,12 +6,12 @@
  * holds at the end.
  */
 
-import { withMembers } from "../cluster/members.ts";
+import { applyMembershipToCluster } from "../cluster/members.ts";
 import type { Header, MembersEvent, SettledEvent, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
-import { type ServerStatus, serverStatuses } from "../trackers/server-status.ts";
+import { type ServerStatus, trackServerStatuses } from "../trackers/server-status.ts";
 import { ServerTimeline } from "../trackers/server-timeline.ts";
-import { type Leadership, type Leaderships, leadershipsIn, type Overlap, type Span } from "./leaderships.ts";
+import { findLeaderships, type Leadership, type Leaderships, type Overlap, type Span } from "./leaderships.ts";
 import type { Occurrence } from "./occurrence.ts";
 
 /** A trace of any protocol, read to its end. */
@@ -139,7 +139,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
 
   /** What every server is, at any moment. */
   get servers(): ServerTimeline<ServerStatus> {
-    this.#servers ??= serverStatuses(this.trace.header, this.trace.events, this.trace.result?.t);
+    this.#servers ??= trackServerStatuses(this.trace.header, this.trace.events, this.trace.result?.t);
     return this.#servers;
   }
 
@@ -173,7 +173,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     if (!this.#clusters) {
       let { cluster } = this.trace.header;
       this.#clusters = this.ofType("members").map(({ event, index }) => {
-        cluster = withMembers(cluster, event as unknown as MembersEvent);
+        cluster = applyMembershipToCluster(cluster, event as unknown as MembersEvent);
         return { index, cluster };
       });
     }
@@ -183,7 +183,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   get #leaderships(): Leaderships {
     if (!this.#led) {
       const initial = [...this.servers.at(0)].flatMap(([sid, { state }]) => (state === "LEADING" ? [sid] : []));
-      this.#led = leadershipsIn(this.trace.events, initial, (index) => this.occurrence(index));
+      this.#led = findLeaderships(this.trace.events, initial, (index) => this.occurrence(index));
     }
     return this.#led;
   }

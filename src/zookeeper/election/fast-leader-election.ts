@@ -1,15 +1,27 @@
-import type { Effect, Input, Outcome, Reason, StepResult } from "./inputs-and-effects.ts";
+import type {
+  ElectionEffect,
+  ElectionInput,
+  NotificationOutcome,
+  OutcomeReason,
+  StepResult,
+} from "./inputs-and-effects.ts";
 import type { Notification } from "./notification.ts";
 import { reportRules } from "./release-rules.ts";
-import { answerToObserver, decidedState, decisionOf, proposalOf, type ServerState } from "./server-state.ts";
+import {
+  decidedState,
+  decisionNotification,
+  observerReply,
+  proposalNotification,
+  type ServerState,
+} from "./server-state.ts";
 import { type Comparison, compareVotes, noVote, type Rule, unknownZxid, type Vote } from "./vote.ts";
-import { type Equality, VoteSet } from "./vote-set.ts";
+import { type VoteEquality, VoteSet } from "./vote-set.ts";
 
 type Result = StepResult<ServerState>;
 
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
-const broadcast: Effect = Object.freeze({ kind: "broadcast" });
-const poll: Effect = Object.freeze({ kind: "poll" });
+const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
+const poll: ElectionEffect = Object.freeze({ kind: "poll" });
 // The effects of nearly every notification are lists made once and shared.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
@@ -21,7 +33,7 @@ const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", b
  *
  * @throws Error when the input does not fit the server's state, which is a bug of the caller
  */
-export function step(server: ServerState, input: Input): Result {
+export function stepElection(server: ServerState, input: ElectionInput): Result {
   switch (input.kind) {
     case "receive":
       return receive(server, input.notification);
@@ -72,7 +84,7 @@ function sendAgain(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");
   const next = Math.min(server.notTimeout * 2, server.self.maxNotificationInterval);
   const state = { ...server, notTimeout: next };
-  const backoff: Effect = { kind: "backoff", waited: server.notTimeout };
+  const backoff: ElectionEffect = { kind: "backoff", waited: server.notTimeout };
   return { state, effects: delivered ? [backoff, broadcast, poll] : [backoff, poll] };
 }
 
@@ -94,16 +106,16 @@ function becomeDecided(server: ServerState): Result {
 function receive(server: ServerState, n: Notification): Result {
   const sender = server.self.verifier.indexOf(n.from);
   if (sender === undefined) {
-    return settled(server, handled("replied", "observer"), answer(n, answerToObserver(server)));
+    return settled(server, handled("replied", "observer"), answer(n, observerReply(server)));
   }
   if (server.peerState === "LOOKING") {
     const result = takeFromQueue(server, sender, n);
     if (n.state !== "LOOKING" || n.electionEpoch >= server.logicalClock || !server.self.votes) return result;
-    return { state: result.state, effects: [...result.effects, answer(n, proposalOf(server))] };
+    return { state: result.state, effects: [...result.effects, answer(n, proposalNotification(server))] };
   }
   if (n.state !== "LOOKING") return settled(server, handled("ignored", "decided"));
   if (!server.self.votes) return settled(server, handled("ignored", "observer"));
-  return settled(server, handled("replied", "looking"), answer(n, decisionOf(server)));
+  return settled(server, handled("replied", "looking"), answer(n, decisionNotification(server)));
 }
 
 /** One turn of the loop of lookForLeader, while waiting for a quorum or through finalizeWait. */
@@ -176,7 +188,7 @@ function count(
   sender: number,
   leader: number,
   n: Notification,
-  effects: readonly Effect[],
+  effects: readonly ElectionEffect[],
 ): Result {
   const { self } = server;
   const recvset = votes.put(sender, leader, n);
@@ -230,7 +242,7 @@ function checkLeader(server: ServerState, votes: VoteSet, leader: number, n: Not
   return votes.get(leader)?.state === "LEADING";
 }
 
-function join(server: ServerState, n: Notification, votes: VoteSet, equality: Equality): Result {
+function join(server: ServerState, n: Notification, votes: VoteSet, equality: VoteEquality): Result {
   const current = { vote: n.vote, electionEpoch: n.electionEpoch, round: n.round };
   return {
     state: {
@@ -248,26 +260,26 @@ function weightOf(server: ServerState, voter: number | undefined): number {
   return voter === undefined ? 0 : server.self.verifier.weightOf(voter);
 }
 
-function settled(state: ServerState, ...effects: Effect[]): Result {
+function settled(state: ServerState, ...effects: ElectionEffect[]): Result {
   return { state, effects };
 }
 
-function waiting(state: ServerState, effect: Effect): Result {
+function waiting(state: ServerState, effect: ElectionEffect): Result {
   return { state, effects: [effect, poll] };
 }
 
-function answer(to: Notification, notification: Notification): Effect {
+function answer(to: Notification, notification: Notification): ElectionEffect {
   return { kind: "answer", to: to.from, notification };
 }
 
-function handled(outcome: Outcome, by: Reason): Effect {
+function handled(outcome: NotificationOutcome, by: OutcomeReason): ElectionEffect {
   return { kind: "handled", outcome, by };
 }
 
-function effectsByRule(effectsOf: (rule: Rule) => Effect[]): Record<Rule, readonly Effect[]> {
+function effectsByRule(effectsOf: (rule: Rule) => ElectionEffect[]): Record<Rule, readonly ElectionEffect[]> {
   return Object.fromEntries(rules.map((rule) => [rule, Object.freeze(effectsOf(rule))])) as Record<
     Rule,
-    readonly Effect[]
+    readonly ElectionEffect[]
   >;
 }
 

@@ -1,9 +1,9 @@
 import type { Notification } from "./notification.ts";
 import type { Rule } from "./vote.ts";
-import type { Equality, VoteSet } from "./vote-set.ts";
+import type { VoteEquality, VoteSet } from "./vote-set.ts";
 
 /** What can happen to one server. */
-export type Input =
+export type ElectionInput =
   /** It starts, or has lost its leader: a new election, from what it has logged and its currentEpoch. */
   | { readonly kind: "look"; readonly zxid: bigint; readonly currentEpoch: number }
   | { readonly kind: "receive"; readonly notification: Notification }
@@ -13,7 +13,7 @@ export type Input =
   | { readonly kind: "established"; readonly epoch: number };
 
 /** What a server made of a notification. */
-export type Outcome = "adopted" | "kept" | "ignored" | "replied" | "joined";
+export type NotificationOutcome = "adopted" | "kept" | "ignored" | "replied" | "joined";
 
 /**
  * The rule that settled a notification, or the reason it changed nothing. Beside the rules of the vote order:
@@ -23,7 +23,7 @@ export type Outcome = "adopted" | "kept" | "ignored" | "replied" | "joined";
  * `quorum`: too few servers report that leader yet; `leader`: the leader itself has not reported that it leads;
  * `established`: a quorum and the leader itself report it.
  */
-export type Reason =
+export type OutcomeReason =
   | Rule
   | "electionEpoch"
   | "observer"
@@ -39,7 +39,7 @@ export type Reason =
  * What a server wants done, and what there is to tell about a step. The state that the step made is part of what an
  * effect says: most effects are constants, for there is one set of them for every notification.
  */
-export type Effect =
+export type ElectionEffect =
   /** Send the proposal (`proposalOf`) to every voting member, itself included. */
   | { readonly kind: "broadcast" }
   | { readonly kind: "answer"; readonly to: number; readonly notification: Notification }
@@ -47,8 +47,8 @@ export type Effect =
   | { readonly kind: "poll" }
   | {
       readonly kind: "handled";
-      readonly outcome: Outcome;
-      readonly by: Reason;
+      readonly outcome: NotificationOutcome;
+      readonly by: OutcomeReason;
       /** In a newer election: what decided between the sender's vote and the receiver's own initial one. */
       readonly rule?: Rule;
     }
@@ -61,10 +61,10 @@ export type Effect =
       readonly kind: "decided";
       readonly via: "quorum" | "joined";
       readonly votes: VoteSet;
-      readonly equality: Equality;
+      readonly equality: VoteEquality;
     };
 
 export interface StepResult<S> {
   readonly state: S;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ElectionEffect[];
 }

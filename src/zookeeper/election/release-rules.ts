@@ -1,11 +1,11 @@
-import type { Equality } from "./vote-set.ts";
+import type { VoteEquality } from "./vote-set.ts";
 
 /** How a LOOKING server counts what FOLLOWING and LEADING servers report (lookForLeader). */
 export interface ReportRules {
   /** Which reports of the election that it is in itself count together (recvset). */
-  readonly recvset: Equality;
+  readonly recvset: VoteEquality;
   /** The same of reports of any election (outofelection). */
-  readonly outofelection: Equality;
+  readonly outofelection: VoteEquality;
   /** Among which of them it looks for the leader's own report before it joins by recvset (checkLeader). */
   readonly leaderIn: "recvset" | "outofelection";
 }

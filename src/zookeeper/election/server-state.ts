@@ -5,7 +5,7 @@ import { noVote, type Vote } from "./vote.ts";
 import { VoteSet } from "./vote-set.ts";
 
 /** What one server knows of itself and its ensemble, and what never changes while it runs. */
-export interface Self {
+export interface ServerConfig {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
   /** Whether it may vote: false for an observer. */
@@ -27,7 +27,7 @@ export interface CurrentVote {
 
 /** One server's whole state. Immutable: `step` makes a new one. */
 export interface ServerState {
-  readonly self: Self;
+  readonly self: ServerConfig;
   readonly peerState: PeerState;
   readonly logicalClock: number;
   /** Its vote for itself in this election (getInitId, getInitLastLoggedZxid, getPeerEpoch). */
@@ -52,7 +52,7 @@ export interface ServerState {
  *
  * @param electionEpoch its logical clock; the first election uses one more
  */
-export function newServer(self: Self, electionEpoch: number): ServerState {
+export function newServer(self: ServerConfig, electionEpoch: number): ServerState {
   const votes = VoteSet.empty(self.verifier);
   return {
     self,
@@ -70,13 +70,13 @@ export function newServer(self: Self, electionEpoch: number): ServerState {
 }
 
 /** A server that already follows or leads, in an ensemble whose leader was elected earlier. */
-export function initialServer(self: Self, current: CurrentVote): ServerState {
+export function initialServer(self: ServerConfig, current: CurrentVote): ServerState {
   const peerState = decidedState(self, current.vote.leader);
   return { ...newServer(self, current.electionEpoch), peerState, proposal: current.vote, current };
 }
 
 /** The state of a server that has decided on a leader (FastLeaderElection.learningState, setPeerState). */
-export function decidedState(self: Self, leader: number | null): PeerState {
+export function decidedState(self: ServerConfig, leader: number | null): PeerState {
   if (leader === self.sid) return "LEADING";
   return self.votes ? "FOLLOWING" : "OBSERVING";
 }
@@ -87,13 +87,13 @@ export function pollMs({ finalizing, self, notTimeout }: ServerState): number {
 }
 
 /** The notification a server sends to the voting members while it is looking (sendNotifications). */
-export function proposalOf(server: ServerState): Notification {
+export function proposalNotification(server: ServerState): Notification {
   const { self, proposal, logicalClock, round } = server;
   return { from: self.sid, vote: proposal, electionEpoch: logicalClock, state: "LOOKING", round };
 }
 
 /** The notification with which a server that has decided answers one that is looking. */
-export function decisionOf(server: ServerState): Notification {
+export function decisionNotification(server: ServerState): Notification {
   const { self, current, peerState } = server;
   return { from: self.sid, ...current, state: peerState };
 }
@@ -102,6 +102,6 @@ export function decisionOf(server: ServerState): Notification {
  * The answer to a server that may not vote. It carries the vote last settled on, even while the sender is looking,
  * under the logical clock of now (WorkerReceiver, the branch for non-voting servers).
  */
-export function answerToObserver(server: ServerState): Notification {
-  return { ...decisionOf(server), electionEpoch: server.logicalClock };
+export function observerReply(server: ServerState): Notification {
+  return { ...decisionNotification(server), electionEpoch: server.logicalClock };
 }

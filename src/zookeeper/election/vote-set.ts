@@ -6,7 +6,7 @@ import { sameVote, type Vote } from "./vote.ts";
  * What of two votes must be equal for both to count together: all four numbers, leader and peerEpoch, or the leader alone.
  * It is so of servers that have decided; a vote that is still being cast counts only with all four (Vote.equals).
  */
-export type Equality = "all" | "peerEpoch" | "leader";
+export type VoteEquality = "all" | "peerEpoch" | "leader";
 
 /** How many support one vote of one election; a decided supporter (FOLLOWING, LEADING) is compared more loosely. */
 interface Count {
@@ -114,7 +114,7 @@ export class VoteSet {
   }
 
   /** Support of the vote that a FOLLOWING or LEADING server reports. */
-  supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: Equality): Support {
+  supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
       const same = isFor(count, vote, electionEpoch);
@@ -125,7 +125,7 @@ export class VoteSet {
   }
 
   /** Sids of the voters whose last notification supports a vote, in sid order; walks over all voters. */
-  supporters(vote: Vote, electionEpoch: number, equality: Equality): number[] {
+  supporters(vote: Vote, electionEpoch: number, equality: VoteEquality): number[] {
     const sids: number[] = [];
     for (let voter = 0; voter < this.#verifier.voters.length; voter++) {
       const ballot = this.get(voter);
@@ -149,7 +149,7 @@ function isFor(count: Count, vote: Vote, electionEpoch: number): boolean {
 }
 
 /** Whether what two servers that have decided report is equal, although their votes are not the same. */
-function isReportOf(a: Vote, b: Vote, equality: Equality): boolean {
+function isReportOf(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;
 }

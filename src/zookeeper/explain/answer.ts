@@ -1,14 +1,14 @@
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Field } from "../facts/explanation.ts";
-import type { ElectionTracker, Won } from "./trackers/election-tracker.ts";
-import { isBetter, sameVote } from "./trackers/vote-comparison.ts";
-import { ownVote, type VoteHolder } from "./trackers/vote-tracker.ts";
-import { endsOpen } from "./unfinished-election.ts";
+import type { ElectionTracker, WonElection } from "./trackers/election-tracker.ts";
+import { isBetterVote, sameVote } from "./trackers/vote-comparison.ts";
+import { ownVote, type VoteTracker } from "./trackers/vote-tracker.ts";
+import { endsMidElection } from "./unfinished-election.ts";
 
 /** Who leads in the end, and by what; or why nobody does. */
-export function answerOf(ledger: ElectionTracker): Answer {
+export function buildAnswer(ledger: ElectionTracker): Answer {
   const { header, result } = ledger;
   const leader = leaderOf(ledger);
   if (leader === null) return noneOf(ledger);
@@ -52,7 +52,7 @@ export function answerOf(ledger: ElectionTracker): Answer {
     ),
     field,
     inOffice: result?.event.leader === leader || isFollowed(ledger, leader),
-    events: ascending([...cast, ...events]),
+    events: sortUnique([...cast, ...events]),
   };
 }
 
@@ -79,9 +79,9 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
 /** By the states that the trace shows: who leads, of several the one that decided last. */
 function leaderByStates(ledger: ElectionTracker): number | null {
   // A log that has nothing of a server does not show that it is what it was at first.
-  const isShown = ({ changed }: VoteHolder) => changed !== undefined || ledger.header.source === "simulation";
+  const isShown = ({ changed }: VoteTracker) => changed !== undefined || ledger.header.source === "simulation";
   const leading = [...ledger.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
-  const decidedAt = ({ sid, changed }: VoteHolder) => ledger.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
+  const decidedAt = ({ sid, changed }: VoteTracker) => ledger.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
   // Its own events may be missing: then it is whom a quorum follows.
@@ -98,10 +98,10 @@ function isFollowed({ header, standings }: ElectionTracker, leader: number): boo
 }
 
 /** The initial votes of all who came to hold the winner's vote. */
-function fieldOf({ decide, standings }: Won, servers: readonly TraceServer[]): Field {
+function fieldOf({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
   const able = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
-  const ownOf = ({ sid, vote: holds, decision, own, before }: VoteHolder) => {
+  const ownOf = ({ sid, vote: holds, decision, own, before }: VoteTracker) => {
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
@@ -143,7 +143,7 @@ function noneOf(ledger: ElectionTracker): Answer {
     .filter((server) => server.role === "participant" && standings.get(server.sid)?.state !== "DOWN")
     .map(({ sid }) => sid);
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
-  const best = bestSupported(ledger);
+  const best = findBestSupportedVote(ledger);
   const groups = groupSupportOf(header.cluster, up);
   // Whom servers of a log follow, where it has no election, it may not say.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
@@ -151,7 +151,7 @@ function noneOf(ledger: ElectionTracker): Answer {
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);
   const isOpen =
     result !== undefined &&
-    endsOpen(header, {
+    endsMidElection(header, {
       t: result.event.t,
       lastVote: votes.length === 0 ? undefined : Math.max(...votes),
       states: new Map(all.flatMap(({ sid, state, changed }) => (changed ? [[sid, state]] : []))),
@@ -176,13 +176,14 @@ function noneOf(ledger: ElectionTracker): Answer {
 }
 
 /** Of the votes that LOOKING servers propose, the one with the most supporters; of several such, the best one. */
-export function bestSupported({ standings }: ElectionTracker) {
+export function findBestSupportedVote({ standings }: ElectionTracker) {
   let best: { vote: Vote; supporters: readonly number[]; line: number } | null = null;
   for (const { state, tally } of standings.values()) {
     if (state !== "LOOKING" || !tally) continue;
     const { vote, supporters } = tally.event;
     const more = supporters.length - (best?.supporters.length ?? 0);
-    if (!best || more > 0 || (more === 0 && isBetter(vote, best.vote))) best = { vote, supporters, line: tally.line };
+    if (!best || more > 0 || (more === 0 && isBetterVote(vote, best.vote)))
+      best = { vote, supporters, line: tally.line };
   }
   return best;
 }

@@ -1,13 +1,13 @@
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
-import { statesBefore } from "../../trace/cluster/initial-states.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import { condensedAbove } from "../../trace/view/condense-threshold.ts";
+import { condenseThreshold } from "../../trace/view/condense-threshold.ts";
 import type { Explanation, Loss, Unknown } from "../facts/explanation.ts";
-import { StoryBuilder } from "../rounds/builder.ts";
-import { answerOf } from "./answer.ts";
-import { lossesOf } from "./losses.ts";
-import { type Context, partOf } from "./parts.ts";
+import { RoundLogBuilder } from "../rounds/builder.ts";
+import { buildAnswer } from "./answer.ts";
+import { explainLosses } from "./losses.ts";
+import { buildPart, type PartContext } from "./parts.ts";
 import { ElectionTracker } from "./trackers/election-tracker.ts";
 import { EventIndex } from "./trackers/event-index.ts";
 import { TransactionTracker } from "./trackers/transaction-tracker.ts";
@@ -19,7 +19,7 @@ import { TransactionTracker } from "./trackers/transaction-tracker.ts";
 export class Explainer {
   readonly #header: Header;
   readonly #ledger: ElectionTracker;
-  readonly #story: StoryBuilder;
+  readonly #story: RoundLogBuilder;
   readonly #notes: EventIndex;
   readonly #account: TransactionTracker;
   readonly #condenses: boolean;
@@ -29,10 +29,10 @@ export class Explainer {
     const { servers, leader = null } = header.cluster;
     this.#header = header;
     this.#ledger = new ElectionTracker(header);
-    this.#condenses = condenses && servers.length > condensedAbove;
-    this.#story = new StoryBuilder(header, condenses, (event) => this.#notes.discard(event));
+    this.#condenses = condenses && servers.length > condenseThreshold;
+    this.#story = new RoundLogBuilder(header, condenses, (event) => this.#notes.discard(event));
     this.#account = new TransactionTracker(header);
-    this.#notes = new EventIndex(statesBefore(header.cluster), leader, this.#condenses);
+    this.#notes = new EventIndex(initialServerStates(header.cluster), leader, this.#condenses);
   }
 
   /** @param line its place in the trace; the header is line 1 */
@@ -52,13 +52,13 @@ export class Explainer {
   finish(result: ResultEvent | undefined, line: number): Explanation {
     if (result) this.#ledger.finish(result, line);
     const { cluster, source } = this.#ledger.header;
-    const context: Context = {
+    const context: PartContext = {
       header: this.#header,
       notes: this.#notes,
       account: this.#account,
       sections: this.#story.close(result?.t),
     };
-    const answer = answerOf(this.#ledger);
+    const answer = buildAnswer(this.#ledger);
     const silent = this.#silent();
     return {
       ...(cluster.title !== undefined && { title: cluster.title }),
@@ -67,8 +67,8 @@ export class Explainer {
       quorum: supportOf(cluster, []),
       leader: cluster.leader ?? null,
       answer,
-      parts: context.sections.map((section, index) => partOf(section, index, context)),
-      others: lossesOf(this.#ledger, answer).map((loss) => (silent.includes(loss.sid) ? unseen(loss) : loss)),
+      parts: context.sections.map((section, index) => buildPart(section, index, context)),
+      others: explainLosses(this.#ledger, answer).map((loss) => (silent.includes(loss.sid) ? unseen(loss) : loss)),
       transactions: this.#account.fates(),
       unknown: this.#unknown(silent, result ? undefined : line),
       ...(result?.expect && { expect: { leader: expectedLeader(this.#header), met: result.expect === "met" } }),
@@ -117,6 +117,6 @@ export class BriefExplainer {
 
   finish(result: ResultEvent | undefined, line: number): Pick<Explanation, "answer" | "unknown"> {
     if (result) this.#ledger.finish(result, line);
-    return { answer: answerOf(this.#ledger), unknown: result ? [] : [{ kind: "cut", line }] };
+    return { answer: buildAnswer(this.#ledger), unknown: result ? [] : [{ kind: "cut", line }] };
   }
 }

@@ -1,4 +1,4 @@
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type {
   DecidedFact,
   ElectionJoinedFact,
@@ -36,7 +36,7 @@ export type FirstDivergence =
   | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
 
 /** Who leads in the end; null when nobody does. */
-export function leaderOf({ answer }: Explanation): number | null {
+export function finalLeaderOf({ answer }: Explanation): number | null {
   return answer.kind === "none" ? null : answer.leader;
 }
 
@@ -44,14 +44,14 @@ export function leaderOf({ answer }: Explanation): number | null {
  * Where two explanations part, in time and then in sid order: the first vote for another leader, or the first other
  * decision. Where there is neither, the first vote that another rule decided, else the first with other numbers.
  */
-export function firstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
+export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
   const pairs = pairsOf(one.parts, other.parts);
   for (const pair of pairs) {
     const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [settledOf, settledOf], votes);
     if (found) return found;
   }
-  const leaders = [leaderOf(one), leaderOf(other)] as const;
+  const leaders = [finalLeaderOf(one), finalLeaderOf(other)] as const;
   if (leaders[0] !== leaders[1]) return { kind: "leader", leaders };
   for (const aspect of [ruleOf, numbersOf]) {
     for (const pair of pairs) {
@@ -182,7 +182,7 @@ function divergenceIn(
   const [one, other] = pair.parts;
   const [ones, others]: [Acts, Acts] = [one ? actsOf[0](one) : new Map(), other ? actsOf[1](other) : new Map()];
   let first: { act: Act; sid: number; acts: Unlike } | undefined;
-  for (const sid of ascending([...ones.keys(), ...others.keys()])) {
+  for (const sid of sortUnique([...ones.keys(), ...others.keys()])) {
     const acts = firstUnlike(ones.get(sid) ?? [], others.get(sid) ?? [], aspect);
     const act = acts && earlier(...acts);
     if (act && (!first || act.t < first.act.t)) first = { act, sid, acts };

@@ -1,7 +1,7 @@
 import type { Fact } from "../facts/explanation.ts";
 
 /** What one turn of the loop in FastLeaderElection.lookForLeader can do, in the order in which it stands there. */
-export const branches = [
+export const javaBranches = [
   "begin",
   "timeout",
   "invalid",
@@ -13,9 +13,9 @@ export const branches = [
   "decide",
   "report",
 ] as const;
-export type Branch = (typeof branches)[number];
+export type JavaBranch = (typeof javaBranches)[number];
 
-const branchOf: Partial<Record<Fact["kind"], Branch>> = {
+const branchOf: Partial<Record<Fact["kind"], JavaBranch>> = {
   "initial-vote": "begin",
   waited: "timeout",
   "not-counted": "invalid",
@@ -32,14 +32,16 @@ const branchOf: Partial<Record<Fact["kind"], Branch>> = {
 };
 
 /** Which of them ran, and at whom, in the order of the source. */
-export function branchesIn(facts: readonly Fact[]): { readonly branch: Branch; readonly sids: readonly number[] }[] {
-  const sids = new Map<Branch, Set<number>>();
+export function findExecutedBranches(
+  facts: readonly Fact[],
+): { readonly branch: JavaBranch; readonly sids: readonly number[] }[] {
+  const sids = new Map<JavaBranch, Set<number>>();
   for (const fact of facts) {
     const branch = branchOf[fact.kind];
     if (!branch || !("sid" in fact)) continue;
     sids.set(branch, (sids.get(branch) ?? new Set()).add(fact.sid));
   }
-  return branches.flatMap((branch) => {
+  return javaBranches.flatMap((branch) => {
     const found = sids.get(branch);
     return found ? [{ branch, sids: [...found].sort((a, b) => a - b) }] : [];
   });

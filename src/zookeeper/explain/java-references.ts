@@ -22,7 +22,7 @@ const leaving: Partial<Record<StateReason, readonly string[]>> = {
  *
  * @param unit in which this ensemble counts quorums
  */
-export function javaOf(fact: Fact, unit: Support["unit"]): string[] {
+export function javaReferencesOf(fact: Fact, unit: Support["unit"]): string[] {
   const methods = [...before(fact), ...methodsOf[fact.kind]];
   return methods.map((name) => (name === verifier ? verifiers[unit] : name));
 }

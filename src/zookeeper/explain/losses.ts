@@ -1,13 +1,13 @@
-import { ownLatency } from "../../trace/cluster/links.ts";
+import { linkLatency } from "../../trace/cluster/links.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Criterion, Loss } from "../facts/explanation.ts";
-import { bestSupported } from "./answer.ts";
-import type { ElectionTracker, Reach, Won } from "./trackers/election-tracker.ts";
-import { comparisonOf, firstDifference, isBetter } from "./trackers/vote-comparison.ts";
-import { ownVote, type VoteHolder } from "./trackers/vote-tracker.ts";
+import { findBestSupportedVote } from "./answer.ts";
+import type { ElectionTracker, NetworkReach, WonElection } from "./trackers/election-tracker.ts";
+import { comparisonOf, firstDifference, isBetterVote } from "./trackers/vote-comparison.ts";
+import { ownVote, type VoteTracker } from "./trackers/vote-tracker.ts";
 
 /** For every configured server but the leader, the first criterion on which it lost. */
-export function lossesOf(ledger: ElectionTracker, answer: Answer): Loss[] {
+export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const won = leader === undefined ? undefined : ledger.electionOf(leader);
   // Whoever was removed since was a member then.
@@ -31,7 +31,7 @@ type Against = Omit<Loss, "criterion">;
 /** What is the same for all: a server that was down or may not win has lost by that, whatever its vote. */
 function unfit(
   { role, weight, member }: TraceServer,
-  standing: VoteHolder | undefined,
+  standing: VoteTracker | undefined,
   isDown: boolean,
   against: Against,
 ) {
@@ -45,7 +45,7 @@ function unfit(
 /** Against the vote that was elected: by its numbers, or because it was not heard in time. */
 function lossTo(
   server: TraceServer,
-  { decide, standings, later, reach }: Won,
+  { decide, standings, later, reach }: WonElection,
   isBack: boolean,
   { cluster }: Header,
 ): Loss {
@@ -69,13 +69,13 @@ function lossTo(
   const cut = standing && cutOff(standing, leader, supporters, reach);
   const isCompared =
     !cut || supporters.includes(sid) || wasHeard(sid, cut, initial?.line ?? 0, { leader, standings, reach });
-  if (own && !isBetter(own, winner) && isCompared) return { ...against, criterion: lostBy(own, winner) };
+  if (own && !isBetterVote(own, winner) && isCompared) return { ...against, criterion: lostBy(own, winner) };
   // Who voted for the winner, or follows it, was heard, also where the trace does not show what it voted before.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...against, criterion: "unknown" };
   if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: ascending(...events, cut.line) };
   if (!initial || !own) return { ...against, criterion: "unknown" };
-  const latency = ownLatency(cluster, sid, leader);
+  const latency = linkLatency(cluster, sid, leader);
   const began = initial.event.t;
   const leaderBegan = standings.get(leader)?.initial?.event.t;
   const isEarly = !latency && leaderBegan !== undefined && began < leaderBegan;
@@ -108,7 +108,7 @@ function wasHeard(
   sid: number,
   { how, line }: Cut,
   cast: number,
-  { leader, standings, reach }: Pick<Won, "standings" | "reach"> & { readonly leader: number },
+  { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || cast < line) return true;
   // Who followed another leader then, or led itself, votes only since.
@@ -119,16 +119,21 @@ function wasHeard(
   });
 }
 
-function hears(to: number, from: number, { groups, links }: Reach): boolean {
+function hears(to: number, from: number, { groups, links }: NetworkReach): boolean {
   return isOnOneSide(groups, from, to) && !links.isCut(from, to);
 }
 
-function isOnOneSide(groups: Reach["groups"], a: number, b: number): boolean {
+function isOnOneSide(groups: NetworkReach["groups"], a: number, b: number): boolean {
   return a === b || !groups || groups.some((group) => group.includes(a) && group.includes(b));
 }
 
 /** How a server that was up was kept from being heard by the leader; undefined when it was not. */
-function cutOff(standing: VoteHolder, leader: number, supporters: readonly number[], reach: Reach): Cut | undefined {
+function cutOff(
+  standing: VoteTracker,
+  leader: number,
+  supporters: readonly number[],
+  reach: NetworkReach,
+): Cut | undefined {
   const { sid, state, lost } = standing;
   if (state === "DOWN") return undefined;
   const { groups, partitioned, links, linksCut, paused } = reach;
@@ -147,7 +152,7 @@ function cutOff(standing: VoteHolder, leader: number, supporters: readonly numbe
 function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = ledger.standings.get(sid);
-  const best = answer.kind === "none" ? bestSupported(ledger) : null;
+  const best = answer.kind === "none" ? findBestSupportedVote(ledger) : null;
   // In a log, who follows a leader still, though there is none, has not voted since it found that one.
   const isVoting = standing?.state === "LOOKING" || ledger.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
@@ -167,14 +172,14 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
   const cut = standing && cutOff(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
   // Across a split network nothing was compared.
-  if (own && !isBetter(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
+  if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...against, criterion: lostBy(own, winner) };
   if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: ascending(...lines, cut.line) };
   return { ...against, criterion: own ? "short" : "unknown" };
 }
 
 /** A server that looked, and found a leader whose election no log has: its vote against the one that is reported to it. */
-function joinedLate(standing: VoteHolder | undefined, leader: number): Loss | undefined {
+function joinedLate(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};
   if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;
   if (decision.event.leader !== leader) return undefined;

@@ -1,20 +1,20 @@
 import { minOf } from "../../trace/cluster/extremes.ts";
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { DecideEvent, Header, ServerState } from "../../trace/format/events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "../facts/explanation.ts";
 import type { Proposal, Section } from "../rounds/model.ts";
 import { canWin } from "./answer.ts";
-import { loggedFacts, phaseFacts } from "./phase-facts.ts";
-import { rowFacts } from "./round-facts.ts";
+import { buildLoggedFacts, buildPhaseFacts } from "./phase-facts.ts";
+import { buildRoundFacts } from "./round-facts.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
-import { countBefore, lastBefore } from "./trackers/search-by-line.ts";
+import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
-import { isBetter } from "./trackers/vote-comparison.ts";
+import { isBetterVote } from "./trackers/vote-comparison.ts";
 
 /** A whole trace: what its sections are made from. */
-export interface Context {
+export interface PartContext {
   readonly header: Header;
   readonly notes: EventIndex;
   readonly account: TransactionTracker;
@@ -22,7 +22,7 @@ export interface Context {
 }
 
 /** One section as facts: what started it, the rounds, the decisions, what came of it. */
-export function partOf(section: Section, index: number, whole: Context): Part {
+export function buildPart(section: Section, index: number, whole: PartContext): Part {
   const header = { ...whole.header, cluster: section.cluster };
   const context = { ...whole, header };
   const { notes, account, sections } = whole;
@@ -32,12 +32,12 @@ export function partOf(section: Section, index: number, whole: Context): Part {
   const ends = next ? beginOf(next, notes) : Number.POSITIVE_INFINITY;
   const facts: Fact[] = [
     ...startFacts(section, begins, notes),
-    ...rounds.flatMap((round) => round.rows.flatMap((row) => rowFacts(row, round.round, header.cluster, notes))),
+    ...rounds.flatMap((round) => round.rows.flatMap((row) => buildRoundFacts(row, round.round, header.cluster, notes))),
     ...waitFacts(begins, ends, notes),
     ...decisionFacts(section, context),
-    ...phaseFacts(section, header, notes),
+    ...buildPhaseFacts(section, header, notes),
     ...afterFacts(section, notes),
-    ...loggedFacts(section, header, notes),
+    ...buildLoggedFacts(section, header, notes),
     ...account.facts.filter(({ line }) => line >= begins && line < ends).map(({ fact }) => fact),
     ...shortFacts(section, ends, context),
   ];
@@ -49,7 +49,7 @@ export function partOf(section: Section, index: number, whole: Context): Part {
     end,
     ...(at !== undefined && { at }),
     ...(repeats !== undefined && { repeats }),
-    down: ascending(down),
+    down: sortUnique(down),
     facts,
   };
 }
@@ -69,8 +69,8 @@ function startFacts(section: Section, begins: number, notes: EventIndex): Fact[]
   const gone = new Set(section.crashed.filter(({ t }) => t === section.start).map(({ sid }) => sid));
   const still = section.stillLooking.filter(({ sid }) => !gone.has(sid));
   const stillLooking = still.map(({ sid, electionEpoch, vote }): Fact => {
-    const looked = lastBefore(notes.looked.get(sid), begins)?.line ?? 0;
-    const last = Math.max(looked, lastBefore(notes.votes.get(sid), begins)?.line ?? 0);
+    const looked = lastBeforeLine(notes.looked.get(sid), begins)?.line ?? 0;
+    const last = Math.max(looked, lastBeforeLine(notes.votes.get(sid), begins)?.line ?? 0);
     return { kind: "still-looking", sid, electionEpoch, vote, events: last === 0 ? [] : [last] };
   });
   const looking = section.looking.map((event): Fact => {
@@ -83,7 +83,7 @@ function startFacts(section: Section, begins: number, notes: EventIndex): Fact[]
 }
 
 function waitFacts(begins: number, ends: number, notes: EventIndex): Fact[] {
-  const here = notes.waits.slice(countBefore(notes.waits, begins), countBefore(notes.waits, ends));
+  const here = notes.waits.slice(countBeforeLine(notes.waits, begins), countBeforeLine(notes.waits, ends));
   const sids = sidsOf(here);
   return sids.map((sid): Fact => {
     const waits = here.filter((wait) => wait.sid === sid);
@@ -91,7 +91,7 @@ function waitFacts(begins: number, ends: number, notes: EventIndex): Fact[] {
   });
 }
 
-function decisionFacts(section: Section, context: Context): Fact[] {
+function decisionFacts(section: Section, context: PartContext): Fact[] {
   const { header, notes } = context;
   return section.decisions.map((event): Fact => {
     if (event.via === "joined") return joinedFact(event, context);
@@ -117,7 +117,7 @@ function leaderState(event: DecideEvent, section: Section, notes: EventIndex): S
   return decides || !notes.seen.has(leader) ? "LEADING" : notes.leaderStateAt(event);
 }
 
-function joinedFact(event: DecideEvent, { header, notes }: Context): JoinedFact {
+function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedFact {
   const { sid, t, electionEpoch, leader, supporters } = event;
   const line = notes.lineOf(event);
   const initial = notes.ownAt(event);
@@ -127,7 +127,7 @@ function joinedFact(event: DecideEvent, { header, notes }: Context): JoinedFact 
   return {
     kind: "joined",
     ...{ sid, t, electionEpoch, leader, told: supporters, own, elected: elected ?? null },
-    wouldHaveWon: own && elected ? able && isBetter(own, elected) : undefined,
+    wouldHaveWon: own && elected ? able && isBetterVote(own, elected) : undefined,
     events: [...(initial ? [notes.lineOf(initial)] : []), line],
   };
 }
@@ -152,7 +152,7 @@ function afterFacts(section: Section, notes: EventIndex): Fact[] {
 }
 
 /** How far the votes came that are left without a leader, and whether anything could have come of them. */
-function shortFacts({ proposals, end, states }: Section, ends: number, { header, notes }: Context): Fact[] {
+function shortFacts({ proposals, end, states }: Section, ends: number, { header, notes }: PartContext): Fact[] {
   const observers = new Set(header.cluster.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   const groups = groupBy(
     proposals.filter(({ sid, vote }) => vote?.leader != null && !observers.has(sid)),
@@ -174,7 +174,7 @@ function shortFact(
   if (!tally || !vote) return [];
   const { supporters, quorum } = tally;
   const sids = sidsOf(group);
-  const began = sids.flatMap((sid) => lastBefore(notes.looked.get(sid), ends)?.ms ?? []);
+  const began = sids.flatMap((sid) => lastBeforeLine(notes.looked.get(sid), ends)?.ms ?? []);
   const groups = groupSupportOf(cluster, supporters);
   return [
     {
@@ -182,7 +182,7 @@ function shortFact(
       ...{ sids, vote, supporters, support: supportOf(cluster, supporters), pending: quorum },
       ...(groups && { groups }),
       ms: end - Math.min(end, minOf(began)),
-      events: ascending(group.flatMap((proposal) => (proposal.tally ? [notes.lineOf(proposal.tally)] : []))),
+      events: sortUnique(group.flatMap((proposal) => (proposal.tally ? [notes.lineOf(proposal.tally)] : []))),
     },
   ];
 }

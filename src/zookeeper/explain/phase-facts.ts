@@ -1,5 +1,5 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
-import { ascending, sidsOf } from "../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
 import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "../facts/zab-facts.ts";
 import type { Section } from "../rounds/model.ts";
@@ -7,7 +7,7 @@ import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 
 /** What a section has of discovery and synchronization: the new epoch, how learners are brought up to date, who serves. */
-export function phaseFacts(
+export function buildPhaseFacts(
   section: Section,
   header: Header,
   notes: EventIndex,
@@ -91,7 +91,7 @@ function isOf({ leader, file }: EpochEvent, of: number): boolean {
 }
 
 /** What was proposed in a section and is not committed when it ends. */
-export function loggedFacts({ batches, written }: Section, header: Header, notes: EventIndex): LoggedFact[] {
+export function buildLoggedFacts({ batches, written }: Section, header: Header, notes: EventIndex): LoggedFact[] {
   return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
     if (!proposed || committed || !written.includes(proposed)) return [];
     const proofs = written.filter((event) => {
@@ -105,5 +105,5 @@ export function loggedFacts({ batches, written }: Section, header: Header, notes
 }
 
 function linesOf(events: readonly object[], notes: EventIndex): number[] {
-  return ascending(events.map((event) => notes.lineOf(event)));
+  return sortUnique(events.map((event) => notes.lineOf(event)));
 }

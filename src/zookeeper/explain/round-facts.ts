@@ -1,12 +1,12 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, VoteEvent } from "../../trace/format/events.ts";
 import type { Fact } from "../facts/explanation.ts";
-import type { Heard, Row } from "../rounds/model.ts";
+import type { ReceivedVote, Row } from "../rounds/model.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 
 /** What one server did in one round, in the order in which it did it. */
-export function rowFacts(row: Row, round: number, cluster: TraceCluster, notes: EventIndex): Fact[] {
+export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, notes: EventIndex): Fact[] {
   const told = new Set<VoteEvent>();
   const facts: Fact[] = [];
   for (const heard of row.heard) {
@@ -44,7 +44,12 @@ function reachedFact(tally: TallyEvent, round: number, cluster: TraceCluster, no
   return { kind: "quorum-reached", sid, t, round, vote, supporters, support, events: [notes.lineOf(tally)] };
 }
 
-function heardFact({ event, against }: Heard, round: number, cast: VoteEvent | undefined, notes: EventIndex): Fact {
+function heardFact(
+  { event, against }: ReceivedVote,
+  round: number,
+  cast: VoteEvent | undefined,
+  notes: EventIndex,
+): Fact {
   const { sid, t, from, vote, state, outcome, by, electionEpoch } = event;
   const here = { sid, t, round, from };
   const events = [notes.lineOf(event)];

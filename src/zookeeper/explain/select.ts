@@ -1,7 +1,7 @@
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 
 /** What of an explanation is asked for; all where it is not said. */
-export interface Choice {
+export interface FactFilter {
   /** The story as these servers saw it. */
   readonly server?: readonly number[] | undefined;
   /** Only these rounds, both included. */
@@ -20,31 +20,32 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
 }
 
 /** The facts of some servers, of some rounds, or both; what is not of any server or round is left out with them. */
-export function selected(whole: Explanation, choice: Choice): Explanation {
+export function filterExplanation(whole: Explanation, choice: FactFilter): Explanation {
   const { server, round, step } = choice;
   const numbers = stepNumbers(whole.parts);
   const explanation =
     step === undefined ? whole : { ...whole, parts: whole.parts.filter((_, at) => numbers[at] === step) };
   if (server === undefined && round === undefined) return explanation;
-  const isAsked = (fact: Fact) => isOfAny(fact, choice) && (round === undefined || isInRounds(roundOf(fact), choice));
+  const isAsked = (fact: Fact) =>
+    isAboutSelectedServer(fact, choice) && (round === undefined || isInRounds(roundOf(fact), choice));
   return {
     ...explanation,
     parts: explanation.parts.map((part) => ({ ...part, facts: part.facts.filter(isAsked) })),
-    others: explanation.others.filter(({ sid }) => concerns([sid], choice)),
+    others: explanation.others.filter(({ sid }) => includesSelectedServer([sid], choice)),
   };
 }
 
 /** Whether one of these servers is asked for. */
-export function concerns(sids: readonly number[], { server }: Choice): boolean {
+export function includesSelectedServer(sids: readonly number[], { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => sids.includes(sid));
 }
 
-export function isInRounds(round: number | undefined, { round: asked }: Choice): boolean {
+export function isInRounds(round: number | undefined, { round: asked }: FactFilter): boolean {
   return asked === undefined || (round !== undefined && round >= asked.from && round <= asked.to);
 }
 
 /** Whether a fact is of a server that is asked for. */
-export function isOfAny(fact: Fact, { server }: Choice): boolean {
+export function isAboutSelectedServer(fact: Fact, { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => isOf(fact, sid));
 }
 

@@ -16,7 +16,7 @@ interface End {
   readonly states: ReadonlyMap<number, ServerState>;
 }
 
-export function endsOpen({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
+export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
   if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
   if (![...states.values()].includes("LOOKING")) return false;
   // Of a server that no log has seen it is not known whether it is down.
@@ -28,10 +28,10 @@ export function endsOpen({ source, cluster }: Header, { t, lastVote, states }: E
 }
 
 /** The same of a whole trace, where nobody leads in the end. */
-export function isOpen(view: TraceView): boolean {
+export function isElectionUnfinished(view: TraceView): boolean {
   const { header, result, events } = view.trace;
   if (header.source !== "log" || !result || view.leadersAt(events.length).length > 0) return false;
-  return endsOpen(header as Header, {
+  return endsMidElection(header as Header, {
     t: result.t,
     lastVote: (view.ofType("vote").at(-1)?.event as unknown as VoteEvent | undefined)?.t,
     states: new Map(view.ofType("state").map(({ event }) => [event["sid"] as number, event["to"] as ServerState])),

@@ -2,7 +2,7 @@
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { SyncReason, ZxidRange } from "../../trace/format/events.ts";
-import type { MayBeConfirmed } from "../rounds/initial-history.ts";
+import type { PossibleConfirmation } from "../rounds/initial-history.ts";
 import type { OfServer } from "./evidence.ts";
 
 /** Discovery: a leader proposes the epoch after the highest that a quorum has accepted. */
@@ -94,7 +94,7 @@ export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
   /** Why clients may have been told that they succeeded; absent where none was. */
-  readonly mayBeConfirmed?: MayBeConfirmed;
+  readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
 /** Committed, and lost all the same: a new leader, or who elected it, claims a newer epoch than it has the history of. */
@@ -158,7 +158,7 @@ export type Fate = Readonly<{
   /** Of those lost: everybody who ever had them, in sid order. */
   had?: readonly number[];
   /** Of those lost: why clients may have been told that they succeeded; absent where none was. */
-  mayBeConfirmed?: MayBeConfirmed;
+  mayBeConfirmed?: PossibleConfirmation;
   /** Who has them in its tree for good, though not in its log any more; absent where nobody does. */
   inTree?: readonly number[];
   events: readonly number[];

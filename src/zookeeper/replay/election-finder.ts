@@ -2,15 +2,15 @@ import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
-import type { Timed } from "../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../logs/timeline/timed.ts";
 import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { Replay } from "./replay.ts";
-import { type Placed, type SegmentSink, Segments } from "./segments/segments.ts";
-import type { Waits } from "./server/context.ts";
+import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./segments/segments.ts";
+import type { ElectionTimeouts } from "./server/context.ts";
 import type { Divergence } from "./server/divergence.ts";
 import type { Snapshot } from "./snapshot.ts";
-import { Summary } from "./summary.ts";
+import { ElectionSummarizer } from "./summary.ts";
 
 /** Who is told what logs say, stretch by stretch. */
 export interface ElectionListener {
@@ -26,18 +26,18 @@ export interface ElectionListener {
 }
 
 /** Finds the elections in the records of all servers. */
-export class Elections implements SegmentSink {
+export class ElectionFinder implements SegmentSink {
   readonly #audience: ElectionListener;
   readonly #replay: Replay;
-  readonly #stretches: Segments;
-  #summary = new Summary();
+  readonly #stretches: Segmenter;
+  #summary = new ElectionSummarizer();
   #outages: OutageTracker | undefined;
   #number = 0;
   #begun = false;
 
-  constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: Waits, audience: ElectionListener) {
+  constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: ElectionTimeouts, audience: ElectionListener) {
     this.#audience = audience;
-    this.#stretches = new Segments(this, logged);
+    this.#stretches = new Segmenter(this, logged);
     this.#replay = new Replay(ensemble, logged, waits, {
       event: (event, record) => this.#tell(event, record),
       divergence: (divergence) => audience.divergence(divergence),
@@ -45,7 +45,7 @@ export class Elections implements SegmentSink {
   }
 
   /** @param records in the order of time */
-  add(records: readonly Timed[]): void {
+  add(records: readonly TimedRecord[]): void {
     for (const timed of records) this.#stretches.add(timed);
   }
 
@@ -62,7 +62,7 @@ export class Elections implements SegmentSink {
     this.cut();
   }
 
-  piece(records: readonly Placed[]): void {
+  piece(records: readonly AnnotatedRecord[]): void {
     this.#begin();
     this.#replay.run(records);
   }
@@ -81,7 +81,7 @@ export class Elections implements SegmentSink {
     if (this.#begun) return;
     this.#begun = true;
     const before = this.#replay.results();
-    this.#summary = new Summary(before.servers.find(({ state }) => state === "LEADING")?.sid);
+    this.#summary = new ElectionSummarizer(before.servers.find(({ state }) => state === "LEADING")?.sid);
     const states = new Map(before.servers.map(({ sid, state }) => [sid, state]));
     this.#outages ??= new OutageTracker({ servers: before.members.map(emptyServer) }, states);
     this.#audience.begin(before);

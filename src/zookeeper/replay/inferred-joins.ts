@@ -1,5 +1,5 @@
 import type { LogRecord } from "../../logs/model/record.ts";
-import type { Ballot, World } from "./server/context.ts";
+import type { Ballot, ReplayContext } from "./server/context.ts";
 
 /** Who finds a leader sends its vote for no longer than that, in ms. */
 const joinsWithinMs = 1000;
@@ -17,11 +17,11 @@ interface Look {
 }
 
 /** Servers without a log that join a leader: they are heard to look for one, and then no more. */
-export class HeardJoins {
-  readonly #world: World;
+export class InferredJoins {
+  readonly #world: ReplayContext;
   readonly #looks = new Map<number, Look>();
 
-  constructor(world: World) {
+  constructor(world: ReplayContext) {
     this.#world = world;
   }
 

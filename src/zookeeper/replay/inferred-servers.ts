@@ -2,23 +2,23 @@ import type { Member } from "../../logs/membership/members.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts";
 import { compareVotes, sameVote } from "../election/vote.ts";
-import { HeardJoins } from "./inferred-joins.ts";
-import type { HeardLook } from "./segments/inferred-looking.ts";
-import type { Ballot, World } from "./server/context.ts";
+import { InferredJoins } from "./inferred-joins.ts";
+import type { InferredLooking } from "./segments/inferred-looking.ts";
+import type { Ballot, ReplayContext } from "./server/context.ts";
 
 /** What is known of servers without a log: what others heard from them. */
-export class HeardServers {
-  readonly #world: World;
+export class InferredServers {
+  readonly #world: ReplayContext;
   readonly #last = new Map<number, Ballot>();
-  readonly #joins: HeardJoins;
+  readonly #joins: InferredJoins;
 
   readonly #members: readonly Member[];
   readonly #logged: ReadonlySet<number>;
 
   /** @param logged sids of the servers whose own logs are read */
-  constructor(world: World, members: readonly Member[], logged: ReadonlySet<number>) {
+  constructor(world: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
     this.#world = world;
-    this.#joins = new HeardJoins(world);
+    this.#joins = new InferredJoins(world);
     this.#members = members;
     this.#logged = logged;
   }
@@ -52,7 +52,7 @@ export class HeardServers {
    *
    * @param told the vote of that server
    */
-  look(sid: number, ballot: Ballot, look: HeardLook, told: Ballot, t: number, record: LogRecord): void {
+  look(sid: number, ballot: Ballot, look: InferredLooking, told: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
     const from = this.#world.states.get(sid) ?? "DOWN";
     const was = look === "first" || from !== "LOOKING" ? null : (this.#last.get(sid)?.vote ?? null);

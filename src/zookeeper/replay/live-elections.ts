@@ -4,20 +4,20 @@ import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./election-finder.ts";
 import { AllElections, SelectedElections } from "./selected-elections.ts";
 import type { Divergence } from "./server/divergence.ts";
-import type { Known, Snapshot } from "./snapshot.ts";
+import type { EnsembleInfo, Snapshot } from "./snapshot.ts";
 
 /**
  * Tells the last elections when the logs have ended. Where they are still being written, they are told as soon as the logs pause,
  * and from then on everything as it comes.
  */
 export class LiveElections implements ElectionListener {
-  readonly #known: Known;
+  readonly #known: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #diverged: (divergence: Divergence) => void;
   readonly #last: SelectedElections;
   #all: AllElections | undefined;
 
-  constructor(known: Known, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
+  constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
     this.#known = known;
     this.#write = write;
     this.#diverged = diverged;

@@ -2,16 +2,16 @@ import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Membership } from "../../logs/membership/history.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { Entry, LogRecord } from "../../logs/model/record.ts";
-import type { Timed } from "../../logs/timeline/timed.ts";
-import { serversWith } from "../../trace/cluster/members.ts";
+import type { TimedRecord } from "../../logs/timeline/timed.ts";
+import { applyMembership } from "../../trace/cluster/members.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
-import type { Self } from "../election/server-state.ts";
-import { HeardServers } from "./inferred-servers.ts";
-import type { Placed } from "./segments/segments.ts";
-import { Casts, type Waits, type World } from "./server/context.ts";
+import type { ServerConfig } from "../election/server-state.ts";
+import { InferredServers } from "./inferred-servers.ts";
+import type { AnnotatedRecord } from "./segments/segments.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/context.ts";
 import type { Divergence } from "./server/divergence.ts";
-import { Ahead, ballotOf } from "./server/lookahead.ts";
+import { ballotOf, Lookahead } from "./server/lookahead.ts";
 import { Replica } from "./server/replica.ts";
 import type { Snapshot } from "./snapshot.ts";
 
@@ -25,7 +25,7 @@ function begun(event: TraceEvent): TraceEvent {
 }
 
 /** Who takes what a replay finds. */
-export interface Witness {
+export interface ReplayListener {
   /** An event, its `t` in ms since 1970, and the line that shows it. */
   readonly event: (event: TraceEvent, record: LogRecord) => void;
   readonly divergence: (divergence: Divergence) => void;
@@ -41,16 +41,16 @@ export class Replay {
   /** By the line from which on they hold. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
-  readonly #world: World;
-  readonly #heard: HeardServers;
+  readonly #world: ReplayContext;
+  readonly #heard: InferredServers;
   /** By sid; those that only claim one by that and their number. */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
-  readonly #witness: Witness;
+  readonly #witness: ReplayListener;
   /** What a stretch has brought so far; it is handed on when it is over, in the order of time. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
   /** The lines of the stretch in which servers say that they lead. */
-  #leads: readonly Placed[] = [];
+  #leads: readonly AnnotatedRecord[] = [];
   /** Nothing that is still to be told was before that. */
   #floor = Number.NEGATIVE_INFINITY;
   readonly #last = new Map<Replica, number>();
@@ -59,10 +59,10 @@ export class Replay {
   constructor(
     { members: all, history, departures }: Ensemble,
     logged: ReadonlySet<number>,
-    waits: Waits,
-    witness: Witness,
+    waits: ElectionTimeouts,
+    witness: ReplayListener,
   ) {
-    const members = history ? serversWith(all, history.first) : all;
+    const members = history ? applyMembership(all, history.first) : all;
     this.#members = members;
     this.#departures = departures ?? new Map();
     this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
@@ -73,7 +73,7 @@ export class Replay {
       electorateOf: (sid) => this.#electorateOf(sid),
       timing: waits,
       states: new Map(members.map(({ sid }) => [sid, "DOWN"])),
-      casts: new Casts(),
+      casts: new CastVoteRegistry(),
       established: new Map(),
       emit: (event, record) => {
         const own = event.t;
@@ -85,7 +85,7 @@ export class Replay {
       decided: (ballot, t, record) => this.#heard.follow(ballot, t, record),
       diverge: witness.divergence,
     };
-    this.#heard = new HeardServers(this.#world, members, logged);
+    this.#heard = new InferredServers(this.#world, members, logged);
   }
 
   get states(): ReadonlyMap<number, ServerState> {
@@ -93,16 +93,16 @@ export class Replay {
   }
 
   /** A stretch of what happened, in the order of time. */
-  run(records: readonly Placed[]): void {
+  run(records: readonly AnnotatedRecord[]): void {
     this.#leads = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
-    const queues = new Map<Replica, Placed[]>();
+    const queues = new Map<Replica, AnnotatedRecord[]>();
     for (const timed of records) {
       const replica = this.#replicaOf(timed);
       const queue = queues.get(replica);
       if (queue) queue.push(timed);
       else queues.set(replica, [timed]);
     }
-    const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Ahead(queue) }));
+    const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Lookahead(queue) }));
     for (let next = this.#next(all); next; next = this.#next(all)) {
       const { head } = next.ahead;
       if (!head) throw new Error("a replay went on after its records had ended");
@@ -125,7 +125,7 @@ export class Replay {
   }
 
   /** When it happened: not before what the same server did before, nor before its cause. */
-  #timeOf({ record: { sid, entry }, ms }: Timed, replica: Replica): number {
+  #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
     if (entry.kind !== "notification" || entry.from === sid) return last;
     return Math.max(last, this.#world.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
@@ -161,7 +161,7 @@ export class Replay {
     return said?.record.sid ?? others[0]?.sid;
   }
 
-  #electorateOf(sid: number): Pick<Self, "verifier" | "votes"> {
+  #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes"> {
     const { verifier } = this.#world;
     const isStranger = this.#members.some((one) => one.sid === sid && one.member === false);
     if (!isStranger) return { verifier, votes: verifier.indexOf(sid) !== undefined };
@@ -170,18 +170,18 @@ export class Replay {
   }
 
   /** A reconfiguration: others belong to the ensemble from now on. */
-  #change({ record, ms }: Timed): void {
+  #change({ record, ms }: TimedRecord): void {
     const change = this.#changes.get(record);
     if (!change) return;
     const { voters, observers } = change;
-    this.#members = serversWith(this.#members, change);
+    this.#members = applyMembership(this.#members, change);
     this.#world.verifier = verifierOf(this.#members);
     for (const replica of this.#replicas.values()) replica.learnMembers();
     const event = { type: "members", t: ms, voters, ...(observers.length > 0 && { observers }) } as const;
     this.#world.emit(event, record);
   }
 
-  #die(sid: number, { ms, record }: Timed): void {
+  #die(sid: number, { ms, record }: TimedRecord): void {
     if (this.#logged.has(sid)) this.#replicas.get(sid)?.die(ms, record, "crash");
     else this.#heard.die(sid, ms, record);
   }
@@ -211,7 +211,7 @@ export class Replay {
     };
   }
 
-  #replicaOf({ record: { sid }, claimant }: Timed): Replica {
+  #replicaOf({ record: { sid }, claimant }: TimedRecord): Replica {
     const key = claimant === 0 ? sid : `${sid} ${claimant}`;
     const known = this.#replicas.get(key);
     if (known) return known;
@@ -221,14 +221,17 @@ export class Replay {
   }
 
   /** The earliest record that has its cause behind it; the earliest of all where every one waits for another. */
-  #next<T extends { replica: Replica; ahead: Ahead }>(all: readonly T[]): T | undefined {
+  #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
-    if (!first || this.#isReady(first.ahead.head as Timed, all)) return first;
+    if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
     return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
   }
 
   /** Whether the vote that a notification carries has been cast, as far as its sender's log shows. */
-  #isReady({ record: { sid, entry }, ms }: Timed, all: readonly { replica: Replica; ahead: Ahead }[]): boolean {
+  #isReady(
+    { record: { sid, entry }, ms }: TimedRecord,
+    all: readonly { replica: Replica; ahead: Lookahead }[],
+  ): boolean {
     if (entry.kind !== "notification" || entry.from === sid) return true;
     const sender = all.find(({ replica }) => replica.sid === entry.from);
     const head = sender?.ahead.head;
@@ -244,7 +247,7 @@ export class Replay {
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 
-  #noteHeard({ record, ms, heard, claimant }: Placed): void {
+  #noteHeard({ record, ms, heard, claimant }: AnnotatedRecord): void {
     const { entry, sid } = record;
     if (entry.kind !== "notification" || claimant > 0 || this.#logged.has(entry.from)) return;
     const told = heard && this.#replicas.get(sid)?.decided;
@@ -257,7 +260,7 @@ export class Replay {
 }
 
 /** Of those that have a record left; of equals the first. */
-function earliest<T extends { ahead: Ahead }>(all: readonly T[]): T | undefined {
+function earliest<T extends { ahead: Lookahead }>(all: readonly T[]): T | undefined {
   let first: T | undefined;
   let firstMs = Number.POSITIVE_INFINITY;
   for (const each of all) {

@@ -4,18 +4,18 @@ import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./election-finder.ts";
 import type { Divergence } from "./server/divergence.ts";
 import {
-  type Counts,
-  count,
-  type Known,
-  logHeader,
-  logResult,
-  nothing,
+  buildLogTraceHeader,
+  buildLogTraceResult,
+  countEvent,
+  dropIdleNonMembers,
+  type EnsembleInfo,
+  type EventCounts,
+  emptySnapshot,
   type Snapshot,
-  withoutStrangers,
 } from "./snapshot.ts";
 
 /** Which elections are wanted: those that it says yes to, or, with null, the last ones. */
-export type Wanted = ((election: ElectionSummary) => boolean) | null;
+export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
 /** So many times servers may find a leader that is there, and are still told with the election that it is from. */
 const mostJoins = 50;
@@ -39,15 +39,15 @@ interface Segment {
 export class SelectedElections implements ElectionListener {
   /** How many elections there are. */
   elections = 0;
-  readonly #wanted: Wanted;
+  readonly #wanted: ElectionFilter;
   readonly #diverged: (divergence: Divergence) => void;
   #kept: Segment[] = [];
   /** What is told where there is no election. */
   #last: Segment | undefined;
-  #before: Snapshot = nothing;
+  #before: Snapshot = emptySnapshot;
   #events: Shown[] = [];
 
-  constructor(wanted: Wanted, diverged: (divergence: Divergence) => void) {
+  constructor(wanted: ElectionFilter, diverged: (divergence: Divergence) => void) {
     this.#wanted = wanted;
     this.#diverged = diverged;
   }
@@ -97,28 +97,28 @@ export class SelectedElections implements ElectionListener {
   }
 
   /** The trace of what was wanted. */
-  *lines(known: Known): Generator<TraceLine> {
+  *lines(known: EnsembleInfo): Generator<TraceLine> {
     const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
     const events = kept.flatMap((stretch) => stretch.events);
-    const [before, after] = withoutStrangers(
-      kept[0]?.before ?? nothing,
-      kept.at(-1)?.after ?? nothing,
+    const [before, after] = dropIdleNonMembers(
+      kept[0]?.before ?? emptySnapshot,
+      kept.at(-1)?.after ?? emptySnapshot,
       events.map(({ event }) => event),
     );
     const start = events[0]?.event.t ?? 0;
-    const counts: Counts = { notifications: 0, rounds: new Map() };
-    const header = logHeader(
+    const counts: EventCounts = { notifications: 0, rounds: new Map() };
+    const header = buildLogTraceHeader(
       known,
       before,
       events.map(({ event }) => event),
     );
     yield header;
     for (const shown of events) {
-      count(counts, shown.event);
+      countEvent(counts, shown.event);
       yield written(shown, start);
     }
     const end = (events.at(-1)?.event.t ?? start) - start;
-    yield logResult(known, after, counts, end);
+    yield buildLogTraceResult(known, after, counts, end);
   }
 }
 
@@ -126,18 +126,18 @@ export class SelectedElections implements ElectionListener {
 export class AllElections implements ElectionListener {
   /** How many elections there are. */
   elections = 0;
-  readonly #known: Known;
+  readonly #known: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #diverged: (divergence: Divergence) => void;
-  readonly #counts: Counts = { notifications: 0, rounds: new Map() };
-  #before: Snapshot = nothing;
+  readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
+  #before: Snapshot = emptySnapshot;
   /** Events of before the header is written, for which the first election is waited for. */
   #early: Shown[] | null = [];
   #start = 0;
   #end = 0;
-  #after: Snapshot = nothing;
+  #after: Snapshot = emptySnapshot;
 
-  constructor(known: Known, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
+  constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
     this.#known = known;
     this.#write = write;
     this.#diverged = diverged;
@@ -174,19 +174,19 @@ export class AllElections implements ElectionListener {
   /** Ends the trace. */
   finish(): void {
     if (this.#early) this.#begin(this.#early);
-    this.#write(logResult(this.#known, this.#after, this.#counts, this.#end));
+    this.#write(buildLogTraceResult(this.#known, this.#after, this.#counts, this.#end));
   }
 
   #begin(early: readonly Shown[]): void {
     this.#early = null;
     this.#start = early[0]?.event.t ?? 0;
     const events = early.map(({ event }) => event);
-    this.#write(logHeader(this.#known, this.#before, events));
+    this.#write(buildLogTraceHeader(this.#known, this.#before, events));
     for (const shown of early) this.#tell(shown);
   }
 
   #tell(shown: Shown): void {
-    count(this.#counts, shown.event);
+    countEvent(this.#counts, shown.event);
     this.#end = shown.event.t - this.#start;
     this.#write(written(shown, this.#start));
   }

@@ -17,10 +17,10 @@ export interface Snapshot {
 }
 
 /** Of before anything was read. */
-export const nothing: Snapshot = { servers: [], members: [] };
+export const emptySnapshot: Snapshot = { servers: [], members: [] };
 
 /** What is known of the ensemble beside what its servers do. */
-export interface Known extends Ensemble {
+export interface EnsembleInfo extends Ensemble {
   /** Whether anything tells what that server is. */
   readonly isKnown: (sid: number) => boolean;
   /** Files that were read, as the user named them, and how far clocks were ahead, by sid, in ms. */
@@ -30,7 +30,7 @@ export interface Known extends Ensemble {
 }
 
 /** What holds before and after some events, without servers that are no members then and do nothing. */
-export function withoutStrangers(
+export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
   events: readonly TraceEvent[],
@@ -47,7 +47,7 @@ export function withoutStrangers(
 }
 
 /** The first line of a trace from logs: the ensemble as it was before the first event. */
-export function logHeader(known: Known, before: Snapshot, events: readonly TraceEvent[]): Header {
+export function buildLogTraceHeader(known: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
   const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
   const cluster: TraceCluster = {
     ...(leader !== undefined && { leader }),
@@ -64,7 +64,7 @@ function server(
   { inferred, ...member }: Member,
   before: Snapshot,
   events: readonly TraceEvent[],
-  { isKnown }: Known,
+  { isKnown }: EnsembleInfo,
 ): TraceServer {
   const was = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
@@ -95,7 +95,7 @@ function server(
 }
 
 /** The last line of a trace from logs. */
-export function logResult(known: Known, after: Snapshot, events: Counts, t: number): ResultEvent {
+export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events: EventCounts, t: number): ResultEvent {
   const { servers, members } = after;
   const leading = servers.filter(({ state }) => state === "LEADING");
   const cluster = { servers: members.map((member) => server(member, after, [], known)) };
@@ -117,13 +117,13 @@ export function logResult(known: Known, after: Snapshot, events: Counts, t: numb
 }
 
 /** What a result counts. */
-export interface Counts {
+export interface EventCounts {
   notifications: number;
   /** Highest round by electionEpoch. */
   readonly rounds: Map<number, number>;
 }
 
-export function count(counts: Counts, event: TraceEvent): void {
+export function countEvent(counts: EventCounts, event: TraceEvent): void {
   if (event.type === "receive") counts.notifications++;
   if (event.type !== "vote") return;
   const { electionEpoch, round } = event;

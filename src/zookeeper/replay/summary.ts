@@ -1,11 +1,11 @@
 import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 
 /** Sums up one election from its events. */
-export class Summary {
+export class ElectionSummarizer {
   readonly #looking = new Map<number, StateEvent>();
   readonly #left = new Set<number>();
   /** Who was elected in it and leads still, by its own log. */
@@ -97,10 +97,10 @@ export class Summary {
     if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
       // Votes of when it was elected were enough for one that came late.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
-      return { kind: "joined", leader: elected.leader, sids: ascending(sids) };
+      return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }
     if (elected) {
-      const rivals = ascending([...this.#leading].filter((sid) => sid !== elected.leader));
+      const rivals = sortUnique([...this.#leading].filter((sid) => sid !== elected.leader));
       const isAlone = rivals.length === 0 || !this.#leading.has(elected.leader);
       return {
         kind: "elected",
@@ -110,9 +110,9 @@ export class Summary {
       };
     }
     const last = this.#joined.at(-1);
-    if (!last && this.#astray.size > 0) return { kind: "unknown", sids: ascending([...this.#astray]) };
+    if (!last && this.#astray.size > 0) return { kind: "unknown", sids: sortUnique([...this.#astray]) };
     if (!last) return { kind: "none" };
     const sids = this.#joined.filter(({ leader }) => leader === last.leader).map(({ sid }) => sid);
-    return { kind: "joined", leader: last.leader, sids: ascending(sids) };
+    return { kind: "joined", leader: last.leader, sids: sortUnique(sids) };
   }
 }

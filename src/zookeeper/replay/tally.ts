@@ -4,7 +4,7 @@ import type { ElectionListener } from "./election-finder.ts";
 import type { Divergence } from "./server/divergence.ts";
 
 /** Counts what is replayed of the elections that are wanted, and keeps where it differs. */
-export class Tally implements ElectionListener {
+export class ReplayTally implements ElectionListener {
   /** Those that are wanted, and how many there are. */
   readonly elections: ElectionSummary[] = [];
   all = 0;

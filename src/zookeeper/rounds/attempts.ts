@@ -2,7 +2,7 @@ import type { EpochEvent, PhaseEvent, RefuseEvent } from "../../trace/format/eve
 import type { Section } from "./model.ts";
 
 /** One server's way through the phases of Zab under one leader, as far as it came. */
-export interface Member {
+export interface AttemptMember {
   readonly sid: number;
   discovery: PhaseEvent | undefined;
   /** It wrote the new epoch to its acceptedEpoch. */
@@ -15,15 +15,15 @@ export interface Member {
 }
 
 /** A leader's way to serve, with those who follow it; of a leader that serves already, the followers alone. */
-export interface Attempt {
+export interface LeaderAttempt {
   readonly leader: number;
   /** In sid order. */
-  readonly members: Member[];
+  readonly members: AttemptMember[];
 }
 
 /** What a section shows of discovery, synchronization and broadcast, in the order in which it began. */
-export function attemptsOf({ phases, epochs, refusals }: Section): Attempt[] {
-  const attempts: Attempt[] = [];
+export function findLeaderAttempts({ phases, epochs, refusals }: Section): LeaderAttempt[] {
+  const attempts: LeaderAttempt[] = [];
   for (const event of phases) {
     const { sid, phase, detail } = event;
     const member = memberOf(attempts, detail.leader, sid, phase === "discovery");
@@ -40,7 +40,7 @@ export function attemptsOf({ phases, epochs, refusals }: Section): Attempt[] {
 }
 
 /** @param begins whether it enters its first phase: for the second time under a leader, that is another attempt */
-function memberOf(attempts: Attempt[], leader: number, sid: number, begins: boolean): Member {
+function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins: boolean): AttemptMember {
   const known = attempts.findLast((attempt) => attempt.leader === leader && (begins || has(attempt, sid)));
   const latest = known ?? attempts.findLast((attempt) => attempt.leader === leader);
   const member = latest?.members.find((other) => other.sid === sid);
@@ -49,7 +49,7 @@ function memberOf(attempts: Attempt[], leader: number, sid: number, begins: bool
 }
 
 /** The member that it was then. */
-function memberAt(attempts: Attempt[], leader: number, sid: number, t: number): Member {
+function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts
     .filter((attempt) => attempt.leader === leader)
     .flatMap((attempt) => attempt.members.filter((member) => member.sid === sid));
@@ -57,18 +57,18 @@ function memberAt(attempts: Attempt[], leader: number, sid: number, t: number): 
   return then ?? memberOf(attempts, leader, sid, false);
 }
 
-function has({ members }: Attempt, sid: number): boolean {
+function has({ members }: LeaderAttempt, sid: number): boolean {
   return members.some((member) => member.sid === sid);
 }
 
-function begun(attempts: Attempt[], leader: number): Attempt {
-  const attempt: Attempt = { leader, members: [] };
+function begun(attempts: LeaderAttempt[], leader: number): LeaderAttempt {
+  const attempt: LeaderAttempt = { leader, members: [] };
   attempts.push(attempt);
   return attempt;
 }
 
-function added({ members }: Attempt, sid: number): Member {
-  const member: Member = {
+function added({ members }: LeaderAttempt, sid: number): AttemptMember {
+  const member: AttemptMember = {
     ...{ sid, discovery: undefined, accepted: undefined, refused: undefined },
     ...{ synchronization: undefined, acknowledged: undefined, broadcast: undefined },
   };

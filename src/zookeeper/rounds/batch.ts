@@ -22,7 +22,7 @@ export interface Batch {
 }
 
 /** What is to become of a batch: `open` as long as a later leader may have it, and commit it. */
-export function fateOf({ committed, lost, servers }: Batch): "committed" | "committed-lost" | "lost" | "open" {
+export function batchOutcomeOf({ committed, lost, servers }: Batch): "committed" | "committed-lost" | "lost" | "open" {
   if (committed) return lost ? "committed-lost" : "committed";
   return lost || servers.length === 0 ? "lost" : "open";
 }

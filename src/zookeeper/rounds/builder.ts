@@ -1,5 +1,5 @@
-import { statesBefore } from "../../trace/cluster/initial-states.ts";
-import { withMembers } from "../../trace/cluster/members.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { applyMembershipToCluster } from "../../trace/cluster/members.ts";
 import type {
   Header,
   PhaseEvent,
@@ -10,12 +10,12 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../../trace/format/events.ts";
-import { condensedAbove } from "../../trace/view/condense-threshold.ts";
+import { condenseThreshold } from "../../trace/view/condense-threshold.ts";
 import type { Batch } from "./batch.ts";
-import { History } from "./history-tracker.ts";
-import { type Section, type Story, together } from "./model.ts";
-import { roundsOf } from "./rounds.ts";
-import { type OnDiscard, Progress } from "./server-progress.ts";
+import { HistoryTracker } from "./history-tracker.ts";
+import { type RoundLog, type Section, simultaneousCrashMs } from "./model.ts";
+import { groupIntoRounds } from "./rounds.ts";
+import { type OnDiscard, ServerProgress } from "./server-progress.ts";
 
 /** The section in which something is told, and which one it is, counted from the first. */
 interface Home {
@@ -27,14 +27,14 @@ interface Home {
  * Takes the lines of a trace one by one and groups them into sections and rounds. Of a large ensemble it keeps what
  * tables show, not the events: what it holds then grows with the number of servers, not with the length of the trace.
  */
-export class StoryBuilder {
+export class RoundLogBuilder {
   readonly #header: Header;
   /** With those who are members now. */
   #cluster: TraceCluster;
   readonly #condensed: boolean;
   readonly #onDiscard: OnDiscard | undefined;
-  readonly #history: History;
-  readonly #progress = new Map<number, Progress>();
+  readonly #history: HistoryTracker;
+  readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
    * Where each server's way through the phases of Zab is told: where it began, also when others look again, but with its
@@ -51,10 +51,10 @@ export class StoryBuilder {
     this.#onDiscard = onDiscard;
     this.#header = header;
     this.#cluster = header.cluster;
-    this.#history = new History(header);
-    this.#condensed = condenses && header.cluster.servers.length > condensedAbove;
-    for (const [sid, state] of statesBefore(header.cluster))
-      this.#progress.set(sid, new Progress(sid, state, onDiscard));
+    this.#history = new HistoryTracker(header);
+    this.#condensed = condenses && header.cluster.servers.length > condenseThreshold;
+    for (const [sid, state] of initialServerStates(header.cluster))
+      this.#progress.set(sid, new ServerProgress(sid, state, onDiscard));
     this.#section = this.#newSection(0, undefined);
   }
 
@@ -106,7 +106,7 @@ export class StoryBuilder {
         this.#section.commits.push(line);
         break;
       case "members":
-        this.#cluster = withMembers(this.#cluster, line);
+        this.#cluster = applyMembershipToCluster(this.#cluster, line);
         if (this.#section.decisions.length === 0) this.#section.cluster = this.#cluster;
         break;
       case "settled":
@@ -118,7 +118,7 @@ export class StoryBuilder {
   }
 
   /** Ends the story. */
-  finish(result: ResultEvent): Story {
+  finish(result: ResultEvent): RoundLog {
     return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
   }
 
@@ -133,8 +133,8 @@ export class StoryBuilder {
     return this.#sections;
   }
 
-  #server(sid: number): Progress {
-    const progress = this.#progress.get(sid) ?? new Progress(sid, "DOWN", this.#onDiscard);
+  #server(sid: number): ServerProgress {
+    const progress = this.#progress.get(sid) ?? new ServerProgress(sid, "DOWN", this.#onDiscard);
     this.#progress.set(sid, progress);
     return progress;
   }
@@ -166,7 +166,7 @@ export class StoryBuilder {
     return this.#homes.get(sid)?.section ?? this.#section;
   }
 
-  #looking(): Progress[] {
+  #looking(): ServerProgress[] {
     return [...this.#progress.values()].filter((server) => server.state === "LOOKING");
   }
 
@@ -210,7 +210,7 @@ export class StoryBuilder {
   /** Servers that were gone just before their leader crashed with it. */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
-    const since = Math.max(event.t - together, ...decisions.map(({ t }) => t));
+    const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
     const first = crashed.findIndex(({ t }) => t > since);
     const withIt = first < 0 ? [] : crashed.splice(first);
     this.#open(withIt[0] ?? event);
@@ -227,7 +227,7 @@ export class StoryBuilder {
   #close(): void {
     const section = this.#section;
     const servers = [...this.#progress.values()];
-    section.rounds = roundsOf(servers.flatMap((server) => server.takeRows()));
+    section.rounds = groupIntoRounds(servers.flatMap((server) => server.takeRows()));
     section.states = new Map(servers.map((server) => [server.sid, server.state]));
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;

@@ -1,4 +1,4 @@
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type {
   CommitEvent,
   EpochEvent,
@@ -11,12 +11,12 @@ import type {
   VoteEvent,
   ZxidRange,
 } from "../../trace/format/events.ts";
-import { sidsIn } from "../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
 import type { Batch } from "./batch.ts";
 import { Batches } from "./batches.ts";
-import { committedBefore, disksBefore, writtenBefore } from "./initial-history.ts";
-import { rangeOf, wholeRanges, ZxidSet } from "./zxid-set.ts";
+import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-history.ts";
+import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
 /** What a server has come to. */
 export interface LogPosition {
@@ -41,7 +41,7 @@ export interface CommittedLoss {
  * Follows who has logged what, what is committed and what is dropped, through the events of a trace. What it holds
  * grows with the number of batches, not with that of the transactions or the servers.
  */
-export class History {
+export class HistoryTracker {
   readonly #disks: Map<number, ZxidSet>;
   /** What servers have in their trees alone, since a TRUNC has cut it off their logs. */
   readonly #trees = new Map<number, ZxidSet>();
@@ -59,10 +59,10 @@ export class History {
   #shown: ReadonlyMap<number, LogPosition> | undefined = undefined;
 
   constructor({ cluster }: Header) {
-    this.#disks = disksBefore(cluster);
-    this.#committedAtFirst = committedBefore(cluster, this.#disks);
+    this.#disks = buildInitialDisks(cluster);
+    this.#committedAtFirst = findInitialCommitPoint(cluster, this.#disks);
     this.#committedUpTo = this.#committedAtFirst;
-    this.#batches = new Batches(writtenBefore(cluster, this.#disks));
+    this.#batches = new Batches(findInitialUncommitted(cluster, this.#disks));
     this.#standings = new Map(
       cluster.servers.map(({ sid, zxid, epoch, acceptedEpoch = epoch }) => {
         return [sid, { lastZxid: zxid, acceptedEpoch, currentEpoch: epoch }];
@@ -73,7 +73,7 @@ export class History {
   add(event: TraceEvent): void {
     switch (event.type) {
       case "step":
-        for (const sid of sidsIn(event.action["wipe"])) this.#wipe(sid);
+        for (const sid of parseSidList(event.action["wipe"])) this.#wipe(sid);
         break;
       case "state":
         this.#left(event);
@@ -199,7 +199,7 @@ export class History {
       const disk = this.#disk(leader);
       this.#disks.set(sid, zxid === undefined ? new ZxidSet(disk.ranges) : disk.upTo(zxid));
     }
-    for (const range of wholeRanges(received)) {
+    for (const range of toValidRanges(received)) {
       this.#disk(sid).add(range);
       this.#batches.logged(range);
     }
@@ -221,7 +221,7 @@ export class History {
 
   #drop(event: PhaseEvent): void {
     const disk = this.#disk(event.sid);
-    for (const range of wholeRanges(event.detail.discarded)) {
+    for (const range of toValidRanges(event.detail.discarded)) {
       disk.remove(range);
       this.#trees.get(event.sid)?.remove(range);
       this.#batches.dropped(range, event);
@@ -229,7 +229,7 @@ export class History {
   }
 
   #keepInTree({ sid, detail }: PhaseEvent): void {
-    for (const range of wholeRanges(detail.inTree)) {
+    for (const range of toValidRanges(detail.inTree)) {
       const tree = this.#trees.get(sid) ?? new ZxidSet();
       this.#trees.set(sid, tree);
       tree.add(range);
@@ -262,7 +262,7 @@ export class History {
     if (last > own) {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
-      if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: ascending(wiped) });
+      if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
       // What the trace itself has committed is followed by batches.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
@@ -306,5 +306,5 @@ export class History {
 }
 
 function holders(sets: ReadonlyMap<number, ZxidSet>, range: ZxidRange): number[] {
-  return ascending([...sets].flatMap(([sid, set]) => (set.has(range) ? [sid] : [])));
+  return sortUnique([...sets].flatMap(([sid, set]) => (set.has(range) ? [sid] : [])));
 }

@@ -7,7 +7,7 @@ import { ZxidSet } from "./zxid-set.ts";
  * What every server has on its disk before the first event. Without a log, that is what all share, up to its zxid; with
  * one, its entries, and before them what a snapshot holds.
  */
-export function disksBefore({ servers }: TraceCluster): Map<number, ZxidSet> {
+export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, diskBefore(server)]));
 }
 
@@ -35,10 +35,10 @@ function runs(zxids: readonly bigint[]): ZxidRange[] {
  * What some servers have before the first event, and what is not known to be committed: the later part of their
  * histories, in ranges that the same servers have.
  */
-export function writtenBefore(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
+export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const parts = partsOf(disks);
-  const known = committedBefore(cluster, disks, parts);
-  return parts.filter((part) => part[1] > known && holders(disks, part).length > 0);
+  const known = findInitialCommitPoint(cluster, disks, parts);
+  return parts.filter((part) => part[1] > known && findServersWithRange(disks, part).length > 0);
 }
 
 /** The transactions that there are, in ranges that the same servers have. */
@@ -54,7 +54,7 @@ function partsOf(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
 }
 
 /** Up to which zxid all is committed: with a leader at the start, what a quorum has; else what all have. */
-export function committedBefore(
+export function findInitialCommitPoint(
   cluster: TraceCluster,
   disks: ReadonlyMap<number, ZxidSet>,
   parts: readonly ZxidRange[] = partsOf(disks),
@@ -62,7 +62,7 @@ export function committedBefore(
   if (cluster.committed !== undefined) return cluster.committed;
   const voters = cluster.servers.filter(({ role }) => role === "participant");
   const isCommitted = (part: ZxidRange) => {
-    const sids = holders(disks, part);
+    const sids = findServersWithRange(disks, part);
     return cluster.leader == null ? voters.every(({ sid }) => sids.includes(sid)) : isQuorum(supportOf(cluster, sids));
   };
   return parts.findLast(isCommitted)?.[1] ?? 0n;
@@ -73,10 +73,13 @@ export function committedBefore(
  * as committed: a quorum had it; an observer had it, which gets only what is committed; or a quorum of the members that
  * had any data, to which the others may have been added.
  */
-export type MayBeConfirmed = "quorum" | "observer" | "members";
+export type PossibleConfirmation = "quorum" | "observer" | "members";
 
 /** @returns undefined where no client can have been told that it succeeded */
-export function mayBeConfirmed(cluster: TraceCluster, had: readonly number[]): MayBeConfirmed | undefined {
+export function findPossibleConfirmation(
+  cluster: TraceCluster,
+  had: readonly number[],
+): PossibleConfirmation | undefined {
   if (cluster.committed !== undefined) return undefined;
   const { servers } = cluster;
   if (servers.some(({ sid, role }) => role === "observer" && had.includes(sid))) return "observer";
@@ -85,6 +88,6 @@ export function mayBeConfirmed(cluster: TraceCluster, had: readonly number[]): M
   return cluster.leader == null && isQuorum(supportOf(withData, had)) ? "members" : undefined;
 }
 
-export function holders(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {
+export function findServersWithRange(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {
   return [...disks].flatMap(([sid, disk]) => (disk.has(part) ? [sid] : []));
 }

@@ -21,7 +21,7 @@ import type { Batch } from "./batch.ts";
 import type { LogPosition } from "./history-tracker.ts";
 
 /** A notification as a table shows it: who sent what, and the vote it was held against. */
-export interface Heard {
+export interface ReceivedVote {
   readonly event: ReceiveEvent;
   /** The receiver's vote at that moment: its initial one when the notification brought a newer election. */
   readonly against: Vote | null;
@@ -43,7 +43,7 @@ export interface Row {
   /** Those it cast before that, in order; not kept of a large ensemble. */
   readonly castBefore: VoteEvent[];
   /** In the order in which they were handled; in a large ensemble only those that mattered. */
-  readonly heard: Heard[];
+  readonly heard: ReceivedVote[];
   /** How many notifications of other servers it handled. */
   heardCount: number;
   /** Support of the vote it holds, when the round was over. */
@@ -114,7 +114,7 @@ export interface Section {
 }
 
 /** A whole trace, section by section. */
-export interface Story {
+export interface RoundLog {
   readonly header: Header;
   readonly sections: Section[];
   /** All transactions that were not known to be committed before the first event, as they are at the end. */
@@ -123,4 +123,4 @@ export interface Story {
 }
 
 /** Servers of a log that are gone within so many ms crashed together: others notice it one after another. */
-export const together = 1000;
+export const simultaneousCrashMs = 1000;

@@ -1,7 +1,7 @@
 import type { Round, Row } from "./model.ts";
 
 /** The rows of all servers by round; rounds after the last vote was cast are one, in which votes are only counted. */
-export function roundsOf(rows: Row[]): Round[] {
+export function groupIntoRounds(rows: Row[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
   const rounds = new Map<number, Row[]>();
   for (const row of rows.sort((a, b) => a.round - b.round || a.sid - b.sid)) {
@@ -20,7 +20,7 @@ export function roundsOf(rows: Row[]): Round[] {
 }
 
 /** One row a server, of rows that follow each other in time; these stay as they are. */
-export function mergedRows(rows: readonly Row[]): Row[] {
+export function mergeRows(rows: readonly Row[]): Row[] {
   const merged: Row[] = [];
   for (const { castBefore, heard, reached, ...row } of rows) {
     add(merged, { ...row, castBefore: [...castBefore], heard: [...heard], reached: [...reached] });

@@ -5,7 +5,7 @@ import type { Proposal, Row } from "./model.ts";
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
 
 /** What is known of one server while its events go by, and its rows in the section that is being told. */
-export class Progress {
+export class ServerProgress {
   readonly sid: number;
   state: ServerState;
   #electionEpoch = 0;

@@ -53,7 +53,7 @@ export class ZxidSet {
 }
 
 /** Ranges of a trace, without what is none: their schema does not say of how many zxids each is made. */
-export function wholeRanges(ranges: readonly ZxidRange[] = []): ZxidRange[] {
+export function toValidRanges(ranges: readonly ZxidRange[] = []): ZxidRange[] {
   return ranges.filter(([first, last]) => first !== undefined && last !== undefined && first <= last);
 }
 

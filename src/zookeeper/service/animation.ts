@@ -1,20 +1,24 @@
-import { boardWordsOf } from "../../locales/index.ts";
+import { boardMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
-import type { Tables } from "../../protocols/api/protocol-service.ts";
+import type { TracePrinter } from "../../protocols/api/protocol-service.ts";
 import { titleOf } from "../../render/headings.ts";
-import { signsOf } from "../../render/style.ts";
-import { filmWordsOf } from "../locales/messages.ts";
-import { filmOfElection } from "../views/animation/election-animation.ts";
-import { viewed } from "./collect-view.ts";
+import { symbolsFor } from "../../render/style.ts";
+import { animationMessagesOf } from "../locales/messages.ts";
+import { buildElectionAnimation } from "../views/animation/election-animation.ts";
+import { collectView } from "./collect-view.ts";
 
 /** Films for the page that plays, one in every language. They show who has received what. */
-export function films(): Tables {
-  return viewed(
+export function createAnimationPrinter(): TracePrinter {
+  return collectView(
     (type) => type !== "send" && type !== "timeout",
     (view) => {
       const inLanguages = languages.map((language) => {
-        const words = { words: boardWordsOf(language), film: filmWordsOf(language), signs: signsOf(false) };
-        return [language, filmOfElection(view, { ...words, title: titleOf(view.trace.header, language) })];
+        const words = {
+          words: boardMessagesOf(language),
+          film: animationMessagesOf(language),
+          signs: symbolsFor(false),
+        };
+        return [language, buildElectionAnimation(view, { ...words, title: titleOf(view.trace.header, language) })];
       });
       return JSON.stringify(Object.fromEntries(inLanguages));
     },

@@ -1,8 +1,8 @@
 /** What is said of a source: a cluster that is simulated, or a trace. */
-import { inFile, TraceError } from "../../errors/trace-error.ts";
+import { addFileToError, TraceError } from "../../errors/trace-error.ts";
 import type { ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { type Path, placeOfPath } from "../../scenario/model/description.ts";
+import { type Path, pathToLocation } from "../../scenario/model/description.ts";
 import { traceHeader } from "../../simulation/header.ts";
 import { toJson } from "../../trace/format/encode.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
@@ -10,10 +10,10 @@ import { TraceView } from "../../trace/view/trace-view.ts";
 import { BriefExplainer, Explainer } from "../explain/explainer.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
-import type { Run } from "../what-if/facts.ts";
+import type { ExplainedRun } from "../what-if/facts.ts";
 
 /** Everything there is to say about a source. */
-export async function explained(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
+export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
   let explainer: Explainer | undefined;
   const end = await feed(source, (header) => {
     explainer = new Explainer(header, options);
@@ -24,7 +24,7 @@ export async function explained(source: Source, options: { readonly condenses: b
 }
 
 /** The same, and a view of the trace without its notifications. */
-export async function explainedWithView(source: Source): Promise<{ explanation: Explanation; view: TraceView }> {
+export async function buildExplanationWithView(source: Source): Promise<{ explanation: Explanation; view: TraceView }> {
   const events: TraceEvent[] = [];
   let told: { readonly header: Header; readonly explainer: Explainer } | undefined;
   const { result, line } = await feed(source, (header) => {
@@ -43,7 +43,7 @@ export async function explainedWithView(source: Source): Promise<{ explanation: 
 }
 
 /** A cluster simulated and explained, with its result. */
-export function simulated(cluster: Cluster): Run {
+export function simulateAndExplain(cluster: Cluster): ExplainedRun {
   // Single notifications of a large ensemble tell nothing that two outcomes could be compared by.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer);
@@ -70,7 +70,7 @@ export async function clusterOf(
   if (header.source === "log") return explainer.finish(end.result, end.line);
   if (!end.result) runsAgain(end.line);
   const { cluster } = toJson(header) as { cluster: unknown };
-  const place = (path: Path) => ({ file: source.name, line: 1, ...placeOfPath(["cluster", ...path]) });
+  const place = (path: Path) => ({ file: source.name, line: 1, ...pathToLocation(["cluster", ...path]) });
   return normalize({ data: cluster, faults: [], place });
 }
 
@@ -78,7 +78,7 @@ export async function clusterOf(
 export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
 
 /** The same in brief: nothing is kept of what goes by. */
-export async function explainedBriefly(source: Source): Promise<BriefExplanation> {
+export async function buildBriefExplanation(source: Source): Promise<BriefExplanation> {
   let explainer: BriefExplainer | undefined;
   const start = (header: Header) => {
     explainer = new BriefExplainer(header);
@@ -134,7 +134,7 @@ async function feedTrace(
     }
   } catch (error) {
     // Up to where it is cut it can be told.
-    if (!(sink && error instanceof TraceError && error.cut)) throw inFile(source.name, error);
+    if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
     // Half a line is named itself; without one, the last that is whole.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }

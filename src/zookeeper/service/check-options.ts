@@ -1,5 +1,5 @@
 import { InputError } from "../../errors/input-error.ts";
-import { summary } from "../../errors/quote.ts";
+import { summarizeSids } from "../../errors/quote.ts";
 import { maxOf } from "../../trace/cluster/extremes.ts";
 
 /** @throws InputError for servers that are not configured */
@@ -7,7 +7,7 @@ export function checkServers(asked: readonly number[], servers: readonly { reado
   const known = servers.map(({ sid }) => sid);
   const unknown = asked.filter((sid) => !known.includes(sid));
   if (unknown.length === 0) return;
-  throw new InputError(unknown.map((sid) => ({ path: "--server", fault: ["noServer", sid, summary(known)] })));
+  throw new InputError(unknown.map((sid) => ({ path: "--server", fault: ["noServer", sid, summarizeSids(known)] })));
 }
 
 /**

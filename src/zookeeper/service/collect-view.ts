@@ -1,4 +1,4 @@
-import type { Tables } from "../../protocols/api/protocol-service.ts";
+import type { TracePrinter } from "../../protocols/api/protocol-service.ts";
 import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
@@ -11,7 +11,10 @@ interface Gathered {
 }
 
 /** Prints a trace when its last line has come. */
-export function viewed(isShown: (type: TraceEvent["type"]) => boolean, print: (view: TraceView) => string): Tables {
+export function collectView(
+  isShown: (type: TraceEvent["type"]) => boolean,
+  print: (view: TraceView) => string,
+): TracePrinter {
   let trace: Gathered | undefined;
   let number = 0;
   return {

@@ -12,7 +12,7 @@ interface Search {
  * Counts the rounds of votes of a whole run: of each election those of whoever needed most of them, also where it ends
  * without a leader. Who only joins a leader that is there already has elected nobody.
  */
-export class Rounds {
+export class RoundCounter {
   readonly #searches = new Map<number, Search>();
   /** Rounds of each election, by how many leaders there had been before. */
   readonly #needed = new Map<number, number>();

@@ -1,28 +1,28 @@
-import { boardWordsOf } from "../../locales/index.ts";
+import { boardMessagesOf } from "../../locales/index.ts";
 import { checkStep } from "../../protocols/api/check-step.ts";
-import type { Explained, ExplainOptions, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
-import { signsOf } from "../../render/style.ts";
+import { symbolsFor } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import { roundOf } from "../explain/select.ts";
 import type { Explanation } from "../facts/explanation.ts";
-import { explainMessagesOf, sourceTextsOf, storyWordsOf } from "../locales/messages.ts";
-import { ranBlocks } from "../teaching/glossary/source-tour.ts";
-import { explanationBlocks, headline, unknownText } from "../views/explain-full/explanation.ts";
-import { storyBlocks } from "../views/explain-short/index.ts";
-import { explained, explainedBriefly, explainedWithView } from "./build-explanation.ts";
+import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/messages.ts";
+import { renderExecutedBranches } from "../teaching/glossary/source-tour.ts";
+import { describeUnknown, renderFullExplanation, renderHeadline } from "../views/explain-full/explanation.ts";
+import { renderShortExplanation } from "../views/explain-short/index.ts";
+import { buildBriefExplanation, buildExplanation, buildExplanationWithView } from "./build-explanation.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
-import { explanationJson } from "./explanation-json.ts";
-import { explainChanged } from "./what-if.ts";
+import { renderExplanationJson } from "./explanation-json.ts";
+import { explainWithChanges } from "./what-if.ts";
 
 /** Says why an election ended as it did. */
-export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<Explained> {
+export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
   // Its own shape is the one that all have.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
-  if (options.whyNot !== undefined || options.whatIf !== undefined) return explainChanged(source, options, tools);
+  if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return brief(source, options, tools);
   if (isShort(options)) return short(source, options, tools);
-  const explanation = await explained(source, { condenses: options.format !== "json" });
+  const explanation = await buildExplanation(source, { condenses: options.format !== "json" });
   checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
   checkServers(options.server ?? [], explanation.servers);
   const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
@@ -35,18 +35,18 @@ function isShort({ format, full, server, round, source }: ExplainOptions): boole
   return format !== "json" && !full && server === undefined && round === undefined && !source;
 }
 
-async function short(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<Explained> {
-  const { explanation, view } = await explainedWithView(source);
+async function short(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { explanation, view } = await buildExplanationWithView(source);
   checkStep(options.step, view);
   const look = style();
   const { language } = look.messages;
-  const blocks = storyBlocks(view, explanation, {
-    words: storyWordsOf(language),
-    board: boardWordsOf(language),
+  const blocks = renderShortExplanation(view, explanation, {
+    words: shortExplanationMessagesOf(language),
+    board: boardMessagesOf(language),
     step: options.step,
     // That large ensembles are summed up is what a short story is for.
     unknown: explanation.unknown.flatMap((what) =>
-      what.kind === "condensed" ? [] : [unknownText(what, explainMessagesOf(language))],
+      what.kind === "condensed" ? [] : [describeUnknown(what, explainMessagesOf(language))],
     ),
   });
   const text = options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
@@ -59,25 +59,30 @@ async function short(source: Source, options: ExplainOptions, { style }: Explain
 }
 
 /** The answer alone: one line, and nothing kept of what goes by. */
-async function brief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<Explained> {
-  const { answer, unknown, expect } = await explainedBriefly(source);
+async function brief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { answer, unknown, expect } = await buildBriefExplanation(source);
   const met = expect !== "failed";
-  if (options.format === "json") return { text: explanationJson({ answer, unknown }), met };
+  if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
   const { messages } = style();
   const words = explainMessagesOf(messages.language);
-  const texts = [headline({ answer, unknown }, messages, words), ...unknown.map((what) => unknownText(what, words))];
+  const texts = [
+    renderHeadline({ answer, unknown }, messages, words),
+    ...unknown.map((what) => describeUnknown(what, words)),
+  ];
   return { text: `${words.paragraph(texts)}\n`, met };
 }
 
 function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): string {
   const { format, server, round, step, source = false } = options;
-  if (format === "json") return explanationJson(explanation, { server, round, step, source });
+  if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
   const look = style();
   const { messages } = look;
   const words = explainMessagesOf(messages.language);
   const blocks = [
-    ...explanationBlocks(explanation, { server, round, step, source }, messages, words, signsOf(look.ascii)),
-    ...(source && round === undefined ? ranBlocks(explanation, sourceTextsOf(messages.language)) : []),
+    ...renderFullExplanation(explanation, { server, round, step, source }, messages, words, symbolsFor(look.ascii)),
+    ...(source && round === undefined
+      ? renderExecutedBranches(explanation, sourceTourMessagesOf(messages.language))
+      : []),
   ];
   return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
 }

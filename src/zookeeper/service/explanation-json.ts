@@ -1,12 +1,12 @@
-import { safeJson } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import { hexZxid } from "../../zxid.ts";
-import { javaOf } from "../explain/java-references.ts";
-import { type Choice, selected } from "../explain/select.ts";
+import { javaReferencesOf } from "../explain/java-references.ts";
+import { type FactFilter, filterExplanation } from "../explain/select.ts";
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json.ts";
 
 /** What of an explanation is asked for. */
-interface Asked extends Choice {
+interface Asked extends FactFilter {
   readonly source?: boolean;
 }
 
@@ -45,14 +45,18 @@ interface BriefDocument extends Envelope, Brief {}
 export type ExplanationDocument = WholeDocument | BriefDocument;
 
 /** The facts, or some of them alone, as one JSON document; zxids as `"0x…"`. */
-export function explanationJson(explanation: Explanation | Brief, asked: Asked = {}, answered: Answered = {}): string {
+export function renderExplanationJson(
+  explanation: Explanation | Brief,
+  asked: Asked = {},
+  answered: Answered = {},
+): string {
   const envelope: Envelope = { type: "explanation", version: 1, protocol: "zookeeper" };
   const document: ExplanationDocument =
     "parts" in explanation
-      ? { ...envelope, ...withSource(selected(explanation, asked), asked), ...answered }
+      ? { ...envelope, ...withSource(filterExplanation(explanation, asked), asked), ...answered }
       : { ...envelope, ...explanation };
   const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${safeJson(JSON.stringify(document, plain, 2))}\n`;
+  return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
 }
 
 function withSource(explanation: Explanation, { source }: Asked): Omit<WholeDocument, keyof Envelope> {
@@ -60,7 +64,7 @@ function withSource(explanation: Explanation, { source }: Asked): Omit<WholeDocu
   const { unit } = explanation.quorum;
   const parts = explanation.parts.map((part) => ({
     ...part,
-    facts: part.facts.map((fact) => ({ ...fact, source: javaOf(fact, unit) })),
+    facts: part.facts.map((fact) => ({ ...fact, source: javaReferencesOf(fact, unit) })),
   }));
   return { ...explanation, parts };
 }

@@ -1,4 +1,4 @@
-import { Measuring } from "../../compare/measure.ts";
+import { RunMeter } from "../../compare/measure.ts";
 import type { MeasuredRuns } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/network.ts";
@@ -7,12 +7,12 @@ import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./summary.ts";
 
 /** Runs one cluster again and again, for comparisons. */
-export function measuredRuns(cluster: Cluster): MeasuredRuns {
+export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
   const { latency, loss } = cluster.network;
   return {
     run: (seed) => {
-      const measuring = new Measuring(cluster.leader);
+      const measuring = new RunMeter(cluster.leader);
       const summary = new ZooKeeperSummary(header);
       const result = simulate(withSeed(cluster, seed), (event) => {
         measuring.add(event);

@@ -1,22 +1,25 @@
-import type { TableOptions, Tables } from "../../protocols/api/protocol-service.ts";
+import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
-import { type Style, signsOf } from "../../render/style.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
-import { StoryBuilder } from "../rounds/builder.ts";
-import { storyToCsv } from "../views/message-tables/csv.ts";
-import { type Selection, storyBlocks } from "../views/message-tables/sections.ts";
+import { RoundLogBuilder } from "../rounds/builder.ts";
+import { roundLogToCsv } from "../views/message-tables/csv.ts";
+import { type RoundSelection, renderMessageTables } from "../views/message-tables/sections.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
 
 /** Every vote that was sent, round after round. */
-export function roundsOf({ format, rounds, server, phases }: TableOptions, style: () => Style): Tables {
-  let builder: StoryBuilder | undefined;
+export function createRoundsPrinter(
+  { format, rounds, server, phases }: TableOptions,
+  style: () => Style,
+): TracePrinter {
+  let builder: RoundLogBuilder | undefined;
   return {
     add: (any) => {
       const line = any as TraceLine;
       if (line.type === "trace") {
         checkServers(server ?? [], line.cluster.servers);
-        builder = new StoryBuilder(line, format !== "csv");
+        builder = new RoundLogBuilder(line, format !== "csv");
       } else if (line.type === "result") return print(line);
       else builder?.add(line);
       return undefined;
@@ -28,10 +31,10 @@ export function roundsOf({ format, rounds, server, phases }: TableOptions, style
     if (!story) return "";
     const all = story.sections.flatMap((section) => section.rounds.map(({ round }) => round));
     checkRounds(rounds, all, "--rounds");
-    const selection: Selection = { rounds, servers: server, phases };
-    if (format === "csv") return storyToCsv(story, selection);
+    const selection: RoundSelection = { rounds, servers: server, phases };
+    if (format === "csv") return roundLogToCsv(story, selection);
     const look = style();
-    const blocks = storyBlocks(story, selection, look.messages, signsOf(look.ascii));
+    const blocks = renderMessageTables(story, selection, look.messages, symbolsFor(look.ascii));
     return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
   }
 }

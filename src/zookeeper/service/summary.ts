@@ -1,16 +1,16 @@
-import type { Measured } from "../../compare/measure.ts";
+import type { ProtocolMeasurements } from "../../compare/measure.ts";
 import type { Summary } from "../../compare/summary.ts";
-import { statesBefore } from "../../trace/cluster/initial-states.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
-import { type Batch, fateOf } from "../rounds/batch.ts";
-import { History } from "../rounds/history-tracker.ts";
-import { Rounds } from "./compare-summary.ts";
+import { type Batch, batchOutcomeOf } from "../rounds/batch.ts";
+import { HistoryTracker } from "../rounds/history-tracker.ts";
+import { RoundCounter } from "./compare-summary.ts";
 
 /** What ZooKeeper's own trace says beside what every trace does; of its events only the history they make is kept. */
 export class ZooKeeperSummary {
-  readonly #history: History;
-  readonly #rounds = new Rounds();
+  readonly #history: HistoryTracker;
+  readonly #rounds = new RoundCounter();
   readonly #outages: OutageTracker;
   readonly #isServed: boolean;
   /** Whether it is known of what was there before the first event if it is committed. */
@@ -18,8 +18,8 @@ export class ZooKeeperSummary {
   #lostLeader = false;
 
   constructor(header: Header) {
-    this.#history = new History(header);
-    this.#outages = new OutageTracker(header.cluster, statesBefore(header.cluster));
+    this.#history = new HistoryTracker(header);
+    this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
     // Of elections that are followed to the decisions alone nobody comes to serve.
     this.#isServed = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
@@ -33,7 +33,7 @@ export class ZooKeeperSummary {
     if (event.type === "state" && event.from === "LEADING") this.#lostLeader = true;
   }
 
-  finish({ leader }: ResultEvent): Measured {
+  finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
       // When every vote arrives, exactly one server can win: the one that is best by epoch, zxid and sid.
       eligible: leader === null ? [] : [leader],
@@ -59,13 +59,13 @@ export class ZooKeeperSummary {
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knownBefore);
-    if (known.some((batch) => fateOf(batch) === "committed-lost")) return "committed-lost";
-    const lost = known.some((batch) => fateOf(batch) === "lost");
+    if (known.some((batch) => batchOutcomeOf(batch) === "committed-lost")) return "committed-lost";
+    const lost = known.some((batch) => batchOutcomeOf(batch) === "lost");
     const kept = known.some(carriedOn);
     if (kept && lost) return "split";
     if (kept) return "kept";
     if (lost) return "lost";
-    return leader === null && known.some((batch) => fateOf(batch) === "open") ? "open" : "none";
+    return leader === null && known.some((batch) => batchOutcomeOf(batch) === "open") ? "open" : "none";
   }
 }
 

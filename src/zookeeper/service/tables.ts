@@ -1,14 +1,15 @@
-import type { TableOptions, Tables } from "../../protocols/api/protocol-service.ts";
+import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
 import { isPicture } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
-import { boardOf } from "./board.ts";
+import { createBoardPrinter } from "./board.ts";
 
 /** The board of a trace; or, where messages are asked for, round after round of votes. */
-export async function tables(options: TableOptions, style: () => Style): Promise<Tables> {
+export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
-  if (format === "film") return (await import("./animation.ts")).films();
-  if (format !== "csv" && (isPicture(format) || !showsMessages(options))) return boardOf(options, format, style);
-  return (await import("./rounds.ts")).roundsOf(options, style);
+  if (format === "film") return (await import("./animation.ts")).createAnimationPrinter();
+  if (format !== "csv" && (isPicture(format) || !showsMessages(options)))
+    return createBoardPrinter(options, format, style);
+  return (await import("./rounds.ts")).createRoundsPrinter(options, style);
 }
 
 /** Whether every message is asked for, or some of them. */

@@ -1,23 +1,27 @@
-import { InputError, type PlacedFault } from "../../errors/input-error.ts";
-import { summary } from "../../errors/quote.ts";
-import type { Explained, ExplainOptions, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Block } from "../../render/blocks.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import { blocksToText } from "../../render/text.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
-import { explainCommand } from "../../text/shell-quote.ts";
+import { formatWhatIfCommand } from "../../text/shell-quote.ts";
 import { explainMessagesOf, whatIfMessagesOf } from "../locales/messages.ts";
-import { whatIfBlocks } from "../views/what-if/what-if.ts";
-import { type Words, whyNotBlocks } from "../views/what-if/why-not.ts";
-import { whatIfData, whyNotData } from "../what-if/json.ts";
+import { renderWhatIf } from "../views/what-if/what-if.ts";
+import { renderWhyNot, type WhyNotMessages } from "../views/what-if/why-not.ts";
+import { toWhatIfData, toWhyNotData } from "../what-if/json.ts";
 import type { Runner } from "../what-if/trials.ts";
-import { whatIf } from "../what-if/what-if.ts";
-import { whyNot } from "../what-if/why-not.ts";
-import { clusterOf, simulated } from "./build-explanation.ts";
-import { explanationJson } from "./explanation-json.ts";
+import { runWhatIf } from "../what-if/what-if.ts";
+import { runWhyNot } from "../what-if/why-not.ts";
+import { clusterOf, simulateAndExplain } from "./build-explanation.ts";
+import { renderExplanationJson } from "./explanation-json.ts";
 
 /** Answers `--why-not` and `--what-if`: the scenario is run again with changes. */
-export async function explainChanged(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<Explained> {
+export async function explainWithChanges(
+  source: Source,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
   checkOptions(options);
   return options.whatIf === undefined
     ? explainWhyNot(source, options.whyNot ?? -1, options, tools)
@@ -29,16 +33,18 @@ async function explainWhyNot(
   sid: number,
   options: ExplainOptions,
   tools: ExplainTools,
-): Promise<Explained> {
+): Promise<ExplainResult> {
   const found = await clusterOf(source, tools);
-  const what = "others" in found ? found : { cluster: found, before: simulated(found), ...runnerOf(tools) };
+  const what = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runnerOf(tools) };
   const { servers, expect } = "others" in what ? what : what.before.explanation;
   const known = servers.map((server) => server.sid);
-  if (!known.includes(sid)) throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summary(known)] }]);
-  const answer = whyNot(what, sid);
+  if (!known.includes(sid))
+    throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summarizeSids(known)] }]);
+  const answer = runWhyNot(what, sid);
   const again = "others" in found ? [] : tools.argumentsFor(found);
-  const blocks = (words: Words) => whyNotBlocks(answer, (changes) => explainCommand(again, changes), words);
-  const json = () => explanationJson(answer.before, {}, { whyNot: whyNotData(answer) });
+  const blocks = (words: WhyNotMessages) =>
+    renderWhyNot(answer, (changes) => formatWhatIfCommand(again, changes), words);
+  const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
   return { text: print(json, blocks, options, tools), met: expect?.met !== false };
 }
 
@@ -47,19 +53,19 @@ async function explainWhatIf(
   text: string,
   options: ExplainOptions,
   tools: ExplainTools,
-): Promise<Explained> {
+): Promise<ExplainResult> {
   const changes = parseChanges(text);
   const found = await clusterOf(source, tools);
   if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
-  const answer = whatIf(found, changes, runnerOf(tools));
-  const blocks = (words: Words) => whatIfBlocks(answer, words);
+  const answer = runWhatIf(found, changes, runnerOf(tools));
+  const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
   const { explanation } = answer.before;
-  const json = () => explanationJson(explanation, {}, { whatIf: whatIfData(answer) });
+  const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
   return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
 }
 
 function runnerOf({ applyChanges }: ExplainTools): Runner {
-  return { change: applyChanges, run: simulated };
+  return { change: applyChanges, run: simulateAndExplain };
 }
 
 /** One question at a time: the other options narrow the whole story, which is not told here. */
@@ -68,13 +74,13 @@ function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainO
   const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };
   const given = Object.entries({ ...others, "--brief": brief, "--source": source })
     .filter(([, value]) => value !== undefined)
-    .map(([path]): PlacedFault => ({ path, fault: ["goesNotWith", asked] }));
+    .map(([path]): LocatedError => ({ path, fault: ["goesNotWith", asked] }));
   if (given.length > 0) throw new InputError(given);
 }
 
 function print(
   json: () => string,
-  blocks: (words: Words) => Block[],
+  blocks: (words: WhyNotMessages) => Block[],
   { format }: ExplainOptions,
   { style }: ExplainTools,
 ): string {

@@ -2,13 +2,13 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../../simulation/links.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { isEstablished, type LeaderSide, type Leadership, newLeadership, type Side } from "./leadership.ts";
+import { type ConnectionSide, isEstablished, type LeaderSide, type Leadership, newLeadership } from "./leadership.ts";
 import type { Node } from "./node.ts";
 import type { Clock } from "./processes.ts";
 import { type Link, QuorumNetwork } from "./quorum-network.ts";
-import { Limits } from "./tick-limits.ts";
-import type { Reporter } from "./trace-reporter.ts";
-import { Serving } from "./zab-runner.ts";
+import { TickLimits } from "./tick-limits.ts";
+import type { TraceReporter } from "./trace-reporter.ts";
+import { ZabRunner } from "./zab-runner.ts";
 
 /** What the ensemble asks of the simulation. */
 export interface EnsembleEvents {
@@ -27,7 +27,7 @@ export interface EnsembleEvents {
 export class Ensemble {
   readonly #nodes: readonly Node[];
   readonly #verifier: QuorumVerifier;
-  readonly #limits: Limits;
+  readonly #limits: TickLimits;
   readonly #establishes: boolean;
   readonly #clock: Clock;
   readonly #carries: (from: number, to: number) => boolean;
@@ -35,7 +35,7 @@ export class Ensemble {
   readonly #bySid: ReadonlyMap<number, Node>;
   readonly #leaderships = new Map<Node, Leadership>();
   readonly #links: QuorumNetwork;
-  readonly #serving: Serving;
+  readonly #serving: ZabRunner;
   /** Whether leaders have dropped learners that do not know it yet. */
   #hasDropped = false;
   /** From which zxid on a step holds back what a leader proposes; null when none does. */
@@ -47,13 +47,13 @@ export class Ensemble {
     cluster: Cluster,
     clock: Clock,
     carries: (from: number, to: number) => boolean,
-    report: Reporter | undefined,
+    report: TraceReporter | undefined,
     events: EnsembleEvents,
   ) {
     this.#nodes = nodes;
     this.#bySid = new Map(nodes.map((node) => [node.sid, node]));
     this.#verifier = verifier;
-    this.#limits = new Limits(cluster, (node) => this.#isRefused(node));
+    this.#limits = new TickLimits(cluster, (node) => this.#isRefused(node));
     this.#establishes = cluster.until === "established";
     this.#clock = clock;
     this.#carries = carries;
@@ -61,7 +61,7 @@ export class Ensemble {
     const links = Links.of(cluster);
     const conditionsOf = links ? (from: Node, to: Node) => links.conditions(from.sid, to.sid) : undefined;
     this.#links = new QuorumNetwork(cluster.network, (from, to) => this.#cut(from, to), conditionsOf);
-    this.#serving = new Serving(verifier, cluster, clock, this.#links, report, {
+    this.#serving = new ZabRunner(verifier, cluster, clock, this.#links, report, {
       linkTo: (leader, learner) => this.#sideOf(leader, learner)?.link,
       linkFrom: (learner) => this.#leaderships.get(learner)?.leader?.link,
       refuse: (leader, learner) => this.#refuse(leader, learner),
@@ -238,7 +238,7 @@ export class Ensemble {
     return leadership;
   }
 
-  #sideOf(leader: Node, learner: number): Side | undefined {
+  #sideOf(leader: Node, learner: number): ConnectionSide | undefined {
     const node = this.#bySid.get(learner);
     return node && this.#leaderships.get(leader)?.learners.get(node);
   }
@@ -295,7 +295,7 @@ export class Ensemble {
     return this.#clock.now >= this.#limits.quorumUntil(leadership) ? "quorum-never" : undefined;
   }
 
-  #drop(leader: Node, learner: Node, { link }: Side): void {
+  #drop(leader: Node, learner: Node, { link }: ConnectionSide): void {
     this.#leadershipOf(leader).learners.delete(learner);
     this.#links.close(link);
     this.#serving.gone(leader, learner.sid);
@@ -316,7 +316,7 @@ export class Ensemble {
   }
 
   /** Whether this side gives the connection up: it is closed over there and that can be seen, or silent for too long. */
-  #losesOther(node: Node, other: Node, side: Side, limitMs: number): boolean {
+  #losesOther(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
       side.silentSince ??= this.#clock.now;
       return this.#clock.now >= side.silentSince + limitMs;

@@ -1,13 +1,13 @@
 import type { Cluster, Server } from "../../scenario/model/cluster.ts";
 import { counterOf, epochOf, makeZxid } from "../../zxid.ts";
-import { type History, load } from "../zab/history.ts";
-import { after, append, emptyLog, type Log, type Run, upTo } from "../zab/log.ts";
+import { type History, loadDatabase } from "../zab/history.ts";
+import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/log.ts";
 
 /**
  * What every server has when the simulation begins, by sid. Servers whose log is not given have one history in common,
  * each up to its zxid; those whose log is given have that, and before it what the others have.
  */
-export function historiesOf({ servers, commitLogCount }: Cluster): Map<number, History> {
+export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
   return new Map(servers.map((server) => [server.sid, historyOf(server, common, commitLogCount)]));
 }
@@ -19,12 +19,12 @@ export function emptyHistory(commitLogCount: number): History {
 
 type Disk = Pick<Server, "zxid" | "epoch" | "acceptedEpoch" | "log" | "snapshot">;
 
-function historyOf(server: Disk, common: Log, commitLogCount: number): History {
+function historyOf(server: Disk, common: TransactionLog, commitLogCount: number): History {
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
-  const log = server.log ? append(upTo(common, beforeLog(server)), runsOf(server.log)) : upTo(common, zxid);
+  const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
   // A snapshot is taken when a file of the log is full: the next one goes on behind it.
-  const [newest] = after(log, snapshot);
+  const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);
   const history: History = {
@@ -39,7 +39,7 @@ function historyOf(server: Disk, common: Log, commitLogCount: number): History {
     processed: zxid,
     committedLog: emptyLog,
   };
-  return { ...load(history, commitLogCount), zxid, processed: zxid };
+  return { ...loadDatabase(history, commitLogCount), zxid, processed: zxid };
 }
 
 /** The beginning of an epoch can only have come with a snapshot; so has what stands before a log that is given. */
@@ -55,7 +55,7 @@ function beforeLog({ log = [] }: Disk): bigint {
 }
 
 /** Of every epoch as many transactions as the zxids say that there were. */
-function commonHistory(servers: readonly Server[]): Log {
+function commonHistory(servers: readonly Server[]): TransactionLog {
   const counters = new Map<number, number>();
   for (const server of servers) {
     const zxid = server.log ? beforeLog(server) : server.zxid;
@@ -65,11 +65,11 @@ function commonHistory(servers: readonly Server[]): Log {
   return [...counters]
     .filter(([, counter]) => counter > 0)
     .sort(([a], [b]) => a - b)
-    .map(([epoch, counter]): Run => ({ first: makeZxid(epoch, 1), last: makeZxid(epoch, counter) }));
+    .map(([epoch, counter]): ZxidRun => ({ first: makeZxid(epoch, 1), last: makeZxid(epoch, counter) }));
 }
 
-function runsOf(zxids: readonly bigint[]): Log {
-  let log: Log = emptyLog;
-  for (const zxid of zxids) log = append(log, [{ first: zxid, last: zxid }]);
+function runsOf(zxids: readonly bigint[]): TransactionLog {
+  let log: TransactionLog = emptyLog;
+  for (const zxid of zxids) log = appendToLog(log, [{ first: zxid, last: zxid }]);
   return log;
 }

@@ -3,7 +3,7 @@ import type { Node } from "./node.ts";
 import type { Link } from "./quorum-network.ts";
 
 /** One side of a connection between a leader and a learner. */
-export interface Side {
+export interface ConnectionSide {
   readonly link: Link;
   /** Since when this side hears nothing of the other, in virtual ms. */
   silentSince: number | undefined;
@@ -12,7 +12,7 @@ export interface Side {
 }
 
 /** A learner's side. */
-export interface LeaderSide extends Side {
+export interface LeaderSide extends ConnectionSide {
   /** When something last came from the leader, in virtual ms. */
   heardAt: number;
 }
@@ -24,7 +24,7 @@ export interface Leadership {
   /** A learner's side of its connection to the leader, once there is one. */
   leader: LeaderSide | null;
   /** A leader's sides of the connections to its learners. */
-  readonly learners: Map<Node, Side>;
+  readonly learners: Map<Node, ConnectionSide>;
   /** A leader's: whether a quorum has ever followed it. */
   established: boolean;
   /** A leader's: when it next looks at its followers, in virtual ms, since it has no quorum of them; Infinity while it has. */

@@ -36,7 +36,7 @@ interface Sighting {
  * clocks and epochs: those that grow have grown alike, and those that rest are below them, so that every comparison comes
  * out as before. Waits of servers that only send their votes again do not count: they double.
  */
-export class Recurrence {
+export class LivelockDetector {
   readonly #nodes: readonly Node[];
   /** In how many ms a server gives up whom it has chosen, if nothing happens; Infinity when it will not. */
   readonly #patienceOf: (node: Node) => number;

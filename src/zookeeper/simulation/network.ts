@@ -1,7 +1,7 @@
 import type { Network as Conditions, LinkEnds } from "../../scenario/model/cluster.ts";
 import { Channels } from "../../simulation/channel.ts";
 import type { Links } from "../../simulation/links.ts";
-import { randomNumbers } from "../../simulation/random.ts";
+import { createSeededRandom } from "../../simulation/random.ts";
 import { Timeline } from "../../simulation/timeline.ts";
 import type { Notification } from "../election/notification.ts";
 
@@ -55,7 +55,7 @@ export class Network {
     this.#sids = sids;
     this.#links = links;
     const conditionsOf = links && ((from: number, to: number) => links.conditions(this.#sid(from), this.#sid(to)));
-    this.#channels = new Channels(conditions, randomNumbers(conditions.seed), conditionsOf ?? undefined);
+    this.#channels = new Channels(conditions, createSeededRandom(conditions.seed), conditionsOf ?? undefined);
     this.lossy = (conditions.loss > 0 && conditions.loss < 1) || links?.isLossy === true;
     this.#up = new Array(size).fill(false);
     this.#paused = new Array(size).fill(false);

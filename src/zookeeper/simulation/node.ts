@@ -1,19 +1,19 @@
 import type { Server, Timing } from "../../scenario/model/cluster.ts";
 import type { Notification } from "../election/notification.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { newServer, type Self, type ServerState } from "../election/server-state.ts";
+import { newServer, type ServerConfig, type ServerState } from "../election/server-state.ts";
 import { noVote, type Vote } from "../election/vote.ts";
 import type { History } from "../zab/history.ts";
 import type { LeaderState } from "../zab/leader-state.ts";
 import type { LearnerState } from "../zab/learner.ts";
-import type { Moment } from "../zab/packets.ts";
+import type { SyncMilestone } from "../zab/packets.ts";
 
 /** One simulated server: the process, what it has on disk, and what is on its way to it. */
 export interface Node {
   /** Its place among the configured servers, in sid order. */
   readonly index: number;
   readonly sid: number;
-  readonly self: Self;
+  readonly self: ServerConfig;
   /** Its place among the voters; undefined for an observer. */
   readonly voter: number | undefined;
   /** Its election; null while the process is down. */
@@ -29,7 +29,7 @@ export interface Node {
   /** What arrived while it was paused. */
   inbox: Notification[];
   /** Where on its way to serve under a leader it is to crash; null when that is not said. */
-  failsAt: Moment | null;
+  failsAt: SyncMilestone | null;
   /** It has come there: its last zxid on disk then. */
   failedWith: bigint | null;
   /** When its wait for a notification ends, in virtual ms; Infinity when it does not wait. */
@@ -45,7 +45,7 @@ export function newNode(
   verifier: QuorumVerifier,
   timing: Timing,
 ): Node {
-  const self: Self = {
+  const self: ServerConfig = {
     sid: server.sid,
     verifier,
     votes: server.role === "participant",
@@ -73,13 +73,13 @@ export function newNode(
 }
 
 /** Starts the process; it looks for a leader only when told to. */
-export function boot(node: Node): ServerState {
+export function startProcess(node: Node): ServerState {
   node.fle = newServer(node.self, node.startClock);
   return node.fle;
 }
 
 /** Ends the process: what it knew only in memory is gone. */
-export function kill(node: Node): void {
+export function killProcess(node: Node): void {
   node.fle = null;
   node.startClock = 0;
   node.paused = false;

@@ -1,13 +1,13 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { StateReason } from "../../trace/format/events.ts";
-import { step } from "../election/fast-leader-election.ts";
-import type { Effect, Input } from "../election/inputs-and-effects.ts";
+import { stepElection } from "../election/fast-leader-election.ts";
+import type { ElectionEffect, ElectionInput } from "../election/inputs-and-effects.ts";
 import type { Notification } from "../election/notification.ts";
-import { pollMs, proposalOf, type ServerState } from "../election/server-state.ts";
+import { pollMs, proposalNotification, type ServerState } from "../election/server-state.ts";
 import type { Network } from "./network.ts";
-import { kill, type Node } from "./node.ts";
+import { killProcess, type Node } from "./node.ts";
 import { isSettled } from "./settled.ts";
-import type { Reporter } from "./trace-reporter.ts";
+import type { TraceReporter } from "./trace-reporter.ts";
 
 /** Inputs that one step may take: beyond what waiting long needs, and what many servers tell each other. */
 export const inputsPerStep = 2_000_000;
@@ -24,7 +24,7 @@ export class Processes {
   readonly #bySid: ReadonlyMap<number, Node>;
   readonly #network: Network;
   readonly #clock: Clock;
-  readonly #report: Reporter | undefined;
+  readonly #report: TraceReporter | undefined;
   readonly #onDecided: (node: Node) => void;
   /** Notifications handled, those of servers to themselves among them. */
   notifications = 0;
@@ -48,7 +48,7 @@ export class Processes {
     nodes: readonly Node[],
     network: Network,
     clock: Clock,
-    report: Reporter | undefined,
+    report: TraceReporter | undefined,
     onDecided: (node: Node) => void,
   ) {
     this.#nodes = nodes;
@@ -86,7 +86,7 @@ export class Processes {
     const { peerState, logicalClock } = this.#running(node);
     const { failedWith } = node;
     this.#network.close(node.index);
-    kill(node);
+    killProcess(node);
     this.#report?.state(this.#clock.now, node, logicalClock, peerState, "crash", failedWith ?? undefined);
   }
 
@@ -110,7 +110,7 @@ export class Processes {
     this.lastNews = this.#clock.now;
     this.#heard.delete(node);
     this.#report?.forget(node);
-    const input: Input = { kind: "look", zxid: node.history.zxid, currentEpoch: node.history.currentEpoch };
+    const input: ElectionInput = { kind: "look", zxid: node.history.zxid, currentEpoch: node.history.currentEpoch };
     const before = this.#running(node);
     const effects = this.#step(node, input);
     this.#report?.state(this.#clock.now, node, this.#running(node).logicalClock, from, reason);
@@ -128,12 +128,12 @@ export class Processes {
   }
 
   /** Gives a server something and keeps what it becomes. */
-  #step(node: Node, input: Input): readonly Effect[] {
+  #step(node: Node, input: ElectionInput): readonly ElectionEffect[] {
     if (++this.#inputs > this.maxInputs) {
       throw new InputError([{ fault: ["unsettled", this.maxInputs, this.#clock.now] }]);
     }
     const before = this.#running(node);
-    const { state, effects } = step(before, input);
+    const { state, effects } = stepElection(before, input);
     node.fle = state;
     if (state !== before && input.kind !== "timeout") this.#changes++;
     return effects;
@@ -166,7 +166,7 @@ export class Processes {
     this.#heard.set(node, heard);
   }
 
-  #perform(node: Node, before: ServerState, effects: readonly Effect[], notification?: Notification): void {
+  #perform(node: Node, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
     this.#report?.effects(this.#clock.now, node, before, effects, notification);
     const state = this.#running(node);
     for (const effect of effects) {
@@ -175,7 +175,7 @@ export class Processes {
           node.pollUntil = this.#clock.now + pollMs(state);
           break;
         case "broadcast":
-          this.#broadcast(node, proposalOf(state));
+          this.#broadcast(node, proposalNotification(state));
           break;
         case "answer":
           this.#send(node, this.#named(effect.to), effect.notification);

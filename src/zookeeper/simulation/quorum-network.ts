@@ -1,9 +1,9 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
-import { type Channel, Channels, type ConditionsOf } from "../../simulation/channel.ts";
-import { randomNumbers } from "../../simulation/random.ts";
+import { type Channel, type ChannelConditionsLookup, Channels } from "../../simulation/channel.ts";
+import { createSeededRandom } from "../../simulation/random.ts";
 import { Timeline } from "../../simulation/timeline.ts";
 import { epochOf } from "../../zxid.ts";
-import { lastOf } from "../zab/log.ts";
+import { lastZxidOf } from "../zab/log.ts";
 import type { Packet } from "../zab/packets.ts";
 import type { Node } from "./node.ts";
 
@@ -47,8 +47,12 @@ export class QuorumNetwork {
    * @param cut whether nothing gets from one server to the other now: one is paused, or they are apart
    * @param conditionsOf what single links are like; absent: all are alike
    */
-  constructor(conditions: Conditions, cut: (from: Node, to: Node) => boolean, conditionsOf?: ConditionsOf<Node>) {
-    const random = randomNumbers((conditions.seed ^ seedOfQuorumNetwork) >>> 0);
+  constructor(
+    conditions: Conditions,
+    cut: (from: Node, to: Node) => boolean,
+    conditionsOf?: ChannelConditionsLookup<Node>,
+  ) {
+    const random = createSeededRandom((conditions.seed ^ seedOfQuorumNetwork) >>> 0);
     this.#channels = new Channels(conditions, random, conditionsOf);
     this.#cut = cut;
   }
@@ -122,7 +126,7 @@ function lastZxid(packet: Packet): bigint {
   switch (packet.kind) {
     case "PROPOSAL":
     case "INFORM":
-      return lastOf(packet.log);
+      return lastZxidOf(packet.log);
     case "COMMIT":
     case "ACK":
       return packet.zxid;

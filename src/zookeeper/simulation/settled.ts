@@ -1,5 +1,5 @@
 import type { Notification } from "../election/notification.ts";
-import { answerToObserver, decisionOf, proposalOf } from "../election/server-state.ts";
+import { decisionNotification, observerReply, proposalNotification } from "../election/server-state.ts";
 import { sameVote } from "../election/vote.ts";
 import type { Network } from "./network.ts";
 import type { Node } from "./node.ts";
@@ -43,7 +43,7 @@ function newestFor(node: Node, sender: Node): Notification | undefined {
   if (!sender.fle) return undefined;
   // Nobody writes to an observer but in answer to its own notifications.
   if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
-  if (node.voter === undefined) return sender.voter === undefined ? undefined : answerToObserver(sender.fle);
-  if (sender.fle.peerState === "LOOKING") return proposalOf(sender.fle);
-  return sender.voter === undefined ? undefined : decisionOf(sender.fle);
+  if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
+  if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);
+  return sender.voter === undefined ? undefined : decisionNotification(sender.fle);
 }

@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
-import type { Action, Cluster, Moment, Step } from "../../scenario/model/cluster.ts";
-import { actionJson } from "../../scenario/normalize/serialize.ts";
+import type { Action, Cluster, CrashPoint, Step } from "../../scenario/model/cluster.ts";
+import { serializeStep } from "../../scenario/normalize/serialize.ts";
 import { Links } from "../../simulation/links.ts";
 import { WaitForecast } from "../../simulation/wait-forecast.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
@@ -8,15 +8,15 @@ import { epochOf } from "../../zxid.ts";
 import type { Notification } from "../election/notification.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import { initialServer } from "../election/server-state.ts";
-import { type History, load } from "../zab/history.ts";
-import { lastOf } from "../zab/log.ts";
+import { type History, loadDatabase } from "../zab/history.ts";
+import { lastZxidOf } from "../zab/log.ts";
 import { Ensemble } from "./ensemble.ts";
-import { emptyHistory, historiesOf } from "./histories.ts";
-import { Recurrence } from "./livelock-detector.ts";
+import { buildInitialHistories, emptyHistory } from "./histories.ts";
+import { LivelockDetector } from "./livelock-detector.ts";
 import { Network } from "./network.ts";
-import { boot, type Node, newNode, reportedVote } from "./node.ts";
+import { type Node, newNode, reportedVote, startProcess } from "./node.ts";
 import { type Clock, Processes } from "./processes.ts";
-import { Reporter } from "./trace-reporter.ts";
+import { TraceReporter } from "./trace-reporter.ts";
 
 /** A step is looked at for what comes again once servers have given up so often, on average. */
 const patience = 1;
@@ -28,7 +28,7 @@ export class Simulation {
   readonly #bySid: ReadonlyMap<number, Node>;
   readonly #network: Network;
   readonly #ensemble: Ensemble;
-  readonly #report: Reporter | undefined;
+  readonly #report: TraceReporter | undefined;
   readonly #clock: Clock = { now: 0 };
   readonly #processes: Processes;
   #ensembleStirred = false;
@@ -45,7 +45,7 @@ export class Simulation {
       .filter((server) => server.role === "participant")
       .map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
     const verifier = new QuorumVerifier(participants);
-    const histories = historiesOf(cluster);
+    const histories = buildInitialHistories(cluster);
     this.#nodes = cluster.servers.map((server, index) => {
       return newNode(index, server, histories.get(server.sid) as History, verifier, cluster.timing);
     });
@@ -53,7 +53,7 @@ export class Simulation {
     const voters = this.#nodes.filter((node) => node.voter !== undefined).map((node) => node.index);
     const sids = this.#nodes.map(({ sid }) => sid);
     this.#network = new Network(sids, voters, cluster.network, Links.of(cluster));
-    this.#report = emit && new Reporter(emit);
+    this.#report = emit && new TraceReporter(emit);
     this.#processes = new Processes(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
       this.#ensemble.decided(node);
       this.#ensembleStirred = true;
@@ -73,7 +73,7 @@ export class Simulation {
   /** Runs one step: what it does, then until the cluster settles or for the time the step allows. */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
-    this.#report?.event({ type: "step", t: this.#clock.now, index, action: actionJson(this.#asItIs(step)) });
+    this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#asItIs(step)) });
     this.#isOver = false;
     const begin = this.#clock.now;
     const next = this.#cluster.steps[index + 1]?.action;
@@ -98,7 +98,7 @@ export class Simulation {
   }
 
   /** Whom the next step fails comes only so far in this one. */
-  #doom(next: Action | undefined, at: Moment | undefined): void {
+  #doom(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
   }
@@ -140,7 +140,7 @@ export class Simulation {
       node.decided = current;
       // It has been running for some time: it goes on in the file that it logs to, if that is not full.
       const { log, snapshot } = node.history;
-      node.history = { ...node.history, beginsFile: lastOf(log) <= snapshot };
+      node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
     }
     this.#ensemble.install(
@@ -222,7 +222,7 @@ export class Simulation {
       this.#report?.state(this.#clock.now, node, node.startClock, "DOWN", "epoch-behind", zxid);
       return;
     }
-    boot(node);
+    startProcess(node);
     this.#network.open(node.index);
     this.#look(node, reason);
   }
@@ -230,7 +230,7 @@ export class Simulation {
   #crash(node: Node): void {
     this.#ensemble.left(node);
     this.#processes.crash(node);
-    node.history = load(node.history, this.#cluster.commitLogCount);
+    node.history = loadDatabase(node.history, this.#cluster.commitLogCount);
   }
 
   #wipe(node: Node): void {
@@ -334,7 +334,7 @@ export class Simulation {
 
   /** Lets virtual time pass until nothing but doubling waits is left, or the same comes again and again. */
   #settle(): void {
-    let recurrence: Recurrence | undefined;
+    let recurrence: LivelockDetector | undefined;
     let repeats: number | undefined;
     let givenUp = this.#givenUp;
     while (!this.#isOver && repeats === undefined && !this.#settled()) {
@@ -352,7 +352,7 @@ export class Simulation {
     this.#report?.event({ type: "settled", t: this.#clock.now, leader, ...(repeats !== undefined && { repeats }) });
   }
 
-  #recurrence(): Recurrence {
+  #recurrence(): LivelockDetector {
     const { latency, loss, slow = [] } = this.#cluster.network;
     const isDrawn = [{ latency, loss }, ...slow].some(
       (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
@@ -360,7 +360,7 @@ export class Simulation {
     const { tickTime, initLimit, syncLimit } = this.#cluster.timing;
     const longestMs = tickTime * Math.max(initLimit, syncLimit);
     const carries = (from: Node, to: Node) => this.#network.carries(from.index, to.index);
-    return new Recurrence(
+    return new LivelockDetector(
       this.#nodes,
       (a, b) => carries(a, b) || carries(b, a),
       (node) => this.#ensemble.patienceOf(node),

@@ -12,7 +12,7 @@ const never = Number.POSITIVE_INFINITY;
  * How long those who have decided wait for each other: initLimit ticks until they serve, syncLimit ticks from then on.
  * Where elections are followed to the decisions only, nobody waits before it serves.
  */
-export class Limits {
+export class TickLimits {
   readonly #tickMs: number;
   readonly #syncMs: number;
   readonly #initMs: number;

@@ -1,16 +1,16 @@
 import type { ServerState, StateReason, TraceEvent } from "../../trace/format/events.ts";
-import type { Effect } from "../election/inputs-and-effects.ts";
+import type { ElectionEffect } from "../election/inputs-and-effects.ts";
 import type { Notification } from "../election/notification.ts";
-import type { ServerState as Election, Self } from "../election/server-state.ts";
+import type { ServerState as Election, ServerConfig } from "../election/server-state.ts";
 import { sameVote, type Vote } from "../election/vote.ts";
 import type { VoteSet } from "../election/vote-set.ts";
 
-type Decided = Extract<Effect, { kind: "decided" }>;
+type Decided = Extract<ElectionEffect, { kind: "decided" }>;
 
 /** A server whose election is told. */
 export interface ReportedServer {
   readonly sid: number;
-  readonly self: Self;
+  readonly self: ServerConfig;
   /** Null while its process is down. */
   readonly fle: Election | null;
 }
@@ -24,7 +24,7 @@ interface LastTally {
 }
 
 /** Turns what happens to servers into trace events. */
-export class Reporter {
+export class TraceReporter {
   readonly #emit: (event: TraceEvent) => void;
   readonly #told = new Map<ReportedServer, LastTally>();
 
@@ -66,7 +66,7 @@ export class Reporter {
     t: number,
     node: ReportedServer,
     before: Election,
-    effects: readonly Effect[],
+    effects: readonly ElectionEffect[],
     notification?: Notification,
   ): void {
     const { fle } = node;

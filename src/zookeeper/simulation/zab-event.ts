@@ -1,6 +1,6 @@
 import type { TraceEvent, ZxidRange } from "../../trace/format/events.ts";
-import type { Log } from "../zab/log.ts";
-import type { Effect } from "../zab/packets.ts";
+import type { TransactionLog } from "../zab/log.ts";
+import type { ZabEffect } from "../zab/packets.ts";
 import type { Node } from "./node.ts";
 
 /**
@@ -9,11 +9,11 @@ import type { Node } from "./node.ts";
  * @param leader the sid of its leader, its own when it leads
  * @param reach who gets what is proposed before the next step, where the step says so
  */
-export function zabEvent(
+export function toZabEvent(
   t: number,
   { sid, history }: Node,
   leader: number,
-  effect: Effect,
+  effect: ZabEffect,
   reach: readonly number[] | undefined,
 ): TraceEvent | undefined {
   switch (effect.kind) {
@@ -52,7 +52,7 @@ export function zabEvent(
   }
 }
 
-function ranges<Key extends string>(key: Key, log: Log): { [key in Key]?: ZxidRange[] } {
+function ranges<Key extends string>(key: Key, log: TransactionLog): { [key in Key]?: ZxidRange[] } {
   if (log.length === 0) return {};
   return { [key]: log.map(({ first, last }): ZxidRange => [first, last]) } as { [key in Key]: ZxidRange[] };
 }

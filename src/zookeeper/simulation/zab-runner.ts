@@ -1,19 +1,26 @@
 import type { Cluster, Release } from "../../scenario/model/cluster.ts";
 import { defaultRelease } from "../../scenario/model/defaults.ts";
-import { ascending } from "../../trace/cluster/sids.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import { ackersOf } from "../zab/broadcast.ts";
-import { fastForward, type History, load } from "../zab/history.ts";
-import { initialLeader, lead, stepLeader } from "../zab/leader.ts";
+import { fastForward, type History, loadDatabase } from "../zab/history.ts";
+import { initialLeader, startLeading, stepLeader } from "../zab/leader.ts";
 import type { LeaderInput, LeaderState } from "../zab/leader-state.ts";
-import { follow, historyLeft, initialLearner, introduction, type SyncOrder, stepLearner } from "../zab/learner.ts";
-import type { Effect, Packet } from "../zab/packets.ts";
+import {
+  historyAfterShutdown,
+  initialLearner,
+  registrationPacket,
+  type SyncOrder,
+  startFollowing,
+  stepLearner,
+} from "../zab/learner.ts";
+import type { Packet, ZabEffect } from "../zab/packets.ts";
 import type { Node } from "./node.ts";
 import type { Clock } from "./processes.ts";
 import type { Link, QuorumNetwork } from "./quorum-network.ts";
-import type { Reporter } from "./trace-reporter.ts";
-import { zabEvent } from "./zab-event.ts";
+import type { TraceReporter } from "./trace-reporter.ts";
+import { toZabEvent } from "./zab-event.ts";
 
 /** What learners do differently, by release. */
 const orders: Readonly<Record<Release, SyncOrder>> = {
@@ -23,7 +30,7 @@ const orders: Readonly<Record<Release, SyncOrder>> = {
 };
 
 /** What leaders and learners want of the ensemble around them. */
-export interface Wishes {
+export interface ZabCallbacks {
   /** The leader's link to that learner; undefined when there is none any more. */
   linkTo(leader: Node, learner: number): Link | undefined;
   /** The learner's link to its leader. */
@@ -39,14 +46,14 @@ export interface Wishes {
 }
 
 /** Runs Zab on servers that have decided: gives leaders and learners what happens, and does what they want done. */
-export class Serving {
+export class ZabRunner {
   readonly #verifier: QuorumVerifier;
   readonly #commitLogCount: number;
   readonly #order: SyncOrder;
   readonly #clock: Clock;
   readonly #links: QuorumNetwork;
-  readonly #report: Reporter | undefined;
-  readonly #wishes: Wishes;
+  readonly #report: TraceReporter | undefined;
+  readonly #wishes: ZabCallbacks;
   /** What leaders have committed and not told yet: they tell it when all has been heard that comes at that moment. */
   readonly #untold = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
@@ -55,8 +62,8 @@ export class Serving {
     { commitLogCount, release = defaultRelease }: Cluster,
     clock: Clock,
     links: QuorumNetwork,
-    report: Reporter | undefined,
-    wishes: Wishes,
+    report: TraceReporter | undefined,
+    wishes: ZabCallbacks,
   ) {
     this.#verifier = verifier;
     this.#commitLogCount = commitLogCount;
@@ -73,9 +80,9 @@ export class Serving {
     const detail = { leader, zxid: history.zxid };
     this.#report?.event({ type: "phase", t: this.#clock.now, sid: node.sid, phase: "discovery", detail });
     if (leader === node.sid) {
-      const { state, effects } = lead(node.sid, this.#verifier, history, this.#commitLogCount);
+      const { state, effects } = startLeading(node.sid, this.#verifier, history, this.#commitLogCount);
       this.#led(node, state, effects);
-    } else node.learner = follow(leader, node.self.votes, history, this.#commitLogCount, this.#order);
+    } else node.learner = startFollowing(leader, node.self.votes, history, this.#commitLogCount, this.#order);
   }
 
   /** Makes a server the leader, with its followers, before anything has happened. */
@@ -93,7 +100,7 @@ export class Serving {
   /** The server leaves its leader, or stops leading; what it has logged stays. */
   end(node: Node): void {
     this.tell();
-    const history = node.learner ? historyLeft(node.learner) : node.history;
+    const history = node.learner ? historyAfterShutdown(node.learner) : node.history;
     if (node.learner || node.leader) node.history = fastForward(history, this.#commitLogCount);
     node.leader = null;
     node.learner = null;
@@ -102,7 +109,7 @@ export class Serving {
   /** The learner has connected, and says who it is. */
   introduce(link: Link): void {
     const { learner } = link.learner;
-    if (learner) this.#links.send(this.#clock.now, link, link.leader, introduction(learner));
+    if (learner) this.#links.send(this.#clock.now, link, link.leader, registrationPacket(learner));
   }
 
   /** The leader hears that a learner's connection is gone. */
@@ -132,7 +139,7 @@ export class Serving {
   tell(): void {
     for (const [node, { count, zxid, servers: first }] of this.#untold) {
       const now = node.leader ? ackersOf(node.leader, zxid) : [];
-      const servers = ascending([...first, ...now]);
+      const servers = sortUnique([...first, ...now]);
       this.#report?.event({ type: "commit", t: this.#clock.now, sid: node.sid, count, zxid, servers });
     }
     this.#untold.clear();
@@ -143,13 +150,13 @@ export class Serving {
     this.#led(node, state, effects, reach);
   }
 
-  #led(node: Node, state: LeaderState, effects: readonly Effect[], reach?: readonly number[]): void {
+  #led(node: Node, state: LeaderState, effects: readonly ZabEffect[], reach?: readonly number[]): void {
     node.leader = state;
     node.history = state.history;
     this.#perform(node, node.sid, effects, reach);
   }
 
-  #perform(node: Node, leader: number, effects: readonly Effect[], reach?: readonly number[]): void {
+  #perform(node: Node, leader: number, effects: readonly ZabEffect[], reach?: readonly number[]): void {
     const { now } = this.#clock;
     for (const effect of effects) {
       if (effect.kind === "reached") {
@@ -158,7 +165,7 @@ export class Serving {
         return;
       }
       if (this.#report) {
-        const event = zabEvent(now, node, leader, effect, reach);
+        const event = toZabEvent(now, node, leader, effect, reach);
         if (event) this.#report.event(event);
       }
       switch (effect.kind) {
@@ -192,7 +199,7 @@ export class Serving {
     if (node.learner) node.learner = { ...node.learner, history, snapshot: null };
     if (node.leader) node.leader = { ...node.leader, history };
     node.failsAt = null;
-    node.failedWith = load(history, this.#commitLogCount).zxid;
+    node.failedWith = loadDatabase(history, this.#commitLogCount).zxid;
     this.#wishes.stops(node);
   }
 }

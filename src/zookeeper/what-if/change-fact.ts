@@ -1,9 +1,9 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange } from "../../scenario/model/what-if-change.ts";
-import type { ChangeFact, Order } from "./facts.ts";
+import type { ChangeFact, StartOrder } from "./facts.ts";
 
 /** A change of this cluster, with what it was before. */
-export function changeFact(change: Change, cluster: Cluster): ChangeFact {
+export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
   const text = formatChange(change);
   if (change.field === "start") return { text, field: "start", value: change.order, was: startOrder(cluster) };
   const { sid } = change;
@@ -22,6 +22,6 @@ export function changeFact(change: Change, cluster: Cluster): ChangeFact {
 }
 
 /** Who starts in each of the `start` steps. */
-export function startOrder({ steps }: Cluster): Order {
+export function startOrder({ steps }: Cluster): StartOrder {
   return steps.flatMap(({ action }) => (action.kind === "start" ? [action.sids] : []));
 }

@@ -5,7 +5,7 @@ import type { FirstDivergence } from "../explain/first-divergence.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../facts/explanation.ts";
 
 /** A scenario's outcome, explained. */
-export interface Run {
+export interface ExplainedRun {
   readonly explanation: Explanation;
   readonly result: ResultEvent;
 }
@@ -25,11 +25,11 @@ export type ChangeFact = {
     }
   | { readonly field: "role"; readonly sid: number; readonly value: string; readonly was: string }
   | { readonly field: "up" | "down"; readonly sid: number }
-  | { readonly field: "start"; readonly value: Order; readonly was: Order }
+  | { readonly field: "start"; readonly value: StartOrder; readonly was: StartOrder }
 );
 
 /** Who starts in each `start` step. */
-export type Order = readonly (readonly number[])[];
+export type StartOrder = readonly (readonly number[])[];
 
 /** The next smaller change in place of one, run: the server does not win with it. */
 export interface Attempt {
@@ -59,13 +59,13 @@ export type NoChange =
   | "not-found";
 
 /** The smallest change with which the server wins, or why none is named. */
-export type Smallest =
+export type SmallestChange =
   | {
       readonly kind: "found";
       readonly changes: readonly ChangeFact[];
       readonly text: string;
       /** What comes of it. */
-      readonly after: Run;
+      readonly after: ExplainedRun;
       /** For each change the next smaller one, which does not suffice. */
       readonly attempts: readonly Attempt[];
     }
@@ -90,15 +90,15 @@ export interface WhyNot {
   /** Where it gave up its own vote for the winner's; null when it did not. */
   readonly gaveUp: VoteChangedFact | ElectionJoinedFact | null;
   /** null when it leads. */
-  readonly smallest: Smallest | null;
+  readonly smallest: SmallestChange | null;
 }
 
 /** A scenario and a changed one. */
 export interface WhatIf {
   readonly changes: readonly ChangeFact[];
   readonly text: string;
-  readonly before: Run;
-  readonly after: Run;
+  readonly before: ExplainedRun;
+  readonly after: ExplainedRun;
   /** null when nobody does anything else. */
   readonly parting: FirstDivergence | null;
 }

@@ -2,7 +2,7 @@ import type { Cluster, Server } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { maxEpoch, maxZxid } from "../../zxid.ts";
-import { isBetter } from "../explain/trackers/vote-comparison.ts";
+import { isBetterVote } from "../explain/trackers/vote-comparison.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
 import { startOrder } from "./change-fact.ts";
 
@@ -13,7 +13,7 @@ export type Fixes = readonly (readonly Change[])[];
 const highestZxid = maxZxid - 1n;
 
 /** What could keep this server from losing as it does in this cluster. */
-export function fixesOf(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
+export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
   const { sid, criterion, own, winner } = loss;
   switch (criterion) {
     case "down":
@@ -78,11 +78,11 @@ function earlier({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explan
   return inTime
     .map((step) => indexes.indexOf(step))
     .reverse()
-    .map((at) => [{ field: "start", order: startedWith(order, sid, at) }]);
+    .map((at) => [{ field: "start", order: moveInStartOrder(order, sid, at) }]);
 }
 
 /** The order of starting with one server moved to another place. */
-export function startedWith(order: readonly (readonly number[])[], sid: number, at: number): number[][] {
+export function moveInStartOrder(order: readonly (readonly number[])[], sid: number, at: number): number[][] {
   return order
     .map((sids, index) => {
       const others = sids.filter((other) => other !== sid);
@@ -97,7 +97,7 @@ function company(sid: number, { servers }: Cluster, { answer }: Explanation, own
   const able = servers.filter((server) => {
     return server.sid !== sid && server.role === "participant" && server.weight !== 0 && !up.includes(server.sid);
   });
-  const worse = (server: Server) => own !== null && isBetter(own, voteOf(server));
+  const worse = (server: Server) => own !== null && isBetterVote(own, voteOf(server));
   const ordered = [...able.filter(worse), ...able.filter((server) => !worse(server))];
   return ordered.map((server) => [{ field: "up", sid: server.sid }]);
 }

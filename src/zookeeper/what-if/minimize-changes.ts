@@ -1,8 +1,8 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
 import { startOrder } from "./change-fact.ts";
-import type { Order, Run } from "./facts.ts";
-import { startedWith } from "./fixes.ts";
+import type { ExplainedRun, StartOrder } from "./facts.ts";
+import { moveInStartOrder } from "./fixes.ts";
 import type { Trials } from "./trials.ts";
 
 /** A set of changes with one of them made smaller, or left out. */
@@ -14,7 +14,7 @@ interface Smaller {
 
 /** What that came to: the server does not win. */
 interface Failed extends Smaller {
-  readonly run: Run;
+  readonly run: ExplainedRun;
 }
 
 /** The changes that are needed, each as small as it can be, with the proof of that. */
@@ -27,7 +27,7 @@ interface Minimal {
  * Takes back of changes with which the server wins whatever it wins without. In the end each change is needed: with
  * the next smaller one in its place the server does not win. Undefined when that cannot be shown.
  */
-export function minimal(trials: Trials, changes: readonly Change[]): Minimal | undefined {
+export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = withoutNeedless(trials, changes);
   for (;;) {
     const smaller = kept.flatMap((change) => nextSmaller(trials, kept, change) ?? []);
@@ -77,10 +77,10 @@ function smallerThan({ cluster, sid }: Trials, change: Change): Change | null {
 }
 
 /** The order in which the server starts one step later; null when that is as it was. */
-function laterStart(order: Order, was: Order, sid: number): Change | null {
-  const place = (sids: Order) => sids.findIndex((step) => step.includes(sid));
+function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | null {
+  const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
-  return next < place(was) ? { field: "start", order: startedWith(order, sid, next) } : null;
+  return next < place(was) ? { field: "start", order: moveInStartOrder(order, sid, next) } : null;
 }
 
 /**

@@ -1,11 +1,11 @@
 import { type Change, formatChanges, targetOf } from "../../scenario/model/what-if-change.ts";
-import { leaderOf } from "../explain/first-divergence.ts";
+import { finalLeaderOf } from "../explain/first-divergence.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
-import { changeFact } from "./change-fact.ts";
-import type { NoChange, Smallest } from "./facts.ts";
-import { fixesOf } from "./fixes.ts";
-import { minimal } from "./minimize-changes.ts";
-import { type Again, Trials } from "./trials.ts";
+import { toChangeFact } from "./change-fact.ts";
+import type { NoChange, SmallestChange } from "./facts.ts";
+import { proposeFixes } from "./fixes.ts";
+import { minimizeChanges } from "./minimize-changes.ts";
+import { type RerunnableScenario, Trials } from "./trials.ts";
 
 /** Each fix undoes one loss; a server rarely loses in more than four ways, but may need many others up. */
 const maxFixes = 30;
@@ -16,7 +16,7 @@ const maxFixes = 30;
  *
  * @param sid of one that does not lead
  */
-export function smallestChange(again: Again, sid: number): Smallest {
+export function findSmallestChange(again: RerunnableScenario, sid: number): SmallestChange {
   const trials = new Trials(again, sid);
   let changes: readonly Change[] = [];
   for (let fixes = 0; fixes < maxFixes; fixes++) {
@@ -25,7 +25,7 @@ export function smallestChange(again: Again, sid: number): Smallest {
     const { explanation } = trial.run;
     const loss = explanation.others.find((other) => other.sid === sid);
     if (!loss) return found(trials, changes);
-    const candidates = fixesOf(loss, trial.cluster, explanation).map((fix) => merged(changes, fix));
+    const candidates = proposeFixes(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
     const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(advances(trials, loss));
     if (!next) {
       const { servers, answer } = explanation;
@@ -37,7 +37,7 @@ export function smallestChange(again: Again, sid: number): Smallest {
 }
 
 /** The changes, with others in place of those that change the same. */
-export function merged(changes: readonly Change[], others: readonly Change[]): Change[] {
+export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
   const replaced = new Set(others.map(targetOf));
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
@@ -60,12 +60,12 @@ function isUp(sid: number, explanation: Explanation | undefined): boolean {
   return explanation?.answer.kind === "none" && explanation.answer.up.includes(sid);
 }
 
-function found(trials: Trials, changes: readonly Change[]): Smallest {
+function found(trials: Trials, changes: readonly Change[]): SmallestChange {
   const isOwn = (change: Change) => !("sid" in change) || change.sid === trials.sid;
-  const least = minimal(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
+  const least = minimizeChanges(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
   const after = least && trials.of(least.changes)?.run;
   if (!least || !after) return stopped(trials, changes, "not-found");
-  const told = (change: Change) => changeFact(change, trials.cluster);
+  const told = (change: Change) => toChangeFact(change, trials.cluster);
   return {
     kind: "found",
     changes: least.changes.map(told),
@@ -75,15 +75,15 @@ function found(trials: Trials, changes: readonly Change[]): Smallest {
       change: told(change),
       instead: instead && told(instead),
       text: formatChanges(changes),
-      leader: leaderOf(run.explanation),
+      leader: finalLeaderOf(run.explanation),
     })),
   };
 }
 
-type After = Extract<Smallest, { kind: "none" }>["after"];
+type After = Extract<SmallestChange, { kind: "none" }>["after"];
 
-function stopped(trials: Trials, changes: readonly Change[], reason: NoChange, after?: After): Smallest {
-  const told = changes.map((change) => changeFact(change, trials.cluster));
+function stopped(trials: Trials, changes: readonly Change[], reason: NoChange, after?: After): SmallestChange {
+  const told = changes.map((change) => toChangeFact(change, trials.cluster));
   return { kind: "none", reason, changes: told, text: formatChanges(changes), ...(after && { after }) };
 }
 

@@ -1,27 +1,27 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges } from "../../scenario/model/what-if-change.ts";
-import { leaderOf } from "../explain/first-divergence.ts";
-import type { Run } from "./facts.ts";
+import { finalLeaderOf } from "../explain/first-divergence.ts";
+import type { ExplainedRun } from "./facts.ts";
 
 /** How a scenario is changed and run; handed in, so that nothing here knows how. */
 export interface Runner {
   /** @throws {InputError} when there is no such cluster */
   change(cluster: Cluster, changes: readonly Change[]): Cluster;
   /** Simulates the cluster and explains what happens. */
-  run(cluster: Cluster): Run;
+  run(cluster: Cluster): ExplainedRun;
 }
 
 /** A scenario that has been run, and how to run it again. */
-export interface Again extends Runner {
+export interface RerunnableScenario extends Runner {
   readonly cluster: Cluster;
-  readonly before: Run;
+  readonly before: ExplainedRun;
 }
 
 /** A changed scenario and what it came to. */
 interface Trial {
   readonly cluster: Cluster;
-  readonly run: Run;
+  readonly run: ExplainedRun;
 }
 
 /** Bounds the search of one server; the built-in scenarios take about ten. */
@@ -35,7 +35,7 @@ export class Trials {
   readonly #known = new Map<string, Trial | undefined>();
 
   /** @param before what the cluster comes to without changes */
-  constructor({ cluster, before, ...runner }: Again, sid: number) {
+  constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number) {
     this.cluster = cluster;
     this.sid = sid;
     this.#runner = runner;
@@ -52,7 +52,7 @@ export class Trials {
   /** Whether the server wins with these changes. */
   wins(changes: readonly Change[]): boolean {
     const trial = this.of(changes);
-    return trial !== undefined && leaderOf(trial.run.explanation) === this.sid;
+    return trial !== undefined && finalLeaderOf(trial.run.explanation) === this.sid;
   }
 
   #try(changes: readonly Change[]): Trial | undefined {

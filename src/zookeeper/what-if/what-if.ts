@@ -1,7 +1,7 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges } from "../../scenario/model/what-if-change.ts";
-import { firstDivergence } from "../explain/first-divergence.ts";
-import { changeFact } from "./change-fact.ts";
+import { findFirstDivergence } from "../explain/first-divergence.ts";
+import { toChangeFact } from "./change-fact.ts";
 import type { WhatIf } from "./facts.ts";
 import type { Runner } from "./trials.ts";
 
@@ -9,13 +9,13 @@ import type { Runner } from "./trials.ts";
  * A scenario, the same with changes, and where they part.
  * @throws {InputError} when the cluster cannot be changed so
  */
-export function whatIf(cluster: Cluster, changes: readonly Change[], { change, run }: Runner): WhatIf {
+export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change, run }: Runner): WhatIf {
   const [before, after] = [run(cluster), run(change(cluster, changes))];
   return {
-    changes: changes.map((change) => changeFact(change, cluster)),
+    changes: changes.map((change) => toChangeFact(change, cluster)),
     text: formatChanges(changes),
     before,
     after,
-    parting: firstDivergence(before.explanation, after.explanation),
+    parting: findFirstDivergence(before.explanation, after.explanation),
   };
 }

@@ -1,7 +1,7 @@
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../facts/explanation.ts";
 import type { WhyNot } from "./facts.ts";
-import { smallestChange } from "./smallest-change.ts";
-import type { Again } from "./trials.ts";
+import { findSmallestChange } from "./smallest-change.ts";
+import type { RerunnableScenario } from "./trials.ts";
 
 /**
  * Why a server does not lead, and the smallest change with which it would.
@@ -9,12 +9,14 @@ import type { Again } from "./trials.ts";
  * @param what the scenario; of what cannot be run again, as what logs of real servers tell, the explanation alone
  * @param sid of a configured server
  */
-export function whyNot(what: Again | Explanation, sid: number): WhyNot {
+export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): WhyNot {
   const before = "before" in what ? what.before.explanation : what;
   const loss = before.others.find((other) => other.sid === sid);
   if (!loss) return { sid, before, loss: null, isBack: false, gaveUp: null, smallest: null };
   const smallest =
-    "before" in what ? smallestChange(what, sid) : ({ kind: "none", reason: "log", changes: [], text: "" } as const);
+    "before" in what
+      ? findSmallestChange(what, sid)
+      : ({ kind: "none", reason: "log", changes: [], text: "" } as const);
   const end = "before" in what ? what.before.result.servers.find((server) => server.sid === sid)?.state : undefined;
   const isBack = loss.criterion === "down" && end !== undefined && end !== "DOWN";
   return { sid, before, loss, isBack, gaveUp: gaveUp(before, loss), smallest };

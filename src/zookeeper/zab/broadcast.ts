@@ -1,8 +1,8 @@
 import { counterOf } from "../../zxid.ts";
-import { commit, logged } from "./history.ts";
-import { type LeaderState, type LeaderResult as Result, viewOf, withView } from "./leader-state.ts";
-import { after, countOf, upTo } from "./log.ts";
-import type { Effect } from "./packets.ts";
+import { commit, logTransactions } from "./history.ts";
+import { type LeaderState, learnerViewOf, type LeaderResult as Result, withLearnerView } from "./leader-state.ts";
+import { logAfter, logUpTo, transactionCountOf } from "./log.ts";
+import type { ZabEffect } from "./packets.ts";
 
 /** The last counter of an epoch that a transaction can have (Leader.propose). */
 const maxCounter = 0xffff_fffe;
@@ -12,16 +12,16 @@ export function propose(state: LeaderState, count: number): Result {
   if (state.stage !== "broadcast") throw new Error(`leader ${state.sid} does not serve yet`);
   const room = Math.max(0, maxCounter - counterOf(state.proposed));
   const fits = Math.min(count, room);
-  const full: Effect[] = fits < count ? [{ kind: "leave", reason: "zxid-rollover" }] : [];
+  const full: ZabEffect[] = fits < count ? [{ kind: "leave", reason: "zxid-rollover" }] : [];
   if (fits === 0) return { state, effects: full };
   const first = state.proposed + 1n;
   const zxid = state.proposed + BigInt(fits);
-  const history = logged(state.history, [{ first, last: zxid }]);
-  const effects: Effect[] = [{ kind: "proposed", count: fits, zxid }];
+  const history = logTransactions(state.history, [{ first, last: zxid }]);
+  const effects: ZabEffect[] = [{ kind: "proposed", count: fits, zxid }];
   const learners = new Map(state.learners);
   for (const [to, view] of state.learners) {
     if (!view.votes || view.stage === "connected" || view.stage === "acked") continue;
-    const log = after(history.log, view.sent);
+    const log = logAfter(history.log, view.sent);
     if (log.length === 0) continue;
     effects.push({ kind: "send", to, packet: { kind: "PROPOSAL", log } });
     learners.set(to, { ...view, sent: zxid });
@@ -30,14 +30,14 @@ export function propose(state: LeaderState, count: number): Result {
   return { state: committed.state, effects: [...effects, ...committed.effects, ...full] };
 }
 
-export function proposalAcked(state: LeaderState, from: number, zxid: bigint): Result {
-  const view = viewOf(state, from);
+export function handleProposalAck(state: LeaderState, from: number, zxid: bigint): Result {
+  const view = learnerViewOf(state, from);
   if (zxid <= view.acked) return { state, effects: [] };
-  return tryToCommit(withView(state, from, { ...view, acked: zxid }));
+  return tryToCommit(withLearnerView(state, from, { ...view, acked: zxid }));
 }
 
 /** The last zxid that a quorum has acknowledged, the leader itself among them. */
-export function acknowledged({ sid, verifier, learners, proposed }: LeaderState): bigint {
+export function lastQuorumAckedZxid({ sid, verifier, learners, proposed }: LeaderState): bigint {
   const acks = [...learners].map(([learner, { acked }]) => ({ learner, acked }));
   acks.push({ learner: sid, acked: proposed });
   acks.sort((a, b) => (a.acked < b.acked ? 1 : a.acked > b.acked ? -1 : 0));
@@ -60,18 +60,20 @@ export function ackersOf({ sid, learners }: LeaderState, zxid: bigint): number[]
 
 /** Commits, in order, what a quorum has logged (Leader.tryToCommit). */
 function tryToCommit(state: LeaderState): Result {
-  const zxid = acknowledged(state);
+  const zxid = lastQuorumAckedZxid(state);
   if (zxid <= state.committed) return { state, effects: [] };
-  const news = after(upTo(state.history.log, zxid), state.committed);
+  const news = logAfter(logUpTo(state.history.log, zxid), state.committed);
   const history = commit(state.history, zxid, state.commitLogCount);
-  const effects: Effect[] = [{ kind: "committed", count: countOf(news), zxid, servers: ackersOf(state, zxid) }];
+  const effects: ZabEffect[] = [
+    { kind: "committed", count: transactionCountOf(news), zxid, servers: ackersOf(state, zxid) },
+  ];
   const learners = new Map(state.learners);
   for (const [to, view] of state.learners) {
     if (view.stage === "connected" || view.stage === "acked") continue;
     if (view.votes) {
       effects.push({ kind: "send", to, packet: { kind: "COMMIT", zxid } });
     } else {
-      const log = after(upTo(history.log, zxid), view.sent);
+      const log = logAfter(logUpTo(history.log, zxid), view.sent);
       if (log.length === 0) continue;
       effects.push({ kind: "send", to, packet: { kind: "INFORM", log } });
       learners.set(to, { ...view, sent: zxid });

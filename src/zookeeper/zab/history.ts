@@ -1,4 +1,13 @@
-import { after, append, emptyLog, type Log, lastOf, merged, newest, upTo } from "./log.ts";
+import {
+  appendToLog,
+  emptyLog,
+  lastZxidOf,
+  logAfter,
+  logUpTo,
+  mergeLogs,
+  type TransactionLog,
+  takeNewest,
+} from "./log.ts";
 
 /** What a server has on disk and in memory of the ensemble's history. Immutable. */
 export interface History {
@@ -6,12 +15,12 @@ export interface History {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   /** The transactions that it has logged, and those that came with a snapshot of its leader's. */
-  readonly log: Log;
+  readonly log: TransactionLog;
   /**
    * In its tree for good, and in no log: a TRUNC cuts the log alone, and reads the last snapshot again, which may have
    * more (ZOOKEEPER-1549). Who takes a snapshot of such a server has it too.
    */
-  readonly treeOnly: Log;
+  readonly treeOnly: TransactionLog;
   /** On disk: the zxid of its last snapshot; when it starts it replays only what it logged after that. */
   readonly snapshot: bigint;
   /**
@@ -28,15 +37,15 @@ export interface History {
   /** In memory: up to where it has applied what it logged (DataTree.lastProcessedZxid). */
   readonly processed: bigint;
   /** In memory: the newest of what it has applied, as it could send it to others (ZKDatabase.committedLog). */
-  readonly committedLog: Log;
+  readonly committedLog: TransactionLog;
 }
 
 /** The process starts: it reads its snapshot, and applies all that it logged since (ZKDatabase.loadDataBase). */
-export function load(history: History, commitLogCount: number): History {
+export function loadDatabase(history: History, commitLogCount: number): History {
   const { log, snapshot } = history;
-  const last = lastOf(log);
+  const last = lastZxidOf(log);
   const zxid = last > snapshot ? last : snapshot;
-  const committedLog = remembered(after(log, snapshot), commitLogCount);
+  const committedLog = remembered(logAfter(log, snapshot), commitLogCount);
   return { ...history, zxid, processed: zxid, committedLog, beginsFile: true };
 }
 
@@ -48,8 +57,8 @@ export function fastForward(history: History, commitLogCount: number): History {
 /** It applies what it has logged, up to that zxid. */
 export function commit(history: History, zxid: bigint, commitLogCount: number): History {
   if (zxid <= history.processed) return history;
-  const applied = after(upTo(history.log, zxid), history.processed);
-  const committedLog = remembered(append(history.committedLog, applied), commitLogCount);
+  const applied = logAfter(logUpTo(history.log, zxid), history.processed);
+  const committedLog = remembered(appendToLog(history.committedLog, applied), commitLogCount);
   // Once for every write and server: V8 makes an object of named fields faster than it spreads one.
   const { acceptedEpoch, currentEpoch, log, treeOnly, snapshot, files, beginsFile, zxid: last } = history;
   return {
@@ -67,7 +76,7 @@ export function commit(history: History, zxid: bigint, commitLogCount: number): 
 }
 
 /** It logs transactions. */
-export function logged(history: History, log: Log): History {
+export function logTransactions(history: History, log: TransactionLog): History {
   const [run] = log;
   if (!run) return history;
   const files = history.beginsFile ? [...history.files, run.first] : history.files;
@@ -75,12 +84,12 @@ export function logged(history: History, log: Log): History {
   return {
     acceptedEpoch,
     currentEpoch,
-    log: append(history.log, log),
+    log: appendToLog(history.log, log),
     treeOnly,
     snapshot,
     files,
     beginsFile: false,
-    zxid: lastOf(log),
+    zxid: lastZxidOf(log),
     processed,
     committedLog,
   };
@@ -92,7 +101,7 @@ export interface Snapshot extends Pick<History, "log" | "treeOnly"> {
 }
 
 /** It takes in a snapshot of its leader's, in the place of all that it had. */
-export function restored(history: History, { log, treeOnly, zxid }: Snapshot): History {
+export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snapshot): History {
   const memory = { zxid, processed: zxid, committedLog: emptyLog, beginsFile: true };
   return { ...history, log, treeOnly, files: [], ...memory };
 }
@@ -101,17 +110,17 @@ export function restored(history: History, { log, treeOnly, zxid }: Snapshot): H
  * It cuts off all that it logged after that zxid, and reads its last snapshot again (ZKDatabase.truncateLog). What that
  * has of what was cut off stays in its tree, which then counts as one of that zxid (Learner.syncWithLeader).
  */
-export function truncated(history: History, zxid: bigint, commitLogCount: number): History {
+export function truncateHistory(history: History, zxid: bigint, commitLogCount: number): History {
   const { log, treeOnly, snapshot } = history;
   const disk = {
-    log: upTo(log, zxid),
-    treeOnly: merged(treeOnly, after(upTo(log, snapshot), zxid)),
+    log: logUpTo(log, zxid),
+    treeOnly: mergeLogs(treeOnly, logAfter(logUpTo(log, snapshot), zxid)),
     files: history.files.filter((first) => first <= zxid),
   };
-  return { ...load({ ...history, ...disk }, commitLogCount), zxid, processed: zxid };
+  return { ...loadDatabase({ ...history, ...disk }, commitLogCount), zxid, processed: zxid };
 }
 
 /** What fits in memory. One more than the setting says: the oldest goes before the newest comes (addCommittedProposal). */
-function remembered(log: Log, commitLogCount: number): Log {
-  return newest(log, commitLogCount + 1);
+function remembered(log: TransactionLog, commitLogCount: number): TransactionLog {
+  return takeNewest(log, commitLogCount + 1);
 }

@@ -46,11 +46,11 @@ export type LeaderInput =
 
 export type LeaderResult = StepResult<LeaderState>;
 
-export function withView(state: LeaderState, sid: number, view: LearnerView): LeaderState {
+export function withLearnerView(state: LeaderState, sid: number, view: LearnerView): LeaderState {
   return { ...state, learners: new Map(state.learners).set(sid, view) };
 }
 
-export function viewOf(state: LeaderState, sid: number): LearnerView {
+export function learnerViewOf(state: LeaderState, sid: number): LearnerView {
   const view = state.learners.get(sid);
   if (!view) throw new Error(`server ${sid} has not connected to leader ${state.sid}`);
   return view;

@@ -1,15 +1,15 @@
 import { counterOf, makeZxid, maxZxid } from "../../zxid.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { acknowledged, proposalAcked, propose } from "./broadcast.ts";
+import { handleProposalAck, lastQuorumAckedZxid, propose } from "./broadcast.ts";
 import type { History } from "./history.ts";
 import type { LeaderInput, LeaderState, LearnerView, LeaderResult as Result } from "./leader-state.ts";
-import { viewOf, withView } from "./leader-state.ts";
-import { after, emptyLog, upTo } from "./log.ts";
-import type { Effect, Packet } from "./packets.ts";
+import { learnerViewOf, withLearnerView } from "./leader-state.ts";
+import { emptyLog, logAfter, logUpTo } from "./log.ts";
+import type { Packet, ZabEffect } from "./packets.ts";
 import { planSync } from "./sync.ts";
 
 /** Begins to lead: it takes a snapshot and waits for a quorum to connect (Leader.lead). */
-export function lead(sid: number, verifier: QuorumVerifier, history: History, commitLogCount: number): Result {
+export function startLeading(sid: number, verifier: QuorumVerifier, history: History, commitLogCount: number): Result {
   const state: LeaderState = {
     sid,
     verifier,
@@ -64,10 +64,10 @@ export function initialLeader(
     proposed: zxid,
     committed: 0n,
   };
-  const known = committed ?? acknowledged(state);
+  const known = committed ?? lastQuorumAckedZxid(state);
   const processed = known < zxid ? known : zxid;
   // What no quorum has it has logged, and nothing more.
-  const memory = { processed, committedLog: upTo(history.committedLog, processed) };
+  const memory = { processed, committedLog: logUpTo(history.committedLog, processed) };
   return { ...state, history: { ...history, ...memory }, committed: processed };
 }
 
@@ -98,7 +98,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
     case "ACKEPOCH":
       return epochAcked(state, from, packet.currentEpoch, packet.zxid);
     case "ACK":
-      return counterOf(packet.zxid) === 0 ? newLeaderAcked(state, from) : proposalAcked(state, from, packet.zxid);
+      return counterOf(packet.zxid) === 0 ? newLeaderAcked(state, from) : handleProposalAck(state, from, packet.zxid);
     default:
       throw new Error(`a learner does not send ${packet.kind}`);
   }
@@ -111,13 +111,13 @@ function then(first: Result, next: (state: LeaderState) => Result): Result {
 }
 
 function connected(before: LeaderState, from: number, acceptedEpoch: number, votes: boolean): Result {
-  const state = withView(before, from, { votes, stage: "connected", zxid: 0n, sent: 0n, acked: 0n });
+  const state = withLearnerView(before, from, { votes, stage: "connected", zxid: 0n, sent: 0n, acked: 0n });
   if (state.stage !== "epoch") return { state, effects: [leaderInfo(from, state.epoch)] };
   // An observer is no part of the quorum, but its epoch counts (Leader.getEpochToPropose).
   return chooseEpoch({ ...state, heard: new Map(state.heard).set(from, acceptedEpoch) });
 }
 
-function leaderInfo(to: number, epoch: number): Effect {
+function leaderInfo(to: number, epoch: number): ZabEffect {
   return { kind: "send", to, packet: { kind: "LEADERINFO", epoch } };
 }
 
@@ -126,7 +126,7 @@ function chooseEpoch(state: LeaderState): Result {
   const { sid, verifier, history, heard } = state;
   if (!verifier.containsQuorum(heard.keys())) return { state, effects: [] };
   const epoch = Math.max(...heard.values()) + 1;
-  const accepted: Effect = {
+  const accepted: ZabEffect = {
     kind: "epoch",
     file: "acceptedEpoch",
     epoch,
@@ -134,7 +134,7 @@ function chooseEpoch(state: LeaderState): Result {
     heard: [...heard].map(([heardSid, own]) => ({ sid: heardSid, epoch: own })).sort((a, b) => a.sid - b.sid),
   };
   const written = { ...history, acceptedEpoch: epoch };
-  const reached: Effect = { kind: "reached", moment: "epoch-accepted", history: written };
+  const reached: ZabEffect = { kind: "reached", moment: "epoch-accepted", history: written };
   const next: LeaderState = {
     ...state,
     stage: "ackepoch",
@@ -147,9 +147,9 @@ function chooseEpoch(state: LeaderState): Result {
 }
 
 function epochAcked(before: LeaderState, from: number, currentEpoch: number | null, zxid: bigint): Result {
-  const view = viewOf(before, from);
+  const view = learnerViewOf(before, from);
   const { history, stage } = before;
-  const state = withView(before, from, { ...view, stage: "acked", zxid });
+  const state = withLearnerView(before, from, { ...view, stage: "acked", zxid });
   if (stage !== "ackepoch") return synchronize(state, from);
   if (currentEpoch === null) return { state, effects: [] };
   const isAhead = currentEpoch > history.currentEpoch || (currentEpoch === history.currentEpoch && zxid > history.zxid);
@@ -174,7 +174,7 @@ function finishElection(state: LeaderState): Result {
     history: written,
     newLeader: new Set([sid]),
   };
-  const effects: Effect[] = [
+  const effects: ZabEffect[] = [
     { kind: "epoch", file: "currentEpoch", epoch, was },
     { kind: "reached", moment: "epoch-written", history: written },
     { kind: "synchronizes", epoch },
@@ -188,33 +188,33 @@ function finishElection(state: LeaderState): Result {
 
 /** DIFF, TRUNC or SNAP, what has been committed or proposed since, and NEWLEADER. */
 function synchronize(state: LeaderState, to: number): Result {
-  const view = viewOf(state, to);
+  const view = learnerViewOf(state, to);
   const { history, epoch, committed } = state;
   const { mode, why, zxid, proposals, last } = planSync(view.zxid, history);
-  const send = (packet: Packet): Effect => ({ kind: "send", to, packet });
-  const snapshot = { log: upTo(history.log, zxid), treeOnly: upTo(history.treeOnly, zxid) };
+  const send = (packet: Packet): ZabEffect => ({ kind: "send", to, packet });
+  const snapshot = { log: logUpTo(history.log, zxid), treeOnly: logUpTo(history.treeOnly, zxid) };
   const sync: Packet =
     mode === "SNAP" ? { kind: mode, zxid, ...snapshot, why } : { kind: mode, zxid, log: proposals, why };
-  const effects: Effect[] = [send(sync)];
+  const effects: ZabEffect[] = [send(sync)];
   // What is proposed and not committed yet (Leader.startForwarding); an observer gets it when it is committed.
-  const open = view.votes && state.stage === "broadcast" ? after(history.log, max(last, committed)) : emptyLog;
+  const open = view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
   if (open.length > 0) effects.push(send({ kind: "PROPOSAL", log: open }));
   effects.push(send({ kind: "NEWLEADER", epoch }));
   const sent = view.votes ? state.proposed : committed;
-  return { state: withView(state, to, { ...view, stage: "syncing", sent: max(sent, last) }), effects };
+  return { state: withLearnerView(state, to, { ...view, stage: "syncing", sent: max(sent, last) }), effects };
 }
 
 function newLeaderAcked(state: LeaderState, from: number): Result {
-  const view = viewOf(state, from);
+  const view = learnerViewOf(state, from);
   // UPTODATE is acknowledged as well, to no effect (Leader.processAck).
   if (view.stage !== "syncing") return { state, effects: [] };
-  const next = withView(state, from, { ...view, stage: "ready" });
+  const next = withLearnerView(state, from, { ...view, stage: "ready" });
   if (state.stage === "broadcast") return { state: next, effects: [upToDate(from)] };
   const newLeader = view.votes ? new Set(state.newLeader).add(from) : state.newLeader;
   return serve({ ...next, newLeader });
 }
 
-function upToDate(to: number): Effect {
+function upToDate(to: number): ZabEffect {
   return { kind: "send", to, packet: { kind: "UPTODATE" } };
 }
 

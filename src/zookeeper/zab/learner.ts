@@ -1,7 +1,25 @@
 import { makeZxid } from "../../zxid.ts";
-import { commit, type History, load, logged, restored, type Snapshot, truncated } from "./history.ts";
-import { after, append, countOf, emptyLog, type Log, lastOf, merged, upTo, without } from "./log.ts";
-import type { Effect, Moment, Packet, StepResult } from "./packets.ts";
+import {
+  commit,
+  type History,
+  loadDatabase,
+  logTransactions,
+  restoreSnapshot,
+  type Snapshot,
+  truncateHistory,
+} from "./history.ts";
+import {
+  appendToLog,
+  emptyLog,
+  lastZxidOf,
+  logAfter,
+  logUpTo,
+  mergeLogs,
+  subtractLog,
+  type TransactionLog,
+  transactionCountOf,
+} from "./log.ts";
+import type { Packet, StepResult, SyncMilestone, ZabEffect } from "./packets.ts";
 
 /** A follower or an observer, from the election on. Immutable. */
 export interface LearnerState {
@@ -19,7 +37,7 @@ export interface LearnerState {
   /** A snapshot that it has taken in, and not written yet. */
   readonly snapshot: Snapshot | null;
   /** What it has been sent and not logged yet, and up to where that is committed. */
-  readonly queued: Log;
+  readonly queued: TransactionLog;
   readonly queuedCommit: bigint;
   /** Up to where the synchronization itself brings it. */
   readonly synced: bigint;
@@ -41,7 +59,7 @@ export interface SyncOrder {
 type Result = StepResult<LearnerState>;
 
 /** Begins to follow that leader. */
-export function follow(
+export function startFollowing(
   leader: number,
   votes: boolean,
   history: History,
@@ -67,19 +85,19 @@ export function follow(
 }
 
 /** One that serves already under a leader. */
-export function initialLearner(...given: Parameters<typeof follow>): LearnerState {
+export function initialLearner(...given: Parameters<typeof startFollowing>): LearnerState {
   const [, , history] = given;
-  return { ...follow(...given), stage: "broadcast", epoch: history.currentEpoch };
+  return { ...startFollowing(...given), stage: "broadcast", epoch: history.currentEpoch };
 }
 
 /** What it says first when it has connected (Learner.registerWithLeader). */
-export function introduction({ history, votes }: LearnerState): Packet {
+export function registrationPacket({ history, votes }: LearnerState): Packet {
   return { kind: "FOLLOWERINFO", acceptedEpoch: history.acceptedEpoch, votes };
 }
 
 /** What the server has when it gives its leader up: a snapshot that it has not written is lost (Learner.shutdown). */
-export function historyLeft({ history, snapshot, commitLogCount }: LearnerState): History {
-  return snapshot ? load(history, commitLogCount) : history;
+export function historyAfterShutdown({ history, snapshot, commitLogCount }: LearnerState): History {
+  return snapshot ? loadDatabase(history, commitLogCount) : history;
 }
 
 /**
@@ -117,7 +135,7 @@ function quietly(state: LearnerState): Result {
   return { state, effects: [] };
 }
 
-function toLeader(state: LearnerState, packet: Packet): Effect {
+function toLeader(state: LearnerState, packet: Packet): ZabEffect {
   return { kind: "send", to: state.leader, packet };
 }
 
@@ -127,9 +145,9 @@ function acceptEpoch(state: LearnerState, epoch: number): Result {
   if (epoch < acceptedEpoch) return { state, effects: [{ kind: "leave", reason: "leader-behind" }] };
   const isNew = epoch > acceptedEpoch;
   const ack = toLeader(state, { kind: "ACKEPOCH", currentEpoch: isNew ? currentEpoch : null, zxid });
-  const accepted: Effect = { kind: "epoch", file: "acceptedEpoch", epoch, was: acceptedEpoch };
+  const accepted: ZabEffect = { kind: "epoch", file: "acceptedEpoch", epoch, was: acceptedEpoch };
   const written = { ...history, acceptedEpoch: epoch };
-  const reached: Effect = { kind: "reached", moment: "epoch-accepted", history: written };
+  const reached: ZabEffect = { kind: "reached", moment: "epoch-accepted", history: written };
   return {
     state: { ...state, stage: "synchronization", epoch, history: written },
     effects: isNew ? [accepted, reached, ack] : [ack],
@@ -145,73 +163,73 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   const state: LearnerState = {
     ...before,
     mode,
-    history: mode === "TRUNC" ? truncated(history, zxid, commitLogCount) : history,
+    history: mode === "TRUNC" ? truncateHistory(history, zxid, commitLogCount) : history,
     snapshot,
     queued: isSnapshot ? emptyLog : sent,
-    queuedCommit: isSnapshot ? 0n : lastOf(sent),
-    synced: isSnapshot ? zxid : lastOf(sent),
+    queuedCommit: isSnapshot ? 0n : lastZxidOf(sent),
+    synced: isSnapshot ? zxid : lastZxidOf(sent),
   };
-  const synchronized: Effect = {
+  const synchronized: ZabEffect = {
     kind: "synchronized",
     ...{ epoch, mode, why },
     from: history.zxid,
-    zxid: isSnapshot ? zxid : sent.length > 0 ? lastOf(sent) : state.history.zxid,
+    zxid: isSnapshot ? zxid : sent.length > 0 ? lastZxidOf(sent) : state.history.zxid,
     ...(snapshot ? replaced(history, snapshot) : cut(history, state.history)),
-    received: isSnapshot ? without(sent, history.log) : sent,
+    received: isSnapshot ? subtractLog(sent, history.log) : sent,
   };
   return { state, effects: [synchronized] };
 }
 
 /** What leaves it when a snapshot takes the place of its tree, and what comes that is in that alone. */
 function replaced(before: History, { log, treeOnly }: Snapshot) {
-  const had = merged(before.log, before.treeOnly);
-  return { discarded: without(without(had, log), treeOnly), inTree: treeOnly };
+  const had = mergeLogs(before.log, before.treeOnly);
+  return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
 /** What leaves it when its log is cut, if it is, and what stays in its tree. */
 function cut(before: History, left: History) {
-  const inTree = left === before ? emptyLog : after(left.treeOnly, left.zxid);
-  return { discarded: without(without(before.log, left.log), inTree), inTree };
+  const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
+  return { discarded: subtractLog(subtractLog(before.log, left.log), inTree), inTree };
 }
 
-function queue(state: LearnerState, more: Log): LearnerState {
-  return { ...state, queued: append(state.queued, more) };
+function queue(state: LearnerState, more: TransactionLog): LearnerState {
+  return { ...state, queued: appendToLog(state.queued, more) };
 }
 
 /** It writes what it got, and the epoch, and says so; in which order, and what else, its release says. */
 function newLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
-  const ready = upTo(queued, queuedCommit);
-  const open = order.logsOpen && votes ? after(queued, lastOf(ready)) : emptyLog;
+  const ready = logUpTo(queued, queuedCommit);
+  const open = order.logsOpen && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
   // The transactions of a DIFF go to the log; all that came with a TRUNC or SNAP is in the snapshot that it takes.
   const base = brought(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
-  const complete = logged(brought(state, ready), open);
+  const complete = logTransactions(brought(state, ready), open);
   const history = { ...complete, currentEpoch: epoch };
 
-  const reached = (moment: Moment, has: History): Effect => ({ kind: "reached", moment, history: has });
-  const wroteEpoch: Effect = { kind: "epoch", file: "currentEpoch", epoch, was: before.currentEpoch };
+  const reached = (moment: SyncMilestone, has: History): ZabEffect => ({ kind: "reached", moment, history: has });
+  const wroteEpoch: ZabEffect = { kind: "epoch", file: "currentEpoch", epoch, was: before.currentEpoch };
   const ack = toLeader(state, { kind: "ACK", zxid: makeZxid(epoch) });
-  const log = loggedEffects(append(after(ready, synced), open));
+  const log = loggedEffects(appendToLog(logAfter(ready, synced), open));
   const early = { ...base, currentEpoch: epoch };
   const effects = order.epochFirst
     ? [
         ...[wroteEpoch, reached("epoch-written", early), ack, reached("acknowledged", early)],
         ...[...log, reached("transactions-written", history)],
-        ...(open.length > 0 ? [toLeader(state, { kind: "ACK", zxid: lastOf(open) })] : []),
+        ...(open.length > 0 ? [toLeader(state, { kind: "ACK", zxid: lastZxidOf(open) })] : []),
       ]
     : [
         ...[...log, reached("transactions-written", complete)],
         ...[wroteEpoch, reached("epoch-written", history), ack, reached("acknowledged", history)],
       ];
-  const left = after(queued, lastOf(open.length > 0 ? open : ready));
-  const owed = order.epochFirst ? 0n : lastOf(open);
+  const left = logAfter(queued, lastZxidOf(open.length > 0 ? open : ready));
+  const owed = order.epochFirst ? 0n : lastZxidOf(open);
   return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, owed }, effects };
 }
 
 /** What it has with that much of what is committed. */
-function brought({ history: before, snapshot, mode, commitLogCount }: LearnerState, ready: Log): History {
-  const base = snapshot ? restored(before, snapshot) : before;
-  const written = commit(logged(base, ready), lastOf(ready), commitLogCount);
+function brought({ history: before, snapshot, mode, commitLogCount }: LearnerState, ready: TransactionLog): History {
+  const base = snapshot ? restoreSnapshot(before, snapshot) : before;
+  const written = commit(logTransactions(base, ready), lastZxidOf(ready), commitLogCount);
   if (mode === "DIFF") return written;
   return {
     ...written,
@@ -226,8 +244,8 @@ function max(a: bigint, b: bigint): bigint {
   return a > b ? a : b;
 }
 
-function loggedEffects(log: Log): Effect[] {
-  return log.length === 0 ? [] : [{ kind: "logged", count: countOf(log), zxid: lastOf(log) }];
+function loggedEffects(log: TransactionLog): ZabEffect[] {
+  return log.length === 0 ? [] : [{ kind: "logged", count: transactionCountOf(log), zxid: lastZxidOf(log) }];
 }
 
 /** It serves. What came meanwhile it logs and acknowledges now. */
@@ -240,10 +258,10 @@ function upToDate(before: LearnerState): Result {
 }
 
 /** It logs proposals and acknowledges them; an observer has nothing to acknowledge. */
-function log(state: LearnerState, more: Log): Result {
+function log(state: LearnerState, more: TransactionLog): Result {
   if (more.length === 0) return quietly(state);
-  const history = logged(state.history, more);
-  const ack = state.votes ? [toLeader(state, { kind: "ACK", zxid: lastOf(more) })] : [];
+  const history = logTransactions(state.history, more);
+  const ack = state.votes ? [toLeader(state, { kind: "ACK", zxid: lastZxidOf(more) })] : [];
   return { state: { ...state, history }, effects: [...loggedEffects(more), ...ack] };
 }
 
@@ -254,8 +272,8 @@ function applied(state: LearnerState, zxid: bigint): LearnerState {
 }
 
 /** An observer hears of transactions when they are committed. */
-function inform(state: LearnerState, more: Log): Result {
-  if (state.stage !== "broadcast") return quietly({ ...queue(state, more), queuedCommit: lastOf(more) });
+function inform(state: LearnerState, more: TransactionLog): Result {
+  if (state.stage !== "broadcast") return quietly({ ...queue(state, more), queuedCommit: lastZxidOf(more) });
   const { state: next, effects } = log(state, more);
-  return { state: applied(next, lastOf(more)), effects };
+  return { state: applied(next, lastZxidOf(more)), effects };
 }

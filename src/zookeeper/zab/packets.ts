@@ -1,5 +1,5 @@
 import type { History, Snapshot } from "./history.ts";
-import type { Log } from "./log.ts";
+import type { TransactionLog } from "./log.ts";
 
 /**
  * Why a leader brings a learner up to date in that way: `same`, `behind`, `new-epoch` (DIFF); `ahead`, `diverged`
@@ -15,10 +15,10 @@ export type Packet =
   /** `currentEpoch` is null when it accepted that epoch before, and so cannot accept it once more. */
   | { readonly kind: "ACKEPOCH"; readonly currentEpoch: number | null; readonly zxid: bigint }
   /** `log`: the committed proposals that follow; a TRUNC first drops what has a higher zxid than its own. */
-  | { readonly kind: "DIFF" | "TRUNC"; readonly zxid: bigint; readonly log: Log; readonly why: SyncReason }
+  | { readonly kind: "DIFF" | "TRUNC"; readonly zxid: bigint; readonly log: TransactionLog; readonly why: SyncReason }
   | ({ readonly kind: "SNAP"; readonly why: SyncReason } & Snapshot)
   /** Those proposed at one moment travel together. */
-  | { readonly kind: "PROPOSAL" | "INFORM"; readonly log: Log }
+  | { readonly kind: "PROPOSAL" | "INFORM"; readonly log: TransactionLog }
   /** All up to that zxid. */
   | { readonly kind: "COMMIT"; readonly zxid: bigint }
   | { readonly kind: "NEWLEADER"; readonly epoch: number }
@@ -30,10 +30,10 @@ export type Packet =
  * What a server has just done on its way to serve under a leader: written the epoch that it accepts, the transactions that it
  * got, or its currentEpoch, or acknowledged NEWLEADER.
  */
-export type Moment = "epoch-accepted" | "transactions-written" | "epoch-written" | "acknowledged";
+export type SyncMilestone = "epoch-accepted" | "transactions-written" | "epoch-written" | "acknowledged";
 
 /** What a server wants done, and what there is to tell about a step. */
-export type Effect =
+export type ZabEffect =
   | { readonly kind: "send"; readonly to: number; readonly packet: Packet }
   /** The leader closes the connection of a learner that is ahead of it. */
   | { readonly kind: "refuse"; readonly from: number; readonly currentEpoch: number; readonly zxid: bigint }
@@ -48,7 +48,7 @@ export type Effect =
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
   /** It has come so far: that is on its disk. */
-  | { readonly kind: "reached"; readonly moment: Moment; readonly history: History }
+  | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
   /** A leader: a quorum has accepted its epoch. */
   | { readonly kind: "synchronizes"; readonly epoch: number }
   /** A learner: it is told how it is brought up to date; what it drops, and what it gets. */
@@ -59,10 +59,10 @@ export type Effect =
       readonly why: SyncReason;
       readonly from: bigint;
       readonly zxid: bigint;
-      readonly discarded: Log;
+      readonly discarded: TransactionLog;
       /** What a TRUNC cuts off its log, and not out of its tree; what it gets of that kind with a snapshot. */
-      readonly inTree: Log;
-      readonly received: Log;
+      readonly inTree: TransactionLog;
+      readonly received: TransactionLog;
     }
   /** It serves in that epoch; its vote takes it on (QuorumPeer.updateElectionVote). */
   | { readonly kind: "serves"; readonly epoch: number }
@@ -73,5 +73,5 @@ export type Effect =
 
 export interface StepResult<S> {
   readonly state: S;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ZabEffect[];
 }

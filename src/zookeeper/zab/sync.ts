@@ -1,6 +1,6 @@
 import { counterOf, epochOf } from "../../zxid.ts";
 import type { History } from "./history.ts";
-import { after, append, emptyLog, holds, type Log, lastOf, upTo } from "./log.ts";
+import { appendToLog, containsZxid, emptyLog, lastZxidOf, logAfter, logUpTo, type TransactionLog } from "./log.ts";
 import type { SyncReason } from "./packets.ts";
 
 /** How a leader brings a learner up to date. */
@@ -10,7 +10,7 @@ export interface SyncPlan {
   /** What the packet says: where a DIFF or a snapshot ends, or up to where the learner keeps its log. */
   readonly zxid: bigint;
   /** Committed proposals that follow the packet. */
-  readonly proposals: Log;
+  readonly proposals: TransactionLog;
   /** The last zxid that the learner has with that. */
   readonly last: bigint;
 }
@@ -25,7 +25,7 @@ export interface SyncPlan {
 export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const least = committedLog[0]?.first ?? processed;
-  const most = committedLog.length > 0 ? lastOf(committedLog) : processed;
+  const most = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
   // The beginning of an epoch is in nobody's log: such a learner has taken a snapshot, and has logged nothing since.
   const isBegin = counterOf(zxid) === 0;
 
@@ -34,15 +34,15 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   if (zxid > most) return snapshot("unknown", processed);
   if (zxid >= least) return proposalsFrom(committedLog, zxid, most, processed);
   const onDisk = fromDisk(zxid, least, leader);
-  if (lastOf(onDisk) < least) return snapshot("too-far", processed);
-  return proposalsFrom(append(onDisk, after(committedLog, least)), zxid, most, processed);
+  if (lastZxidOf(onDisk) < least) return snapshot("too-far", processed);
+  return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, least)), zxid, most, processed);
 }
 
 /** What can be read from the newest log file, up to where memory begins; nothing where that begins after the zxid. */
-function fromDisk(zxid: bigint, least: bigint, { files, log }: History): Log {
+function fromDisk(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));
-  return isThere ? after(upTo(log, least), newest - 1n) : emptyLog;
+  return isThere ? logAfter(logUpTo(log, least), newest - 1n) : emptyLog;
 }
 
 function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
@@ -50,15 +50,15 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
 }
 
 /** A DIFF of what stands behind the zxid; a TRUNC before that where the log goes on without it, in the same epoch. */
-function proposalsFrom(log: Log, zxid: bigint, most: bigint, processed: bigint): SyncPlan {
-  const proposals = after(log, zxid);
-  const last = proposals.length > 0 ? lastOf(proposals) : zxid;
-  const known = holds(log, zxid);
+function proposalsFrom(log: TransactionLog, zxid: bigint, most: bigint, processed: bigint): SyncPlan {
+  const proposals = logAfter(log, zxid);
+  const last = proposals.length > 0 ? lastZxidOf(proposals) : zxid;
+  const known = containsZxid(log, zxid);
   if (known || counterOf(zxid) === 0) {
     const why = !known ? "new-epoch" : proposals.length > 0 ? "behind" : "same";
     return { mode: "DIFF", why, zxid: most, proposals, last };
   }
   const next = proposals[0]?.first ?? zxid;
   if (epochOf(next) !== epochOf(zxid)) return snapshot("other-epoch", processed);
-  return { mode: "TRUNC", why: "diverged", zxid: lastOf(upTo(log, zxid)), proposals, last };
+  return { mode: "TRUNC", why: "diverged", zxid: lastZxidOf(logUpTo(log, zxid)), proposals, last };
 }

@@ -1,7 +1,7 @@
 /** Devices and pipes that never end, and have no text. */
 import { expect, test } from "vitest";
-import { untilHopeless } from "../../../src/app/files/binary-stream-guard.ts";
-import { NoText } from "../../../src/app/files/io.ts";
+import { guardAgainstBinary } from "../../../src/app/files/binary-stream-guard.ts";
+import { NotTextError } from "../../../src/app/files/io.ts";
 
 async function* forEver(piece: Uint8Array) {
   for (;;) yield piece;
@@ -24,7 +24,7 @@ test.each([
   ["one line", new Uint8Array(size).fill(121)],
   ["noise", noise],
 ])("%s are given up soon", async (_, piece) => {
-  await expect(readUp(untilHopeless(forEver(piece)), 1e9)).rejects.toThrow(NoText);
+  await expect(readUp(guardAgainstBinary(forEver(piece)), 1e9)).rejects.toThrow(NotTextError);
 });
 
 test("lines go on, also behind zeros where a file was cut", async () => {
@@ -33,5 +33,5 @@ test("lines go on, also behind zeros where a file was cut", async () => {
     for (let at = 0; at < 32; at++) yield new Uint8Array(size);
     yield* forEver(line);
   }
-  expect(await readUp(untilHopeless(cut()), 100 * size)).toBeGreaterThan(100 * size);
+  expect(await readUp(guardAgainstBinary(cut()), 100 * size)).toBeGreaterThan(100 * size);
 });

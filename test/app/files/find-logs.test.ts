@@ -5,11 +5,11 @@ import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findLogs, isLogName, openLog } from "../../../src/app/files/find-logs.ts";
-import { nodeIo } from "../../../src/cli/node/io.ts";
+import { createNodeIo } from "../../../src/cli/node/io.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
 import type { LogWarning } from "../../../src/logs/model/record.ts";
 
-const io = nodeIo();
+const io = createNodeIo();
 let folder = "";
 const found = (...args: string[]) =>
   findLogs(

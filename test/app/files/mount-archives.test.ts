@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Room } from "../../../src/archives/memory-budget.ts";
+import { MemoryBudget } from "../../../src/archives/memory-budget.ts";
 import { openArchive } from "../../../src/archives/open.ts";
 import { tarOf, zipOf } from "../../archives/build-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
@@ -139,7 +139,7 @@ describe("an archive is read like a directory", () => {
     const part = async function* (from: number, to = packed.length) {
       for (let at = from; at < to; at += 10_000) yield packed.subarray(at, Math.min(to, at + 10_000));
     };
-    for (const room of [new Room(), new Room(40_000), new Room(0)]) {
+    for (const room of [new MemoryBudget(), new MemoryBudget(40_000), new MemoryBudget(0)]) {
       const { contents } = await openArchive("a.tgz", { length: packed.length, part }, "tar.gz", room);
       for (const [name, text] of Object.entries(texts).sort()) {
         const pieces: Uint8Array[] = [];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Progress } from "../../../src/cli/terminal/progress.ts";
+import { ProgressLine } from "../../../src/cli/terminal/progress.ts";
 import { Output } from "../../../src/cli/terminal/write-output.ts";
 import { fakeIo } from "../fake-io.ts";
 
@@ -7,7 +7,7 @@ test("what is written takes the line of the progress away, which does not come a
   const ran = { code: -1, out: "", err: "", files: {} };
   const plain = fakeIo({}, ran);
   const io = { ...plain, notes: { ...plain.stderr, isTTY: true }, elapsedMs: () => 5000 };
-  const progress = new Progress(io);
+  const progress = new ProgressLine(io);
   progress.tell(() => "reading: 1 MB");
   const output = new Output(io, undefined, () => progress.end());
   output.write("a short line\n");

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
-import { optionsOf } from "../../../src/cli/usage/suggest-option.ts";
-import { helpTextsOf } from "../../../src/locales/index.ts";
+import { optionNamesByCommand } from "../../../src/cli/usage/suggest-option.ts";
+import { helpMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/width.ts";
 import { problems, run } from "../fake-io.ts";
 
-const commands = Object.keys(helpTextsOf("en").commands);
+const commands = Object.keys(helpMessagesOf("en").commands);
 
 describe("help", () => {
   test.each([[], ["help"], ["--help"], ["-h"]])("zk-elect %s lists the commands", async (...argv) => {
@@ -24,7 +24,7 @@ describe("help", () => {
   });
 
   describe.each(languages)("in %s", (language) => {
-    const texts = helpTextsOf(language);
+    const texts = helpMessagesOf(language);
 
     test.each([[], ...commands.map((command) => [command])])("%s fits 80 columns", async (...command) => {
       const { out } = await run([...command, "--help", "--lang", language]);
@@ -44,7 +44,7 @@ describe("help", () => {
         );
       }
       expect(own.examples.map(([example]) => example)).toEqual(
-        helpTextsOf("en").commands[command as "simulate"].examples.map(([example]) => example),
+        helpMessagesOf("en").commands[command as "simulate"].examples.map(([example]) => example),
       );
     });
 
@@ -242,7 +242,7 @@ test("a file that stands behind an option, or in place of a command, is named wi
 });
 
 test("the options of every command are known to all others", async () => {
-  for (const [command, options] of Object.entries(optionsOf)) {
+  for (const [command, options] of Object.entries(optionNamesByCommand)) {
     const { out } = await run(["help", command]);
     const own = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name);
     expect([...options, "help"].sort(), command).toEqual(own.sort());

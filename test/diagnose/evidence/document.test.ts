@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { unlogged } from "../../../src/diagnose/unlogged.ts";
+import { blankOutLogLines } from "../../../src/diagnose/unlogged.ts";
 
 const logged = "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING";
 
 test("what servers logged becomes empty lines, and all others keep their numbers", () => {
   const frame = "\tat org.apache.zookeeper.server.quorum.QuorumPeer.run(QuorumPeer.java:1)";
   const text = ["$ jps", logged, "java.io.EOFException", frame, "", "2214 QuorumPeerMain", logged].join("\r\n");
-  expect(unlogged(text).split("\n")).toEqual([
+  expect(blankOutLogLines(text).split("\n")).toEqual([
     "$ jps\r",
     "",
     "java.io.EOFException\r",
@@ -19,5 +19,5 @@ test("what servers logged becomes empty lines, and all others keep their numbers
 
 test("a message that begins a list of members stays: what follows is no configuration", () => {
   const list = `${logged}: server.1=zk1:2888:3888:participant\nserver.2=zk2:2888:3888:participant\n`;
-  expect(unlogged(list)).toBe(list);
+  expect(blankOutLogLines(list)).toBe(list);
 });

@@ -1,13 +1,13 @@
 /** What people copy from a terminal, or save, when they ask servers how they are. */
 import { describe, expect, test } from "vitest";
-import { askedIn } from "../../../src/diagnose/evidence/document/command-target.ts";
-import { readAnswers } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
+import { commandTarget } from "../../../src/diagnose/evidence/document/command-target.ts";
+import { readStatusResponses } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 
 const told = (text: string) =>
-  readAnswers("paste.txt", text).map(({ sid, mode, zxid, leader }) => ({ sid, mode, zxid, leader }));
+  readStatusResponses("paste.txt", text).map(({ sid, mode, zxid, leader }) => ({ sid, mode, zxid, leader }));
 
 /** The exit code for a pasted text, and what is found in it. */
 async function diagnosis(text: string) {
@@ -33,7 +33,7 @@ test.each([
   ["[root@localhost bin]# ./zkServer.sh status", "", false],
   ["[root@192 bin]# ./zkServer.sh status", "", false],
 ])("in %s %s is asked", (line, host, isPod) => {
-  expect(askedIn(line)).toEqual({ host, isPod });
+  expect(commandTarget(line)).toEqual({ host, isPod });
 });
 
 test.each([
@@ -44,7 +44,7 @@ test.each([
   '  "packets_sent" : 1,',
   "zk_znode_count\t5",
   "",
-])("in %j nobody is", (line) => expect(askedIn(line)).toBeUndefined());
+])("in %j nobody is", (line) => expect(commandTarget(line)).toBeUndefined());
 
 describe("of what a server says the last holds", () => {
   const status = (host: string, said: string, home = "/opt/zk") =>
@@ -402,13 +402,13 @@ test.each([
   ["for h in zk1 zk2; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
 ])("%s: servers are told apart by the order of their answers", (command, hosts) => {
   const text = `$ ${command}\nMode: follower\nMode: leader\nMode: follower\n$ date\n`;
-  expect(readAnswers("paste.txt", text).map(({ host }) => host)).toEqual(hosts);
+  expect(readStatusResponses("paste.txt", text).map(({ host }) => host)).toEqual(hosts);
 });
 
 test.each([": ", " => ", " ", "\t"])("a host and %j may stand before what it says", (sign) => {
   const text = ["zk1", "zk2"].map((host) => `${host}${sign}zk_server_state\tfollower\n`).join("");
-  expect(readAnswers("paste.txt", text)).toMatchObject([{ host: "zk1" }, { host: "zk2" }]);
-  expect(readAnswers("paste.txt", "The new Mode: leader\n")).toEqual([]);
+  expect(readStatusResponses("paste.txt", text)).toMatchObject([{ host: "zk1" }, { host: "zk2" }]);
+  expect(readStatusResponses("paste.txt", "The new Mode: leader\n")).toEqual([]);
 });
 
 describe("who says nothing where others answer", () => {

@@ -1,9 +1,10 @@
 /** Myid files of several hosts, as one command shows them. */
 import { expect, test } from "vitest";
-import { myidsIn } from "../../../src/diagnose/evidence/document/printed-myids.ts";
+import { readPrintedMyids } from "../../../src/diagnose/evidence/document/printed-myids.ts";
 import { run } from "../../cli/fake-io.ts";
 
-const shown = (text: string) => myidsIn(text.split("\n")).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
+const shown = (text: string) =>
+  readPrintedMyids(text.split("\n")).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
 
 test.each([
   [

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { headOf, wholeText } from "../../../src/diagnose/input/read-input.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/read-input.ts";
 
 test("what a slow pipe gives line by line, in one buffer that is used again, is all there", async () => {
   const lines = ["first\n", "second\n", "third\n", "fourth\n"];
@@ -7,6 +7,6 @@ test("what a slow pipe gives line by line, in one buffer that is used again, is 
     const buffer = Buffer.alloc(100);
     for (const line of lines) yield buffer.subarray(0, buffer.write(line));
   }
-  const { head, rest } = await headOf(pieces());
-  expect([head, await wholeText(rest)]).toEqual([lines.join(""), lines.join("")]);
+  const { head, rest } = await readFileHead(pieces());
+  expect([head, await decodeAllText(rest)]).toEqual([lines.join(""), lines.join("")]);
 });

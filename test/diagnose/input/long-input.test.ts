@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { Tail } from "../../../src/diagnose/evidence/server-log/tail-summary.ts";
-import { headOf, wholeText } from "../../../src/diagnose/input/read-input.ts";
-import { withoutComment } from "../../../src/diagnose/trailing-comment.ts";
+import { TailBuffer } from "../../../src/diagnose/evidence/server-log/tail-summary.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/read-input.ts";
+import { stripTrailingComment } from "../../../src/diagnose/trailing-comment.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-runs.ts";
-import { searchable } from "../../../src/logs/repair/to-utf8.ts";
-import { LineFinder } from "../../../src/logs/scan/line-scanner.ts";
+import { toSearchableUtf8 } from "../../../src/logs/repair/to-utf8.ts";
+import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
 
 async function* chunksOf(text: string) {
   yield Buffer.from(text);
@@ -12,9 +12,9 @@ async function* chunksOf(text: string) {
 
 test.each([" ", "1", "a", ".", "/", ","])("no reader gets a run of %j that is longer than the limit", async (unit) => {
   const text = `dataDir= ${unit.repeat(20_000)} x\nclientPort=2181\n`;
-  const tail = new Tail();
-  const texts = [await wholeText(tail.watch(chunksOf(text))), (await headOf(chunksOf(text))).head, tail.text];
-  const finder = new LineFinder(
+  const tail = new TailBuffer();
+  const texts = [await decodeAllText(tail.watch(chunksOf(text))), (await readFileHead(chunksOf(text))).head, tail.text];
+  const finder = new LineScanner(
     ["dataDir=", "clientPort"],
     (line) => texts.push(line.text()),
     () => {},
@@ -28,7 +28,7 @@ test.each([" ", "1", "a", ".", "/", ","])("no reader gets a run of %j that is lo
 
 test("a file that arrives at once, as from a zip, is read in pieces of 1 MiB", async () => {
   const lengths: number[] = [];
-  for await (const piece of searchable(chunksOf("\n".repeat(2 ** 21 + 5)))) lengths.push(piece.length);
+  for await (const piece of toSearchableUtf8(chunksOf("\n".repeat(2 ** 21 + 5)))) lengths.push(piece.length);
   expect(lengths).toEqual([2 ** 20, 2 ** 20, 5]);
 });
 
@@ -39,14 +39,14 @@ test("long lists, command lines and JSON objects are kept whole", () => {
 });
 
 test("a comment is found after a long run of spaces or digits", () => {
-  expect(withoutComment(`10${" ".repeat(60_000)}# ticks`)).toBe("10");
-  expect(withoutComment(`${"1".repeat(60_000)}#ticks`)).toBe("1".repeat(60_000));
-  expect(withoutComment("/data1#2")).toBe("/data1#2");
+  expect(stripTrailingComment(`10${" ".repeat(60_000)}# ticks`)).toBe("10");
+  expect(stripTrailingComment(`${"1".repeat(60_000)}#ticks`)).toBe("1".repeat(60_000));
+  expect(stripTrailingComment("/data1#2")).toBe("/data1#2");
 });
 
 test.each(["\n", "\r\n", "\r"])("only 30,000 lines that end with %j classify a file, and none is lost", async (end) => {
   const text = end.repeat(400_000);
-  const { head, rest } = await headOf(chunksOf(text));
+  const { head, rest } = await readFileHead(chunksOf(text));
   expect(head.length).toBe(30_000 * end.length);
-  expect((await wholeText(rest)).length).toBe(text.length);
+  expect((await decodeAllText(rest)).length).toBe(text.length);
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { copiesAmong } from "../../../src/diagnose/copies.ts";
+import { findDuplicateLogs } from "../../../src/diagnose/copies.ts";
 import { ServerLog } from "../../../src/diagnose/evidence/server-log/server-log.ts";
-import { doubles } from "../../../src/diagnose/starting.ts";
+import { findDuplicateServerLogs } from "../../../src/diagnose/starting.ts";
 import type { LogRecord } from "../../../src/logs/model/record.ts";
 import { Timeline } from "../../../src/logs/timeline/timeline.ts";
 
@@ -37,8 +37,11 @@ describe("the work for rolled logs grows with the number of files, not with its 
   const dailyLogs = () => Array.from({ length: days }, (_, day) => serverLogOf(recordsOf(day)));
 
   test.each([
-    ["copies", (logs: ServerLog[]) => copiesAmong(logs).map(({ copy, of }) => [of.stream, copy.stream])],
-    ["logs written at the same time", (logs: ServerLog[]) => doubles(logs).map((two) => two.map((log) => log.stream))],
+    ["copies", (logs: ServerLog[]) => findDuplicateLogs(logs).map(({ copy, of }) => [of.stream, copy.stream])],
+    [
+      "logs written at the same time",
+      (logs: ServerLog[]) => findDuplicateServerLogs(logs).map((two) => two.map((log) => log.stream)),
+    ],
   ])("the search for %s finds the one pair without comparing all pairs", (_, search) => {
     const counter = { reads: 0 };
     expect(search(countReads([...dailyLogs(), serverLogOf(recordsOf(7, days))], counter))).toEqual([[7, days]]);

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { diagnosisBlocks, sentencesOf } from "../../../src/diagnose/report/render.ts";
+import { buildDiagnosisBlocks, describeFinding } from "../../../src/diagnose/report/render.ts";
 import { diagnoseMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { diagnosedFolder } from "../support/rule-tester.ts";
@@ -36,7 +36,7 @@ describe.each(languages)("%s", (language) => {
     for (const finding of samples) {
       const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
       const nameless = { ...finding, sids: [], first: seen, last: seen };
-      const { what, effect, cure } = sentencesOf(nameless, words);
+      const { what, effect, cure } = describeFinding(nameless, words);
       expect(what).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/u);
       expect([what, effect, cure].join("")).not.toMatch(/undefined|S-\d|\.-\d| {2}|Server the|\p{Script=Han} 这台/u);
     }
@@ -47,7 +47,7 @@ describe.each(languages)("%s", (language) => {
   });
 
   test.each(diagnosed)("tells $name in lines that are fit for a terminal", ({ diagnosis }) => {
-    const blocks = diagnosisBlocks(diagnosis, words);
+    const blocks = buildDiagnosisBlocks(diagnosis, words);
     for (const block of blocks) expect("text" in block ? block.text : "").toMatch(/^[^\p{Cc}]+$/u);
   });
 });

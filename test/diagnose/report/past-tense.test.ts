@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { en } from "../../../src/diagnose/report/en/index.ts";
 import { inPast } from "../../../src/diagnose/report/en/past-tense.ts";
-import { sentencesOf } from "../../../src/diagnose/report/render.ts";
+import { describeFinding } from "../../../src/diagnose/report/render.ts";
 import { samples } from "../support/samples.ts";
 
 const passes: ReadonlySet<Finding["kind"]> = new Set([
@@ -21,7 +21,7 @@ const passes: ReadonlySet<Finding["kind"]> = new Set([
 test("what is over is told in the past, and what a log says as it stands there", () => {
   for (const finding of samples) {
     if (!passes.has(finding.kind)) continue;
-    const { what } = sentencesOf({ ...finding, sids: [1], past: true }, en);
+    const { what } = describeFinding({ ...finding, sids: [1], past: true }, en);
     const reason = "reason" in finding ? (finding.reason ?? "") : "";
     expect(what.replace(reason, "")).not.toMatch(
       /\b(?:is|are|has|have|cannot|does|do|may|finds|hears|runs|comes|ends)\b/,

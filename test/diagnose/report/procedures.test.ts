@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { diagnosisBlocks, sentencesOf } from "../../../src/diagnose/report/render.ts";
+import { buildDiagnosisBlocks, describeFinding } from "../../../src/diagnose/report/render.ts";
 import { diagnoseMessagesOf } from "../../../src/locales/index.ts";
 import { logOf } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
@@ -54,7 +54,7 @@ function expectInOrder(fix: string, patterns: readonly RegExp[]): void {
 }
 
 describe.each(["en", "zh-CN"] as const)("%s", (language) => {
-  const fixOf = (finding: Finding) => sentencesOf(finding, diagnoseMessagesOf(language)).cure;
+  const fixOf = (finding: Finding) => describeFinding(finding, diagnoseMessagesOf(language)).cure;
   const step = phrases[language];
   const rebuild = [step.emptyOthers, step.bareQuorum, step.awaitLeader, step.startRest];
   const resync = [step.checkQuorum, step.stopOne, step.copy, step.emptyOne, step.startOne];
@@ -105,17 +105,17 @@ describe.each(["en", "zh-CN"] as const)("%s", (language) => {
 
 test("no fix says to stop, restart or empty 'it' or 'them'", () => {
   for (const finding of samples)
-    expect(sentencesOf(finding, en).cure).not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
+    expect(describeFinding(finding, en).cure).not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
 });
 
 test("a fix for a past fault of an unidentified server shows no placeholder id", () => {
   const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
   const finding = { ...missedProposal, sids: [], first: seen, last: seen, past: true } as const;
-  expect(sentencesOf(finding, en).cure).toContain("Stop the server.");
+  expect(describeFinding(finding, en).cure).toContain("Stop the server.");
 });
 
 test("each step is printed on its own line", async () => {
   const log = logOf(1, [0, "LOOKING"], [1, "FOLLOWING"], [5, "Got zxid 0x100000009 expected 0x100000005"]);
-  const blocks = diagnosisBlocks(await diagnosed({ "zk1.log": log }), en);
+  const blocks = buildDiagnosisBlocks(await diagnosed({ "zk1.log": log }), en);
   expect(blocks).toContainEqual({ kind: "entry", text: "2. Stop S1." });
 });

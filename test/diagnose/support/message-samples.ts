@@ -1,8 +1,8 @@
 /** The same of processes, leaders, places and answers. */
 
 import type { Detail } from "../../../src/diagnose/model/finding.ts";
-import { refusals } from "../../../src/diagnose/model/findings/leaders.ts";
-import { exitCodes, mishapNames } from "../../../src/diagnose/model/findings/processes.ts";
+import { reconfigRefusals } from "../../../src/diagnose/model/findings/leaders.ts";
+import { exitCodes, recoverableErrorNames } from "../../../src/diagnose/model/findings/processes.ts";
 
 const whole = { unit: "votes", have: 3, need: 2, of: 3 } as const;
 
@@ -137,7 +137,7 @@ export const leaderSamples: readonly Detail[] = [
   ),
   { kind: "two-leaders", leaders: [], hosts: ["10.0.0.1", "10.0.0.2"], both: [] },
   { kind: "cannot-commit" },
-  ...([...refusals, "quorum"] as const).map((why) => ({ kind: "reconfig-refused", why }) as const),
+  ...([...reconfigRefusals, "quorum"] as const).map((why) => ({ kind: "reconfig-refused", why }) as const),
   { kind: "reconfig-refused", why: "quorum", joins: true, waiting: [1] },
   { kind: "leader-lost", leader: 3, times: 4 },
   { kind: "leader-lost", leader: null, times: 4 },
@@ -202,7 +202,7 @@ export const placeSamples: readonly Detail[] = [
   { kind: "unit-returns", by: "supervisor" },
   { kind: "unpublished", hosts: [], ports: [2888, 3888], peers: [2] },
   { kind: "unpublished", hosts: ["my-zk"], ports: [3888], peers: [] },
-  ...mishapNames.flatMap((what) => [
+  ...recoverableErrorNames.flatMap((what) => [
     { kind: "mishap", what, about: "", reason: null } as const,
     { kind: "mishap", what, about: "/data/file.1", reason: "Permission denied" } as const,
   ]),

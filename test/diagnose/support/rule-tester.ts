@@ -1,33 +1,33 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isMyid } from "../../../src/diagnose/evidence/config/myid.ts";
+import { isMyidFile } from "../../../src/diagnose/evidence/config/myid.ts";
 import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/config/zoo-cfg.ts";
 import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
-import { looksLikeAnswers } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
-import { Diagnoser } from "../../../src/diagnose/input/collector.ts";
+import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
+import { Collector } from "../../../src/diagnose/input/collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
-import { unnamed } from "../../../src/diagnose/model/server-id.ts";
-import { notingPorts } from "../../../src/logs/messages/define-message.ts";
+import { unknownSid } from "../../../src/diagnose/model/server-id.ts";
+import { withClientPortCheck } from "../../../src/logs/messages/define-message.ts";
 import { electionPatterns } from "../../../src/logs/messages/election.ts";
 import { failurePatterns } from "../../../src/logs/messages/index.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 
-const patterns = [...electionPatterns, ...failurePatterns].map(notingPorts);
+const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
 
 /** What is found in files, given by name and text; those of configurations and myid files are told by their names. */
 export async function diagnosed(files: Readonly<Record<string, string>>): Promise<Diagnosis> {
-  const diagnoser = new Diagnoser();
+  const diagnoser = new Collector();
   let stream = 0;
   for (const [file, text] of Object.entries(files)) {
-    if (isMyid(file)) diagnoser.given.addMyid(file, text);
+    if (isMyidFile(file)) diagnoser.given.addMyid(file, text);
     else if (isEpochFile(file)) diagnoser.given.addEpoch(file, text);
-    else if (looksLikeAnswers(text)) diagnoser.addAnswers(file, text);
+    else if (looksLikeStatusOutput(text)) diagnoser.addAnswers(file, text);
     else if (looksLikeConfig(text) || (text === "" && isConfigName(file))) diagnoser.given.addConfig(file, text);
     else {
       const chunks = (async function* () {
         yield Buffer.from(text);
       })();
-      const options = { patterns, unnamed, nextStream: () => stream++, warn: () => {} };
+      const options = { patterns, unnamed: unknownSid, nextStream: () => stream++, warn: () => {} };
       for await (const batch of readLog({ file, chunks }, options)) for (const record of batch) diagnoser.add(record);
     }
   }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sidOfName } from "../../../src/logs/identity/id-from-name.ts";
+import { sidFromName } from "../../../src/logs/identity/id-from-name.ts";
 
 describe("the id in names", () => {
   test.each([
@@ -18,10 +18,10 @@ describe("the id in names", () => {
     ["my-observer3.log", undefined],
     ["-", undefined],
   ])("%s", (name, sid) => {
-    expect(sidOfName(name, false)).toBe(sid);
+    expect(sidFromName(name, false)).toBe(sid);
   });
 
   test("a pod's counts from 0", () => {
-    expect(sidOfName("zk-2", true)).toBe(3);
+    expect(sidFromName("zk-2", true)).toBe(3);
   });
 });

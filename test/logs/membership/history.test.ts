@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type Membership, memberHistory } from "../../../src/logs/membership/history.ts";
+import { buildMemberHistory, type Membership } from "../../../src/logs/membership/history.ts";
 import type { Entry, LogRecord } from "../../../src/logs/model/record.ts";
-import { inOrder } from "../../../src/logs/timeline/in-order.ts";
+import { sortByTime } from "../../../src/logs/timeline/in-order.ts";
 
 type Said = readonly [ms: number, sid: number, entry: Entry];
 
@@ -9,7 +9,7 @@ const record = ([ms, sid, entry]: Said): LogRecord => ({
   ...{ file: `${sid}.log`, line: ms, stream: sid, sid, at: String(ms), ms, entry },
 });
 const historyOf = (said: readonly Said[], last?: Membership) =>
-  memberHistory(
+  buildMemberHistory(
     said.map((one) => ({ record: record(one), ms: one[0] })),
     last,
   );
@@ -78,7 +78,7 @@ test("a clock that is put back does not put later lines first", () => {
     [2_000, 1, voter(2)],
     [11_000, 2, reconfigured],
   ];
-  const lines = inOrder(said.map(record), (sid) => (sid === 2 ? 3_000 : 0));
+  const lines = sortByTime(said.map(record), (sid) => (sid === 2 ? 3_000 : 0));
   expect(lines.map(({ record: { line }, ms }) => [line, ms])).toEqual([
     [11_000, 8_000],
     [10_000, 10_000],

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { plain, takeApart } from "../../../src/logs/layout/layouts.ts";
+import { parseLine, sanitizeLine } from "../../../src/logs/layout/layouts.ts";
 import { electionPatterns } from "../../../src/logs/messages/election.ts";
 import { failurePatterns } from "../../../src/logs/messages/index.ts";
 import type { Entry } from "../../../src/logs/model/record.ts";
@@ -343,14 +343,14 @@ test("whatever stands before a message, it says the same", () => {
   const told = (line: string) => reader.says(line)?.replace(/ +(?=")/g, "");
   const logs = readdirSync(logsFolder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".log"));
   const lines = logs.flatMap((file) => readFileSync(join(logsFolder, file), "latin1").split("\n"));
-  const kinds = new Map(lines.map((line) => [line.replace(/.* - |\d+/g, ""), plain(line)]));
+  const kinds = new Map(lines.map((line) => [line.replace(/.* - |\d+/g, ""), sanitizeLine(line)]));
   const known = [...kinds.values()]
-    .filter((line) => takeApart(line).certain && reader.says(line))
+    .filter((line) => parseLine(line).certain && reader.says(line))
     // Three numbers are nothing without their class.
     .filter((line) => !line.includes("QuorumHierarchical"));
   expect(known.length).toBeGreaterThan(100);
   for (const line of known) {
-    const { message } = takeApart(line);
+    const { message } = parseLine(line);
     for (const front of ["1789366348 [myid:1] WARN Follower: ", "Sep 14 06:12:03 host zk: "])
       expect(told(front + message), message).toBe(told(line));
   }

@@ -1,23 +1,23 @@
 /** A line that is known by its bytes says what it would say if it were taken apart. */
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/messages/election.ts";
-import { KnownLines } from "../../../src/logs/read/line-cache.ts";
-import { LineReader, type ReadLine } from "../../../src/logs/read/line-parser.ts";
-import { LineFinder } from "../../../src/logs/scan/line-scanner.ts";
+import { LineCache } from "../../../src/logs/read/line-cache.ts";
+import { LineReader, type ParsedLine } from "../../../src/logs/read/line-parser.ts";
+import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
 import { type Logged, layouts, logged, prefixes, written } from "../support/layouts.ts";
 import { recordings } from "../support/recordings.ts";
 
 const words = electionPatterns.flatMap((pattern) => pattern.words);
 
 /** What the lines say with the help of those before, what they say alone, and how many had to be taken apart. */
-function readBoth(log: string): { known: unknown[]; alone: ReadLine[]; apart: number } {
+function readBoth(log: string): { known: unknown[]; alone: ParsedLine[]; apart: number } {
   const lines = new LineReader(electionPatterns, []);
-  const both = { known: [] as unknown[], alone: [] as ReadLine[], apart: 0 };
-  const known = new KnownLines((line) => {
+  const both = { known: [] as unknown[], alone: [] as ParsedLine[], apart: 0 };
+  const known = new LineCache((line) => {
     both.apart++;
     return lines.read(line.text());
   });
-  const finder = new LineFinder(
+  const finder = new LineScanner(
     words,
     (line) => {
       if (!line.isPlain()) return;
@@ -74,5 +74,5 @@ test.each([
 test("more lines than there is room for drive out others, and none is taken for another", () => {
   const lines = Array.from({ length: 6000 }, (_, n) => at("2026-11-22 09:42:08,070", `Notification time out: ${n}`));
   const { known, alone } = readBoth([...lines.map((line) => line.repeat(3)), ...lines].join(""));
-  expect(known.map((one) => (one as ReadLine).entry)).toEqual(alone.map(({ entry }) => entry));
+  expect(known.map((one) => (one as ParsedLine).entry)).toEqual(alone.map(({ entry }) => entry));
 });

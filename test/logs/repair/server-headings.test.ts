@@ -1,6 +1,6 @@
 /** Logs below lines that name their servers, as in issues and mails. */
 import { expect, test } from "vitest";
-import { isTitled, withTitles } from "../../../src/logs/repair/server-headings.ts";
+import { hasServerHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings.ts";
 import { logOf } from "../../diagnose/support/log-builder.ts";
 import { diagnosed } from "../../diagnose/support/rule-tester.ts";
 import { read } from "../support/recordings.ts";
@@ -13,7 +13,7 @@ async function shown(text: string, size: number): Promise<string> {
     for (let at = 0; at < text.length; at += size) yield Buffer.from(text.slice(at, at + size), "latin1");
   }
   const all: Buffer[] = [];
-  for await (const piece of withTitles(pieces())) all.push(Buffer.from(piece));
+  for await (const piece of normalizeServerHeadings(pieces())) all.push(Buffer.from(piece));
   return Buffer.concat(all).toString("latin1");
 }
 
@@ -31,7 +31,7 @@ test.each([
   ["[root@zk3 bin]# tail -n 20 zookeeper.out", "zk3"],
 ])("%s", async (title, name) => {
   const text = bytes(`Hi\n${title}\n\n\`\`\`\n${log}\n`);
-  expect(isTitled(text.split("\n"))).toBe(true);
+  expect(hasServerHeadings(text.split("\n"))).toBe(true);
   for (const size of [7, 1000]) expect(await shown(text, size)).toBe(`Hi\n==> ${name}.log <==\n\n\`\`\`\n${log}\n`);
 });
 
@@ -45,7 +45,7 @@ test.each([
   "ZooKeeper 3.8.4",
 ])("%j is no title", async (line) => {
   const text = `${line}\n${log}`;
-  expect(isTitled(text.split("\n"))).toBe(false);
+  expect(hasServerHeadings(text.split("\n"))).toBe(false);
   expect(await shown(text, 5)).toBe(text);
 });
 

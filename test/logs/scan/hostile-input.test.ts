@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/messages/election.ts";
 import { failurePatterns } from "../../../src/logs/messages/index.ts";
-import { finder } from "../../../src/logs/scan/keyword-search.ts";
+import { createKeywordSearch } from "../../../src/logs/scan/keyword-search.ts";
 import { read, recordings } from "../support/recordings.ts";
 
 const front = "2026-11-22 09:42:08,070 [myid:1] - INFO  [QuorumPeer[myid=1](plain=0.0.0.0:2181):QuorumPeer@1] - ";
@@ -24,7 +24,7 @@ describe("finding words", () => {
         const places = words.flatMap((word, number) =>
           [...text].flatMap((_, at) => (text.startsWith(word, at) ? [[at, number] as const] : [])),
         );
-        const numbers = finder(words, Buffer.from(sample))(Buffer.from(text), text.length);
+        const numbers = createKeywordSearch(words, Buffer.from(sample))(Buffer.from(text), text.length);
         const found = Array.from({ length: numbers.length / 2 }, (_, hit) => numbers.slice(2 * hit, 2 * hit + 2));
         const inOrder = (all: readonly (readonly number[])[]) => new Set(all.map(String).toSorted());
         expect(inOrder(found)).toEqual(inOrder(places));

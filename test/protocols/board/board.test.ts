@@ -1,9 +1,9 @@
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
-import { messagesOf } from "../../../src/locales/index.ts";
+import { tableMessagesOf } from "../../../src/locales/index.ts";
 import type { Language } from "../../../src/locales/languages.ts";
-import { protocolBoard } from "../../../src/protocols/board/board.ts";
-import type { BoardPart } from "../../../src/protocols/board/board-extension.ts";
+import { renderProtocolBoard } from "../../../src/protocols/board/board.ts";
+import type { BoardExtension } from "../../../src/protocols/board/board-extension.ts";
 import { blocksToText } from "../../../src/render/text.ts";
 import type { ServerState } from "../../../src/trace/format/events.ts";
 import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
@@ -28,15 +28,15 @@ function traced(leader: number | null, events: readonly Event[], end: number): P
   };
 }
 
-const plain: BoardPart<OwnEvent> = { leaderTitle: "leader", above: ["The rule."], below: () => [] };
+const plain: BoardExtension<OwnEvent> = { leaderTitle: "leader", above: ["The rule."], below: () => [] };
 
 function shown(
   trace: ProtocolTrace,
   { language = "en", full = false, step: only }: { language?: Language; full?: boolean; step?: number } = {},
   part = plain,
 ): string[] {
-  const blocks = protocolBoard(trace, { language, full, step: only }, part);
-  const style = { messages: messagesOf(language), width: 80, ascii: false, chalk: new Chalk({ level: 0 }) };
+  const blocks = renderProtocolBoard(trace, { language, full, step: only }, part);
+  const style = { messages: tableMessagesOf(language), width: 80, ascii: false, chalk: new Chalk({ level: 0 }) };
   return blocksToText(blocks, style).trimEnd().split("\n");
 }
 
@@ -126,7 +126,7 @@ describe("a long story", () => {
 });
 
 test("rows, words and a column of the protocol's own, and what it says below", () => {
-  const part: BoardPart<OwnEvent> = {
+  const part: BoardExtension<OwnEvent> = {
     ...plain,
     leaderTitle: "master",
     counts: "votes",

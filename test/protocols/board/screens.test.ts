@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { elasticsearch } from "../../../src/protocols/elasticsearch/index.ts";
 import { presenter as raftTelling } from "../../../src/protocols/raft/index.ts";
 import { protocol as raft } from "../../../src/protocols/raft/rules/protocol.ts";
-import { signsOf } from "../../../src/render/style.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import { widthOf } from "../../../src/render/width.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
@@ -20,7 +20,7 @@ import { shownAtTheEnd, trueAtTheEnd } from "./last-row.ts";
 const names = builtinScenarios()
   .filter(({ protocol }) => protocol === "raft" || protocol === "elasticsearch")
   .map(({ name }) => name);
-const options = { language: "en", signs: signsOf(false), full: false, step: undefined } as const;
+const options = { language: "en", signs: symbolsFor(false), full: false, step: undefined } as const;
 
 test.each(names)("%s: the board and the explanation fit a screen in every language", async (name) => {
   for (const command of ["simulate", "explain"]) {

@@ -11,7 +11,7 @@ import type {
   CuratorState,
 } from "../../../src/protocols/curator/rules/types.ts";
 import type { Reply, Request } from "../../../src/protocols/znodes/rules/messages.ts";
-import type { Address, View } from "../../../src/simulation/actors/protocol.ts";
+import type { Address, ClusterView } from "../../../src/simulation/actors/protocol.ts";
 
 import { One as AnyOne, ofThree } from "../znodes/actor-harness.ts";
 
@@ -285,13 +285,13 @@ describe("a selector", () => {
 describe.each(either)("with %s in office", (_, options) => {
   const up = [1, 2, 3];
   const inOffice = (address: Address) => new One(options, address).give({ kind: "initial-leader", leader: 2, up });
-  const view = (change: Partial<View<CuratorState>> = {}): View<CuratorState> => ({
+  const view = (change: Partial<ClusterView<CuratorState>> = {}): ClusterView<CuratorState> => ({
     states: new Map(([1, 2, 3, "zookeeper"] as const).map((address) => [address, inOffice(address).state])),
     running: () => true,
     reachable: () => true,
     ...change,
   });
-  const outcome = (change: Partial<View<CuratorState>>) => curator.outcome(view(change), ofThree(options));
+  const outcome = (change: Partial<ClusterView<CuratorState>>) => curator.outcome(view(change), ofThree(options));
 
   test("the others stand behind the leader in the order of their sids, each with a watch on the one before", () => {
     const service = inOffice("zookeeper");

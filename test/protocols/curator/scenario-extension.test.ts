@@ -1,7 +1,7 @@
 /** What a description cannot ask of Curator. */
 
 import { expect, test } from "vitest";
-import { optionsOf, readScenario } from "../../../src/app/protocols/scenarios.ts";
+import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 
 test("nobody can be closed who is not there", async () => {
   const text = JSON.stringify({ servers: 3, protocol: "curator", leader: 1, steps: [{ command: { close: [2, 7] } }] });
@@ -13,5 +13,5 @@ test("nobody can be closed who is not there", async () => {
 /** CuratorFrameworkFactory.DEFAULT_SESSION_TIMEOUT_MS is 60 s; ZooKeeperServer.getMaxSessionTimeout, 20 ticks of 2 s. */
 test("a session lasts as long as a ZooKeeper server grants of what Curator asks for", async () => {
   const cluster = await readScenario(JSON.stringify({ servers: 3, protocol: "curator" }), "c.json");
-  expect(optionsOf(cluster)).toMatchObject({ sessionTimeout: Math.min(60_000, 20 * 2000) });
+  expect(resolveProtocolOptions(cluster)).toMatchObject({ sessionTimeout: Math.min(60_000, 20 * 2000) });
 });

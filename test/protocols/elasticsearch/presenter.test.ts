@@ -5,9 +5,9 @@ import { eventSchemas } from "../../../src/app/protocols/event-schemas.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { explain } from "../../../src/protocols/elasticsearch/explain/explain.ts";
 import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/facts.ts";
-import { summary } from "../../../src/protocols/elasticsearch/explain/summary.ts";
-import { wordsOf } from "../../../src/protocols/elasticsearch/presenter/messages.ts";
-import { section } from "../../../src/protocols/elasticsearch/presenter/tables.ts";
+import { summarize } from "../../../src/protocols/elasticsearch/explain/summary.ts";
+import { fullMessagesOf } from "../../../src/protocols/elasticsearch/presenter/messages.ts";
+import { renderSection } from "../../../src/protocols/elasticsearch/presenter/tables.ts";
 import { encodeLine } from "../../../src/trace/format/encode.ts";
 import { readTraceInBatches } from "../../../src/trace/read/read-trace.ts";
 import { run as program } from "../../cli/fake-io.ts";
@@ -35,7 +35,7 @@ describe.each(names)("the explanation of %s", (name) => {
 
   test.each(languages)("is said in %s, with no word missing", async (language) => {
     const { answer, parts, today } = explain(await builtin(name));
-    const words = wordsOf(language);
+    const words = fullMessagesOf(language);
     const facts = [
       answer.fact,
       ...parts.flatMap((part) => [part.heading, ...part.told.map(({ fact }) => fact)]),
@@ -104,7 +104,7 @@ test("a newer cluster state is named where it decided, though the first has the 
   const trace = await told({ servers, leader: 1, steps: [{ fail: [1] }] });
   expect(explain(trace).answer.fact).toMatchObject({ kind: "master", sid: 2, newest: 9 });
   const events = { from: 0, to: trace.events.length, events: trace.events };
-  expect(JSON.stringify(section(events, trace, "en", { arrow: "→", dot: "·" } as never))).toContain(
+  expect(JSON.stringify(renderSection(events, trace, "en", { arrow: "→", dot: "·" } as never))).toContain(
     '"S2 (v9),S3 (v8)"',
   );
 });
@@ -125,7 +125,7 @@ test("by id alone the version of a cluster state is no reason", async () => {
   const { parts } = explain(trace);
   const facts = parts.at(-1)?.told.map(({ fact }) => fact) ?? [];
   expect(facts).toContainEqual({ kind: "not", why: "higher-id", sid: 4, than: 2 });
-  expect(facts.map((fact) => wordsOf("en").say(fact))).toContain("higher id than S2");
+  expect(facts.map((fact) => fullMessagesOf("en").say(fact))).toContain("higher id than S2");
 });
 
 test("a state whose master is no sid is refused when it is read", async () => {
@@ -138,10 +138,10 @@ test("a state whose master is no sid is refused when it is read", async () => {
 });
 
 test("the summary counts the rounds of pings since a master was lost, and knows of no watches", async () => {
-  const attempts = async (name: string) => summary(await builtin(name)).attempts;
+  const attempts = async (name: string) => summarize(await builtin(name)).attempts;
   expect(await attempts("master-fails")).toEqual({ count: 1, unit: "round" });
   expect((await attempts("no-quorum"))?.count).toBeGreaterThan(2);
-  expect(summary(await builtin("master-fails"))).toMatchObject({ watches: null, write: "outside" });
+  expect(summarize(await builtin("master-fails"))).toMatchObject({ watches: null, write: "outside" });
 });
 
 test("a node that has not started yet has no master", async () => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { optionsOf } from "../../../src/app/protocols/scenarios.ts";
+import { resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 import type { ZenOptions } from "../../../src/protocols/elasticsearch/rules/options.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { property, runs } from "../../property-runs.ts";
@@ -9,7 +9,7 @@ import { longestOverlap, violations } from "./invariants.ts";
 import { run, told } from "./run.ts";
 
 function rulesOf(cluster: Cluster): { minimum: number; order: string } {
-  const { minimumMasterNodes, order } = optionsOf(cluster) as ZenOptions;
+  const { minimumMasterNodes, order } = resolveProtocolOptions(cluster) as ZenOptions;
   return { minimum: minimumMasterNodes, order };
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { choose, inOrder } from "../../../src/protocols/elasticsearch/rules/choose-master.ts";
+import { chooseMaster, rankCandidates } from "../../../src/protocols/elasticsearch/rules/choose-master.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 import { of, told, vacancies } from "./run.ts";
 
@@ -8,27 +8,27 @@ const candidates = (...sids: number[]) => sids.map((sid) => ({ sid, version: 0 }
 
 describe("ElectMasterService", () => {
   test("electMaster takes the lowest id", () => {
-    expect(inOrder(candidates(3, 10, 2), "id").map(({ sid }) => sid)).toEqual([2, 3, 10]);
+    expect(rankCandidates(candidates(3, 10, 2), "id").map(({ sid }) => sid)).toEqual([2, 3, 10]);
   });
 
   test("MasterCandidate.compare puts a newer cluster state before a lower id", () => {
     const some = [1, 2, 3].map((sid) => ({ sid, version: sid === 1 ? 4 : 8 }));
-    expect(inOrder(some, "version").map(({ sid }) => sid)).toEqual([2, 3, 1]);
-    expect(inOrder(some, "id").map(({ sid }) => sid)).toEqual([1, 2, 3]);
+    expect(rankCandidates(some, "version").map(({ sid }) => sid)).toEqual([2, 3, 1]);
+    expect(rankCandidates(some, "id").map(({ sid }) => sid)).toEqual([1, 2, 3]);
   });
 
   test("hasEnoughCandidates: as many as are needed are enough, one less is not", () => {
-    expect(choose([], [heard(2)], candidates(1, 2), 2)).toEqual({ why: "first", chosen: 1 });
-    expect(choose([], [heard(2)], candidates(1, 2), 3)).toEqual({ why: "too-few", chosen: null });
-    expect(choose([], [], [], 1)).toEqual({ why: "too-few", chosen: null });
+    expect(chooseMaster([], [heard(2)], candidates(1, 2), 2)).toEqual({ why: "first", chosen: 1 });
+    expect(chooseMaster([], [heard(2)], candidates(1, 2), 3)).toEqual({ why: "too-few", chosen: null });
+    expect(chooseMaster([], [], [], 1)).toEqual({ why: "too-few", chosen: null });
   });
 
   test("tieBreakActiveMasters takes the lowest id, before any candidate, however few they are", () => {
-    expect(choose([3, 5], [heard(3, 3), heard(4, 5)], candidates(1), 9)).toEqual({ why: "named", chosen: 3 });
+    expect(chooseMaster([3, 5], [heard(3, 3), heard(4, 5)], candidates(1), 9)).toEqual({ why: "named", chosen: 3 });
   });
 
   test("a master that is named, and does not answer, cannot be joined", () => {
-    expect(choose([3], [heard(4, 3)], candidates(1, 4), 1)).toEqual({ why: "unreachable", chosen: 3 });
+    expect(chooseMaster([3], [heard(4, 3)], candidates(1, 4), 1)).toEqual({ why: "unreachable", chosen: 3 });
   });
 });
 

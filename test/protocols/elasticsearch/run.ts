@@ -1,8 +1,8 @@
 /** Runs of Elasticsearch's discovery, told as events. */
 
-import { optionsOf } from "../../../src/app/protocols/scenarios.ts";
+import { resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/collect-facts.ts";
-import type { elasticsearchPart } from "../../../src/protocols/elasticsearch/formats/scenario-extension.ts";
+import type { elasticsearchExtension } from "../../../src/protocols/elasticsearch/formats/scenario-extension.ts";
 import { zen } from "../../../src/protocols/elasticsearch/rules/protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
@@ -17,14 +17,18 @@ export async function told(description: object): Promise<ZenTrace> {
 
 export function run(cluster: Cluster): ZenTrace {
   const events: OwnEvent[] = [];
-  const options = optionsOf({ ...cluster, protocol: "elasticsearch" }) as ReturnType<typeof elasticsearchPart.options>;
+  const options = resolveProtocolOptions({ ...cluster, protocol: "elasticsearch" }) as ReturnType<
+    typeof elasticsearchExtension.options
+  >;
   const result = runProtocol(zen, cluster, options, (event) => events.push(event));
   return { header: traceHeader(cluster), events, result } as unknown as ZenTrace;
 }
 
 /** Who could be elected each time a step leaves nobody in office. */
 export function vacancies(cluster: Cluster): (readonly number[])[] {
-  const options = optionsOf({ ...cluster, protocol: "elasticsearch" }) as ReturnType<typeof elasticsearchPart.options>;
+  const options = resolveProtocolOptions({ ...cluster, protocol: "elasticsearch" }) as ReturnType<
+    typeof elasticsearchExtension.options
+  >;
   const found: (readonly number[])[] = [];
   const vacant = (sids: readonly number[]) => found.push(sids);
   runProtocol(zen, cluster, options, undefined, { messages: false, drawn: () => {}, vacant });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hear } from "../../../src/protocols/elasticsearch/rules/pinging.ts";
+import { onPingResponse } from "../../../src/protocols/elasticsearch/rules/pinging.ts";
 import type { Node } from "../../../src/protocols/elasticsearch/rules/state.ts";
 import { run } from "../../cli/fake-io.ts";
 
@@ -16,7 +16,7 @@ test("a node records an answer to its ping without reading the earlier answers",
         },
       },
     );
-    node = hear(node, answer, 1).state;
+    node = onPingResponse(node, answer, 1).state;
   }
   expect(reads).toBeLessThanOrEqual(300);
 });

@@ -2,9 +2,9 @@
 import * as v from "valibot";
 import { InputError } from "../../../src/errors/input-error.ts";
 import type { Fact, Presenter } from "../../../src/protocols/api/presenter.ts";
-import { columnsOf } from "../../../src/render/protocol/csv.ts";
-import type { DescriptionPart, DescriptionParts } from "../../../src/scenario/model/protocol-extension.ts";
-import { either, fields, integer, ms, optional, required, sid } from "../../../src/scenario/schema/builders.ts";
+import { buildCsvColumns } from "../../../src/render/protocol/csv.ts";
+import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-extension.ts";
+import { either, integer, ms, objectSchema, optional, required, sid } from "../../../src/scenario/schema/builders.ts";
 import { sid as sidField, time, zxid } from "../../../src/trace/format/schema-fields.ts";
 import { type FakeEvent, type FakeOptions, protocol } from "./protocol.ts";
 
@@ -13,8 +13,8 @@ const service = v.literal("zookeeper");
 const address = either(v.union([sid, service]), (input) => (input === "zookeeper" ? service : sid));
 const flag = v.literal(true);
 
-const part: DescriptionPart<FakeOptions> = {
-  schema: fields(["objectSuchAs", "{ quiet: 100 }"], { quiet: optional(integer(1, 10_000), "Ms without news") }),
+const part: ProtocolExtension<FakeOptions> = {
+  schema: objectSchema(["objectSuchAs", "{ quiet: 100 }"], { quiet: optional(integer(1, 10_000), "Ms without news") }),
   options: (data, cluster) => {
     const observer = cluster.servers.findIndex(({ role }) => role === "observer");
     if (observer >= 0) {
@@ -25,7 +25,7 @@ const part: DescriptionPart<FakeOptions> = {
   },
   commands: {
     say: {
-      argument: fields(["objectSuchAs", "{ from: 1, to: 2, text: hello }"], {
+      argument: objectSchema(["objectSuchAs", "{ from: 1, to: 2, text: hello }"], {
         from: required(sid, "Who"),
         to: required(address, "To whom"),
         text: required(text, "What"),
@@ -34,7 +34,7 @@ const part: DescriptionPart<FakeOptions> = {
       }),
     },
     wake: {
-      argument: fields(["objectSuchAs", "{ sid: 1, name: a, ms: 5 }"], {
+      argument: objectSchema(["objectSuchAs", "{ sid: 1, name: a, ms: 5 }"], {
         sid: required(sid, "Whom"),
         name: required(text, "Name of the timer"),
         ms: required(v.union([ms, v.tuple([ms, ms])]), "When"),
@@ -65,7 +65,7 @@ const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
     v.looseObject({ type: v.literal("told"), t: time, sid: sidField, name: text }),
     v.looseObject({ type: v.literal("alone"), t: time, sid: sidField, gone: sidField }),
   ],
-  columns: columnsOf("sid from to reason kind text zxid name gone content.text content.zxid"),
+  columns: buildCsvColumns("sid from to reason kind text zxid name gone content.text content.zxid"),
   section: ({ from, to, events }, _, language) => {
     const heard = events.filter((event) => event.type === "heard");
     if (heard.length === 0) return [{ kind: "line", text: `${language}: ${from}-${to}` }];
@@ -101,17 +101,17 @@ const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
 };
 
 /** What a description may say where the fakeProtocol is the only protocol beside ZooKeeper's own. */
-export const fakeAlone = { fakeProtocol: part } satisfies DescriptionParts;
+export const fakeAlone = { fakeProtocol: part } satisfies ProtocolExtensions;
 
 const fakeProtocol = { part, load: async () => ({ protocol, presenter }) };
 
 /** The module `src/app/protocols/registry.ts` with the fakeProtocol among the protocols. */
-export function withFakeProtocol<Registry extends { protocols: object; descriptionParts: object }>(
+export function withFakeProtocol<Registry extends { protocols: object; protocolExtensions: object }>(
   registry: Registry,
 ): Registry {
   return {
     ...registry,
     protocols: { ...registry.protocols, fakeProtocol },
-    descriptionParts: { ...registry.descriptionParts, ...fakeAlone },
+    protocolExtensions: { ...registry.protocolExtensions, ...fakeAlone },
   };
 }

@@ -3,9 +3,9 @@ import {
   appendBatch,
   appendRecords,
   endOfEpoch,
+  findDivergence,
   lastEpoch,
   logOf,
-  partingFrom,
   recordsFrom,
   truncateLog,
 } from "../../../src/protocols/kafka-controller/rules/model/replica-log.ts";
@@ -40,14 +40,14 @@ test("a follower that lacks the end gets it, epochs and all", () => {
 
 describe("a follower's log parts from its leader's", () => {
   test("not while the leader has what it has", () => {
-    expect(partingFrom(log, 2, 9)).toBeNull();
-    expect(partingFrom(log, 0, 8)).toBeNull();
-    expect(partingFrom(log, -1, 0)).toBeNull();
+    expect(findDivergence(log, 2, 9)).toBeNull();
+    expect(findDivergence(log, 0, 8)).toBeNull();
+    expect(findDivergence(log, -1, 0)).toBeNull();
   });
   test("where the leader's records of that epoch end", () => {
-    expect(partingFrom(log, 2, 11)).toEqual({ epoch: 2, end: 10 });
+    expect(findDivergence(log, 2, 11)).toEqual({ epoch: 2, end: 10 });
   });
   test("where the epoch before ends, if the leader has none of that one", () => {
-    expect(partingFrom(log, 4, 12)).toEqual({ epoch: 2, end: 10 });
+    expect(findDivergence(log, 4, 12)).toEqual({ epoch: 2, end: 10 });
   });
 });

@@ -1,7 +1,7 @@
 /** Runs Kafka on a description, without the command line. */
 
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace.ts";
-import { kafkaControllerPart } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
 import { kafkaController } from "../../../src/protocols/kafka-controller/index.ts";
 import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/rules/protocol.ts";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
@@ -32,7 +32,7 @@ export function clusterOf(
 /** The whole trace; only what the presenter needs is in its header. */
 export function traceOf(cluster: Cluster, part?: unknown): KafkaTrace {
   const events: unknown[] = [];
-  const options = kafkaControllerPart.options(part, cluster);
+  const options = kafkaControllerExtension.options(part, cluster);
   const result = runProtocol(protocol, cluster, options, (event) => events.push(event));
   return { header: { cluster }, events, result } as unknown as KafkaTrace;
 }
@@ -42,7 +42,7 @@ export const at = (action: Step["action"], forMs?: number): Step => ({ action, .
 /** Who could be elected each time a step leaves nobody in office. */
 export function vacancies(cluster: Cluster): (readonly number[])[] {
   const found: (readonly number[])[] = [];
-  const options = kafkaControllerPart.options(undefined, cluster);
+  const options = kafkaControllerExtension.options(undefined, cluster);
   const vacant = (sids: readonly number[]) => found.push(sids);
   runProtocol(protocol, cluster, options, undefined, { messages: false, drawn: () => {}, vacant });
   return found;

@@ -3,20 +3,20 @@
 import { expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
-import { kafkaControllerPart } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
 import { clusterOf } from "./run.ts";
 
 const cluster = clusterOf([8, 8, 7], [], 2);
 
 test("by default one partition on all brokers, led by the one in office; who has fewer records is out of sync", () => {
-  expect(kafkaControllerPart.options(undefined, cluster)).toEqual({
+  expect(kafkaControllerExtension.options(undefined, cluster)).toEqual({
     ...{ uncleanElection: false, sessionTimeout: 18_000, replicaLagMs: 30_000 },
     partitions: [{ name: "topic-0", replicas: [2, 3, 1], isr: [2, 1], leader: 2 }],
   });
 });
 
 test("a number of partitions goes round the brokers", () => {
-  const { partitions } = kafkaControllerPart.options({ partitions: 2, replicationFactor: 2 }, cluster);
+  const { partitions } = kafkaControllerExtension.options({ partitions: 2, replicationFactor: 2 }, cluster);
   expect(partitions.map(({ replicas }) => replicas)).toEqual([
     [2, 3],
     [3, 1],
@@ -32,17 +32,17 @@ test.each([
     "isr[0]: server 3 has no replica of this partition; replicas are on 1, 2",
   ],
 ])("%o", (partition, message) => {
-  const problem = () => kafkaControllerPart.options({ partitions: [partition] }, cluster);
+  const problem = () => kafkaControllerExtension.options({ partitions: [partition] }, cluster);
   expect(problem).toThrow(InputError);
   expect(problem).toThrow(`kafka-controller.partitions[0].${message}`);
 });
 
 test("two partitions of one name, and more replicas than servers", () => {
   const twice = { partitions: [1, 2].map(() => ({ name: "a", replicas: [1] })) };
-  expect(() => kafkaControllerPart.options(twice, cluster)).toThrow(
+  expect(() => kafkaControllerExtension.options(twice, cluster)).toThrow(
     'kafka-controller.partitions[1].name: the name "a" is taken by partitions[0]',
   );
-  expect(() => kafkaControllerPart.options({ partitions: 1, replicationFactor: 4 }, cluster)).toThrow(
+  expect(() => kafkaControllerExtension.options({ partitions: 1, replicationFactor: 4 }, cluster)).toThrow(
     "kafka-controller.replicationFactor: 4 replicas of each partition need as many servers; there are 3",
   );
 });

@@ -4,13 +4,13 @@ import fc from "fast-check";
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
-import type { Fact, Words } from "../../../src/protocols/api/presenter.ts";
+import type { Fact, FactMessages } from "../../../src/protocols/api/presenter.ts";
 import type { RaftTrace } from "../../../src/protocols/raft/explain/analyze-run.ts";
-import { raftPart } from "../../../src/protocols/raft/formats/scenario-extension.ts";
+import { raftExtension } from "../../../src/protocols/raft/formats/scenario-extension.ts";
 import { presenter } from "../../../src/protocols/raft/index.ts";
 import { protocol } from "../../../src/protocols/raft/rules/protocol.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
-import { signsOf } from "../../../src/render/style.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
@@ -36,9 +36,9 @@ function texts(trace: RaftTrace): string[] {
     ...today,
   ];
   return languages.flatMap((language) => {
-    const words = presenter.words(language) as Words<Fact>;
+    const words = presenter.words(language) as FactMessages<Fact>;
     const sections = viewOf(trace).steps.map((step) =>
-      blocksToMarkdown(presenter.section(step, trace, language, signsOf(false))),
+      blocksToMarkdown(presenter.section(step, trace, language, symbolsFor(false))),
     );
     return [...sections, ...facts.map((fact) => words[fact.kind]?.(fact) ?? `no words for ${fact.kind}`)];
   });
@@ -72,7 +72,7 @@ test("its events are as the schemas say, and survive JSON", () => {
 
 async function told(description: object) {
   const cluster = await readScenario(JSON.stringify({ protocol: "raft", ...description }), "cluster.json");
-  return traceOf(cluster, raftPart.options(cluster.parts?.["raft"], cluster));
+  return traceOf(cluster, raftExtension.options(cluster.parts?.["raft"], cluster));
 }
 
 describe("a summary says what became of writes that were not committed:", () => {
@@ -259,7 +259,7 @@ test("a leader that was paused leads on beside its successor until it reads of t
 test("a write is not told as lost that a later step commits", async () => {
   const writtenIn = async (steps: readonly object[]) => {
     const trace = await told({ servers: 3, leader: 3, steps });
-    const words = presenter.words("en") as Words<Fact>;
+    const words = presenter.words("en") as FactMessages<Fact>;
     const facts = presenter.explain(trace).parts.flatMap((part) => part.told.map(({ fact }) => fact));
     return facts.filter(({ kind }) => kind === "written").map((fact) => words["written"]?.(fact as never));
   };

@@ -1,7 +1,7 @@
 /** Raft's rules one by one, as the paper has them (figure 2 and §5.1 to §5.4; pre-vote: thesis, §9.6). */
 import { describe, expect, test } from "vitest";
 import type { RaftEvent } from "../../../src/protocols/raft/rules/events.ts";
-import { begin } from "../../../src/protocols/raft/rules/initial-state.ts";
+import { createInitialServers } from "../../../src/protocols/raft/rules/initial-state.ts";
 import type { RaftMessage } from "../../../src/protocols/raft/rules/messages.ts";
 import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/rules/server.ts";
 import { step } from "../../../src/protocols/raft/rules/step.ts";
@@ -29,7 +29,7 @@ class One {
   effects: readonly Own[] = [];
 
   constructor(sid: number, ensemble = five()) {
-    const server = begin(ensemble).get(sid);
+    const server = createInitialServers(ensemble).get(sid);
     if (!server) throw new Error(`no server ${sid}`);
     this.server = server;
     this.give({ kind: "start", reason: "start" });
@@ -283,6 +283,6 @@ describe("pre-vote (thesis, §9.6)", () => {
 });
 
 test("an epoch is a term, a counter a place in the log, however large (zxids)", () => {
-  const server = begin(five(false, zxid(2, 2 ** 31))).get(2);
+  const server = createInitialServers(five(false, zxid(2, 2 ** 31))).get(2);
   expect(server?.log).toEqual([{ term: 2, count: 2 ** 31 }]);
 });

@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import type { RaceEvent, RaceMessage, RaceOptions, RaceState } from "../../../src/protocols/znode-race/rules/types.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/rules/znode-race.ts";
 import type { Reply, Request } from "../../../src/protocols/znodes/rules/messages.ts";
-import type { Address, View } from "../../../src/simulation/actors/protocol.ts";
+import type { Address, ClusterView } from "../../../src/simulation/actors/protocol.ts";
 
 import { One as AnyOne, ofThree } from "../znodes/actor-harness.ts";
 
@@ -164,13 +164,13 @@ describe("the service", () => {
 });
 
 describe("with a leader in office", () => {
-  const view = (change: Partial<View<RaceState>> = {}): View<RaceState> => ({
+  const view = (change: Partial<ClusterView<RaceState>> = {}): ClusterView<RaceState> => ({
     states: new Map(([1, 2, 3, "zookeeper"] as const).map((address) => [address, inOffice(address).state])),
     running: () => true,
     reachable: () => true,
     ...change,
   });
-  const outcome = (change: Partial<View<RaceState>>) =>
+  const outcome = (change: Partial<ClusterView<RaceState>>) =>
     znodeRace.outcome(view(change), ofThree({ partitions: 2, sessionTimeout: 6000 }));
 
   test("all take it for the leader of all partitions", () => {

@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
-import { optionsOf } from "../../../src/app/protocols/scenarios.ts";
-import type { Loaded } from "../../../src/protocols/api/protocol-module.ts";
+import { resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
+import type { ProtocolModule } from "../../../src/protocols/api/protocol-module.ts";
 import type { Board } from "../../../src/render/board/board.ts";
-import { signsOf } from "../../../src/render/style.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
@@ -22,15 +22,17 @@ const subjects = [
   { name: "curator", leads: "LEADS", path: undefined },
 ];
 
-async function traceOf({ protocol }: Loaded, name: string, text: string): Promise<ProtocolTrace> {
+async function traceOf({ protocol }: ProtocolModule, name: string, text: string): Promise<ProtocolTrace> {
   const cluster = await read(JSON.stringify({ ...JSON.parse(text), protocol: name }));
   const events: ProtocolEvent[] = [];
-  const result = runProtocol(protocol, cluster, optionsOf(cluster), (event) => events.push(event as ProtocolEvent));
+  const result = runProtocol(protocol, cluster, resolveProtocolOptions(cluster), (event) =>
+    events.push(event as ProtocolEvent),
+  );
   return { header: traceHeader(cluster), events, result };
 }
 
-function boardOf({ presenter }: Loaded, trace: ProtocolTrace): Board {
-  const options = { language: "en", signs: signsOf(false), full: true, step: undefined } as const;
+function boardOf({ presenter }: ProtocolModule, trace: ProtocolTrace): Board {
+  const options = { language: "en", signs: symbolsFor(false), full: true, step: undefined } as const;
   const block = presenter.board?.(trace, options).find(({ kind }) => kind === "board");
   if (block?.kind !== "board") throw new Error("there is no board");
   return block.board;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Client, clientStep, clientWithLeader, newClient } from "../../../src/protocols/znodes/rules/client.ts";
 import type { Reply } from "../../../src/protocols/znodes/rules/messages.ts";
-import { pingEveryMs } from "../../../src/protocols/znodes/rules/sessions.ts";
+import { pingIntervalMs } from "../../../src/protocols/znodes/rules/sessions.ts";
 
 const says = (client: Client, message: Reply) => clientStep(client, { kind: "message", from: "zookeeper", message });
 const timer = (client: Client, name: string) => clientStep<Reply>(client, { kind: "timer", name });
@@ -28,7 +28,7 @@ test("once it is connected it pings, and counts the silence", () => {
 });
 
 test("pings come as often as those of ClientCnxn", () => {
-  expect([900, 3000, 6000, 9000, 30_000, 40_000].map(pingEveryMs)).toEqual([300, 1000, 1000, 2000, 9000, 10_000]);
+  expect([900, 3000, 6000, 9000, 30_000, 40_000].map(pingIntervalMs)).toEqual([300, 1000, 1000, 2000, 9000, 10_000]);
 });
 
 test("who has heard nothing for two thirds of the timeout is suspended until a ping is answered", () => {

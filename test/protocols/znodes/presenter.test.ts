@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Loaded } from "../../../src/protocols/api/protocol-module.ts";
+import type { ProtocolModule } from "../../../src/protocols/api/protocol-module.ts";
 import { curator } from "../../../src/protocols/curator/index.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/index.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
@@ -7,7 +7,7 @@ import { traceHeader } from "../../../src/simulation/header.ts";
 import { viewOf } from "../../../src/trace/view/trace-view.ts";
 import { read } from "../../scenario/helpers.ts";
 
-async function tracedBy(protocol: Loaded, options: object, description: object) {
+async function tracedBy(protocol: ProtocolModule, options: object, description: object) {
   const cluster = await read(JSON.stringify(description));
   const events: object[] = [];
   const result = runProtocol(protocol.protocol, cluster, options, (event) => events.push(event));

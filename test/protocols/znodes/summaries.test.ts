@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
-import { optionsOf, readScenario } from "../../../src/app/protocols/scenarios.ts";
+import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
 import type { ProtocolEvent } from "../../../src/trace/format/protocol-events.ts";
@@ -14,7 +14,9 @@ async function told(protocol: string, description: object) {
   if (!loaded) throw new Error(`no protocol ${protocol}`);
   const cluster = await readScenario(JSON.stringify({ protocol, leader: 1, ...description }), "cluster.json");
   const events: Line[] = [];
-  const result = runProtocol(loaded.protocol, cluster, optionsOf(cluster), (event) => events.push(event as Line));
+  const result = runProtocol(loaded.protocol, cluster, resolveProtocolOptions(cluster), (event) =>
+    events.push(event as Line),
+  );
   const trace = { header: traceHeader(cluster), events, result };
   const parts = loaded.presenter.explain(trace).parts.flatMap((part) => part.told);
   return {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { describeCluster } from "../../../src/scenario/normalize/serialize.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/serialize.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cluster } from "../arbitrary.ts";
 import { problemsOf, read } from "../helpers.ts";
@@ -250,7 +250,7 @@ function byHand(description: object, choose: (count: number) => number): object 
 test("whatever the cluster, it means the same as somebody might write it", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, fc.infiniteStream(fc.nat(59)), async (any: Cluster, draws) => {
-      const description = describeCluster(any);
+      const description = serializeCluster(any);
       const text = JSON.stringify(byHand(description, (count) => Number(draws.next().value) % count));
       expect(await read(text)).toEqual(await read(JSON.stringify(description)));
     }),

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { formatProblem } from "../../../src/errors/input-error.ts";
-import { worded } from "../../../src/locales/format-error.ts";
-import { problemsOf } from "../../../src/locales/index.ts";
+import { formatErrorCode } from "../../../src/locales/format-error.ts";
+import { errorMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
-import { describeCluster } from "../../../src/scenario/normalize/serialize.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/serialize.ts";
 import { cluster } from "../arbitrary.ts";
 import { read, refusal } from "../helpers.ts";
 
@@ -41,7 +41,7 @@ const snippets = [
 
 const whole = fc.oneof(
   fc.constantFrom(...texts, config, table, compose, manifest),
-  cluster.map((any) => JSON.stringify(describeCluster(any))),
+  cluster.map((any) => JSON.stringify(serializeCluster(any))),
   fc.string(),
 );
 const damage = fc.record({ at: fc.nat(), cut: fc.nat(20), put: fc.oneof(fc.constantFrom(...snippets), fc.string()) });
@@ -59,7 +59,7 @@ test("whatever the text, there is a cluster, or there are problems of one line e
       }
       for (const { fault, ...place } of error?.faults ?? []) {
         for (const language of languages) {
-          const problem = formatProblem({ ...place, message: worded(fault, problemsOf(language)) });
+          const problem = formatProblem({ ...place, message: formatErrorCode(fault, errorMessagesOf(language)) });
           // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there
           expect(problem).not.toMatch(/[\u0000-\u001f\u007f-\u009f]|\[object/);
           if (language.startsWith("zh")) expect(problem).toMatch(/\p{Script=Han}/u);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { describeCluster } from "../../../src/scenario/normalize/serialize.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/serialize.ts";
 import { cluster } from "../arbitrary.ts";
 import { problemsOf, read } from "../helpers.ts";
 
@@ -60,7 +60,7 @@ test("whatever the cluster, a program's object says what JSON does", async () =>
   const note = fc.constantFrom("", "// as before", "/* { */");
   await fc.assert(
     fc.asyncProperty(cluster, begin, note, async (any, before, comment) => {
-      const description = JSON.parse(JSON.stringify(describeCluster(any)));
+      const description = JSON.parse(JSON.stringify(serializeCluster(any)));
       expect(await read(`${before}${inSource(description, comment)};\n`, "-")).toEqual(
         await read(JSON.stringify(description)),
       );

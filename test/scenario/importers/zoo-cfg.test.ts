@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { readServerAddress } from "../../../src/deployment/server-address.ts";
+import { parseServerRole } from "../../../src/deployment/server-address.ts";
 import { readProperties } from "../../../src/parsers/properties.ts";
 import { problemsOf, read } from "../helpers.ts";
 
@@ -130,7 +130,7 @@ test.each([
   ["fe80::1:2888:3888", undefined],
   ["", undefined],
 ])("server address %s: %s", (value, role) => {
-  expect(readServerAddress(value)).toBe(role);
+  expect(parseServerRole(value)).toBe(role);
 });
 
 test("properties are read as Java reads them", () => {

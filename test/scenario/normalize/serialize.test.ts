@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { actionJson, describeCluster } from "../../../src/scenario/normalize/serialize.ts";
+import { serializeCluster, serializeStep } from "../../../src/scenario/normalize/serialize.ts";
 import { cluster } from "../arbitrary.ts";
 import { read } from "../helpers.ts";
 
 test("a cluster described and read again is the same, as JSON and as YAML", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, async (original) => {
-      const description = describeCluster(original);
+      const description = serializeCluster(original);
       expect(await read(JSON.stringify(description), "described.json")).toEqual(original);
       expect(await read(stringify(description), "described.yaml")).toEqual(original);
     }),
@@ -16,7 +16,7 @@ test("a cluster described and read again is the same, as JSON and as YAML", asyn
 });
 
 test("defaults of network and timing are left out, those of servers are written", async () => {
-  expect(describeCluster(await read("servers: 1\nnetwork: { seed: 7 }\ntiming: { tickTime: 100 }"))).toEqual({
+  expect(serializeCluster(await read("servers: 1\nnetwork: { seed: 7 }\ntiming: { tickTime: 100 }"))).toEqual({
     servers: [{ sid: 1, zxid: "0x0", epoch: 0, electionEpoch: 0, role: "participant" }],
     leader: null,
     until: "established",
@@ -27,7 +27,7 @@ test("defaults of network and timing are left out, those of servers are written"
 });
 
 test("zxids are lower-case hexadecimal", async () => {
-  const { servers } = describeCluster(await read('servers: [{ sid: 1, zxid: "0xABCDEF" }]'));
+  const { servers } = serializeCluster(await read('servers: [{ sid: 1, zxid: "0xABCDEF" }]'));
   expect(servers[0]?.zxid).toBe("0xabcdef");
 });
 
@@ -38,7 +38,7 @@ servers:
   - { sid: 2, log: ["1:7", "1:8"], snapshot: "1:6", acceptedEpoch: 2 }
 committed: "1:7"
 commitLogCount: 3`;
-  expect(describeCluster(await read(text))).toMatchObject({
+  expect(serializeCluster(await read(text))).toMatchObject({
     servers: [
       { sid: 1, zxid: "0x100000008", epoch: 1, electionEpoch: 0, role: "participant" },
       {
@@ -49,13 +49,13 @@ commitLogCount: 3`;
     committed: "0x100000007",
     commitLogCount: 3,
   });
-  expect(describeCluster(await read(text)).servers[0]).not.toHaveProperty("acceptedEpoch");
+  expect(serializeCluster(await read(text)).servers[0]).not.toHaveProperty("acceptedEpoch");
 });
 
 test("a step, with for when it has it", () => {
-  expect(actionJson({ action: { kind: "fail", sids: [3, 5] } })).toEqual({ fail: [3, 5] });
-  expect(actionJson({ action: { kind: "write", count: 2 } })).toEqual({ write: 2 });
-  expect(actionJson({ action: { kind: "write", count: 2, reach: [] } })).toEqual({ write: { n: 2, reach: [] } });
-  expect(actionJson({ action: { kind: "heal" }, forMs: 0 })).toEqual({ heal: true, for: 0 });
-  expect(actionJson({ action: { kind: "partition", groups: [[1], [2]] } })).toEqual({ partition: [[1], [2]] });
+  expect(serializeStep({ action: { kind: "fail", sids: [3, 5] } })).toEqual({ fail: [3, 5] });
+  expect(serializeStep({ action: { kind: "write", count: 2 } })).toEqual({ write: 2 });
+  expect(serializeStep({ action: { kind: "write", count: 2, reach: [] } })).toEqual({ write: { n: 2, reach: [] } });
+  expect(serializeStep({ action: { kind: "heal" }, forMs: 0 })).toEqual({ heal: true, for: 0 });
+  expect(serializeStep({ action: { kind: "partition", groups: [[1], [2]] } })).toEqual({ partition: [[1], [2]] });
 });

@@ -3,8 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { readDescription } from "../../../src/scenario/importers/read-description.ts";
 import { normalize } from "../../../src/scenario/normalize/normalize.ts";
-import { optionsOf } from "../../../src/scenario/normalize/protocol-options.ts";
-import { openingOf } from "../../../src/simulation/actors/initial-state.ts";
+import { resolveProtocolOptions } from "../../../src/scenario/normalize/protocol-options.ts";
+import { createInitialState } from "../../../src/simulation/actors/initial-state.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
 import type { OwnEvent, ProtocolResult } from "../../../src/trace/format/protocol-events.ts";
 import { protocol } from "../../protocols/fake-protocol/protocol.ts";
@@ -19,7 +19,9 @@ async function ran(steps: object[], more: object = {}): Promise<Ran> {
   const text = JSON.stringify({ protocol: "fakeProtocol", servers: 3, steps, ...more });
   const cluster = normalize(await readDescription(text, "cluster.json"), fakeAlone);
   const events: Ran["events"] = [];
-  const result = runProtocol(protocol, cluster, optionsOf(cluster, fakeAlone), (event) => events.push({ ...event }));
+  const result = runProtocol(protocol, cluster, resolveProtocolOptions(cluster, fakeAlone), (event) =>
+    events.push({ ...event }),
+  );
   return { events, result };
 }
 
@@ -225,7 +227,7 @@ describe("what is told of a run", () => {
       };
       const observer = { messages: true, untilRest, drawn: () => {}, vacant: () => {} };
       const resting = { ...protocol, atRest: () => atRest };
-      runProtocol(resting, { ...cluster, network }, optionsOf(cluster, fakeAlone), emit, observer);
+      runProtocol(resting, { ...cluster, network }, resolveProtocolOptions(cluster, fakeAlone), emit, observer);
       return settled;
     };
     expect(endsAt(true, false)).toEqual([0, 20, 50]);
@@ -250,8 +252,8 @@ describe("what is told of a run", () => {
       steps: [{ start: [3] }, { write: 2 }],
     });
     const cluster = normalize(await readDescription(text, "cluster.json"), fakeAlone);
-    const options = optionsOf(cluster, fakeAlone);
-    const opening = openingOf(protocol, cluster, options);
+    const options = resolveProtocolOptions(cluster, fakeAlone);
+    const opening = createInitialState(protocol, cluster, options);
     expect(opening.up).toEqual([1, 2]);
     const lines = (own?: typeof opening) => {
       const events: OwnEvent[] = [];

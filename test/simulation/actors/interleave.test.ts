@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { interleave } from "../../../src/simulation/actors/interleave.ts";
-import { randomNumbers } from "../../../src/simulation/random.ts";
+import { createSeededRandom } from "../../../src/simulation/random.ts";
 
 /** The definition, in quadratic time. Seeded traces depend on exactly this order. */
 function interleaveSlowly(queues: readonly (readonly number[])[], random: () => number): unknown[] {
@@ -19,7 +19,7 @@ test("interleave takes the next item of a randomly chosen unfinished queue", () 
   const queues = fc.array(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), { maxLength: 70, size: "max" });
   fc.assert(
     fc.property(queues, fc.nat(), (lists, seed) => {
-      expect(interleave(lists, randomNumbers(seed))).toEqual(interleaveSlowly(lists, randomNumbers(seed)));
+      expect(interleave(lists, createSeededRandom(seed))).toEqual(interleaveSlowly(lists, createSeededRandom(seed)));
     }),
   );
 });

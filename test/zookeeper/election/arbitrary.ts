@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import { QuorumVerifier, type Voter } from "../../../src/zookeeper/election/quorum.ts";
-import type { Self } from "../../../src/zookeeper/election/server-state.ts";
+import type { ServerConfig } from "../../../src/zookeeper/election/server-state.ts";
 import type { Vote } from "../../../src/zookeeper/election/vote.ts";
 
 /** The majority case, and the hierarchical one with weights and groups of nothing. */
@@ -34,7 +34,7 @@ export function notificationOf(senders: readonly number[], leaders: readonly (nu
 }
 
 /** One server of such an ensemble; a sid that is no voter's is an observer's. */
-export function selfOf(sid: number, voters: readonly Voter[]): Self {
+export function selfOf(sid: number, voters: readonly Voter[]): ServerConfig {
   const verifier = new QuorumVerifier(voters);
   const waits = { minNotificationInterval: 200, maxNotificationInterval: 60_000, finalizeWait: 200 };
   return { sid, verifier, votes: verifier.indexOf(sid) !== undefined, ...waits };

@@ -1,7 +1,7 @@
 /** One server among sids 1 to n, and what one may say to it. */
 
-import { step } from "../../../src/zookeeper/election/fast-leader-election.ts";
-import type { Effect, Input } from "../../../src/zookeeper/election/inputs-and-effects.ts";
+import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
+import type { ElectionEffect, ElectionInput } from "../../../src/zookeeper/election/inputs-and-effects.ts";
 import type { Notification } from "../../../src/zookeeper/election/notification.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
@@ -24,7 +24,7 @@ export interface Given {
 export interface Subject {
   readonly state: ServerState;
   readonly done: Done;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ElectionEffect[];
 }
 
 /** A server that has just begun to look for a leader. */
@@ -36,8 +36,8 @@ export function looking({ voters = 3, sid = 1, zxid = 0n, currentEpoch = 0, cloc
   return take(newServer(selfOf(sid, list), clock - 1), { kind: "look", zxid, currentEpoch });
 }
 
-export function take(state: ServerState, input: Input): Subject {
-  const result = step(state, input);
+export function take(state: ServerState, input: ElectionInput): Subject {
+  const result = stepElection(state, input);
   return { state: result.state, effects: result.effects, done: doneBy(result.effects, result.state) };
 }
 

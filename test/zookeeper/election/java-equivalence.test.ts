@@ -1,11 +1,11 @@
 /** `step` does what FastLeaderElection.java does, whatever comes in, and never changes what it was given. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { step } from "../../../src/zookeeper/election/fast-leader-election.ts";
-import type { Input } from "../../../src/zookeeper/election/inputs-and-effects.ts";
+import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
+import type { ElectionInput } from "../../../src/zookeeper/election/inputs-and-effects.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
-import { newServer, proposalOf, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
+import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import { property, runs } from "../../property-runs.ts";
 import { notificationOf, selfOf, votersOf, zxid } from "./arbitrary.ts";
 import { type Done, JavaServer } from "./java-reference.ts";
@@ -57,11 +57,14 @@ const life: fc.Arbitrary<Life> = votersOf(5).chain((voters) => {
 });
 
 /** The inputs of a life that fit the state the server is in. */
-function inputOf(event: Event, server: ServerState): Input | undefined {
+function inputOf(event: Event, server: ServerState): ElectionInput | undefined {
   const looking = server.peerState === "LOOKING";
   switch (event.kind) {
     case "echo":
-      return { kind: "receive", notification: { ...proposalOf(server), from: event.from, state: event.state } };
+      return {
+        kind: "receive",
+        notification: { ...proposalNotification(server), from: event.from, state: event.state },
+      };
     case "timeout":
       return looking ? event : undefined;
     case "established":
@@ -73,7 +76,7 @@ function inputOf(event: Event, server: ServerState): Input | undefined {
   }
 }
 
-function twinDoes(twin: JavaServer, input: Input): Done | undefined {
+function twinDoes(twin: JavaServer, input: ElectionInput): Done | undefined {
   switch (input.kind) {
     case "receive":
       return twin.receive(input.notification);
@@ -112,7 +115,7 @@ test("every life of a server is the same as in Java: state, notifications, answe
         const input = inputOf(event, server);
         if (!input) continue;
         const expected = twinDoes(twin, input);
-        const { state, effects } = step(server, input);
+        const { state, effects } = stepElection(server, input);
         server = state;
         const done = doneBy(effects, server);
         expect(text(observable(server))).toBe(text(observableTwin(twin)));
@@ -129,18 +132,18 @@ test("a step leaves its state as it was, and the same step again gives the same"
   fc.assert(
     fc.property(life, ({ voters, sid, clock, events }) => {
       let server = newServer(selfOf(sid, voters), clock);
-      const past: { server: ServerState; input: Input; before: string; after: string }[] = [];
+      const past: { server: ServerState; input: ElectionInput; before: string; after: string }[] = [];
       for (const event of events) {
         const input = inputOf(event, server);
         if (!input) continue;
         const before = snapshot(server);
-        const { state, effects } = step(server, input);
+        const { state, effects } = stepElection(server, input);
         past.push({ server, input, before, after: snapshot(state) + text(doneBy(effects, state)) });
         server = state;
       }
       for (const { server, input, before, after } of past.reverse()) {
         expect(snapshot(server)).toBe(before);
-        const { state, effects } = step(server, input);
+        const { state, effects } = stepElection(server, input);
         expect(snapshot(state) + text(doneBy(effects, state))).toBe(after);
         expect(snapshot(server)).toBe(before);
       }

@@ -4,8 +4,8 @@
  */
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { step } from "../../../src/zookeeper/election/fast-leader-election.ts";
-import type { Input } from "../../../src/zookeeper/election/inputs-and-effects.ts";
+import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
+import type { ElectionInput } from "../../../src/zookeeper/election/inputs-and-effects.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
@@ -42,7 +42,7 @@ const cases: Case[] = (await readFile(file, "utf8"))
 interface Server {
   readonly finalizing: boolean;
   readonly outcome: RecordedVote;
-  take(input: Input): Done;
+  take(input: ElectionInput): Done;
 }
 
 function recorded({ vote, electionEpoch, state }: Omit<Notification, "from" | "round">): RecordedVote {
@@ -66,8 +66,8 @@ class Stepping implements Server {
     return recorded({ vote: state === "LOOKING" ? proposal : current.vote, electionEpoch, state });
   }
 
-  take(input: Input): Done {
-    const { state, effects } = step(this.#state, input);
+  take(input: ElectionInput): Done {
+    const { state, effects } = stepElection(this.#state, input);
     this.#state = state;
     return doneBy(effects, state);
   }
@@ -89,7 +89,7 @@ class Twin implements Server {
     return recorded({ vote: state === "LOOKING" ? proposal : current, electionEpoch, state });
   }
 
-  take(input: Input): Done {
+  take(input: ElectionInput): Done {
     if (input.kind === "look") return this.#java.look(input.zxid, input.currentEpoch);
     if (input.kind === "receive") return this.#java.receive(input.notification);
     return this.#java.timeout(true);
@@ -100,7 +100,7 @@ class Twin implements Server {
 function replayed(server: Server, { servers, server: self, hears }: Case): Pick<Case, "outcome" | "sent"> {
   const voters = servers.filter(({ role }) => role === undefined).map(({ sid }) => sid);
   const sent: Case["sent"][number][] = [];
-  const take = (input: Input): void => {
+  const take = (input: ElectionInput): void => {
     const { sent: proposals, answers } = server.take(input);
     for (const { to, notification } of answers) sent.push({ to: [to], ...recorded(notification) });
     for (const notification of proposals) sent.push({ to: voters, ...recorded(notification) });

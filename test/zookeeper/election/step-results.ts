@@ -1,13 +1,13 @@
 /** What a step did, in values that can be compared. */
-import type { Effect } from "../../../src/zookeeper/election/inputs-and-effects.ts";
-import { pollMs, proposalOf, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
+import type { ElectionEffect } from "../../../src/zookeeper/election/inputs-and-effects.ts";
+import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Done } from "./java-reference.ts";
 
 /** The effects of the step that made `state`. */
-export function doneBy(effects: readonly Effect[], state: ServerState): Done {
+export function doneBy(effects: readonly ElectionEffect[], state: ServerState): Done {
   const done: Done = { sent: [], answers: [], poll: undefined, outcome: undefined, decided: undefined };
   for (const effect of effects) {
-    if (effect.kind === "broadcast") done.sent.push(proposalOf(state));
+    if (effect.kind === "broadcast") done.sent.push(proposalNotification(state));
     else if (effect.kind === "answer") done.answers.push({ to: effect.to, notification: effect.notification });
     else if (effect.kind === "poll") done.poll = pollMs(state);
     else if (effect.kind === "handled") done.outcome = effect.outcome;

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Notification } from "../../../src/zookeeper/election/notification.ts";
 import { QuorumVerifier, type Support, type Voter } from "../../../src/zookeeper/election/quorum.ts";
-import { type Equality, VoteSet } from "../../../src/zookeeper/election/vote-set.ts";
+import { type VoteEquality, VoteSet } from "../../../src/zookeeper/election/vote-set.ts";
 import { property, runs } from "../../property-runs.ts";
 import { notificationOf, votersOf } from "./arbitrary.ts";
 import { type JavaVote, javaEquals } from "./java-reference.ts";
@@ -41,7 +41,7 @@ function compare(verifier: QuorumVerifier, { set, naive }: Version, asked: reado
     expect(set.supportOfProposal(leader, vote, electionEpoch)).toEqual(supportOf(verifier, walk(naive, cast)));
     const report: JavaVote = { ...cast, state: "FOLLOWING", version: 2 };
     const equal = { all: walk(naive, cast), peerEpoch: walk(naive, report), leader: walk(naive, report, 0) };
-    for (const [equality, sids] of Object.entries(equal) as [Equality, number[]][]) {
+    for (const [equality, sids] of Object.entries(equal) as [VoteEquality, number[]][]) {
       expect(set.supporters(vote, electionEpoch, equality)).toEqual(sids);
       const support = set.supportOfReport(leader, vote, electionEpoch, equality);
       expect(support).toEqual(supportOf(verifier, sids));

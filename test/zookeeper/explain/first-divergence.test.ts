@@ -7,7 +7,7 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
 import {
   type FirstDivergence,
-  firstDivergence,
+  findFirstDivergence,
   type ServerAction,
 } from "../../../src/zookeeper/explain/first-divergence.ts";
 import { property, runs } from "../../property-runs.ts";
@@ -36,7 +36,7 @@ function told(parting: FirstDivergence | null): string {
 
 function part(cluster: Cluster, changes: string): string {
   const [one, other] = [run(cluster).explanation, run(applyChanges(cluster, parseChanges(changes))).explanation];
-  return told(firstDivergence(one, other));
+  return told(findFirstDivergence(one, other));
 }
 
 test.each([
@@ -73,7 +73,7 @@ test("votes may be the same and the decisions not", async () => {
 test("everything may be the same but who leads in the end", () => {
   const { explanation } = run(scenario("five-server-restart"));
   const other = { ...explanation, answer: { kind: "in-office" as const, leader: 1, events: [] } };
-  expect(told(firstDivergence(explanation, other))).toBe("leader 2 / 1");
+  expect(told(findFirstDivergence(explanation, other))).toBe("leader 2 / 1");
 });
 
 test("nothing parts from itself, and the order of the two does not matter", property, () => {
@@ -81,7 +81,7 @@ test("nothing parts from itself, and the order of the two does not matter", prop
   fc.assert(
     fc.property(runOf({ maxSteps: 4 }), fc.nat(), changes, ({ cluster }, index, change) => {
       const one = run(cluster).explanation;
-      expect(firstDivergence(one, one)).toBe(null);
+      expect(findFirstDivergence(one, one)).toBe(null);
       const { sid } = cluster.servers[index % cluster.servers.length] ?? { sid: -1 };
       let other = one;
       try {
@@ -89,7 +89,7 @@ test("nothing parts from itself, and the order of the two does not matter", prop
       } catch {
         return;
       }
-      const [there, back] = [firstDivergence(one, other), firstDivergence(other, one)];
+      const [there, back] = [findFirstDivergence(one, other), findFirstDivergence(other, one)];
       expect(there?.kind).toBe(back?.kind);
       if (there?.kind !== "server" || back?.kind !== "server") return;
       const turned = { ...back, parts: [...back.parts].reverse(), deeds: [...back.deeds].reverse() };

@@ -3,18 +3,18 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../../src/simulation/header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
-import { StoryBuilder } from "../../../src/zookeeper/rounds/builder.ts";
-import type { Row, Section, Story } from "../../../src/zookeeper/rounds/model.ts";
+import { RoundLogBuilder } from "../../../src/zookeeper/rounds/builder.ts";
+import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/model.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../../trace/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
-function storyOf(lines: readonly TraceLine[], condenses = false): Story {
+function storyOf(lines: readonly TraceLine[], condenses = false): RoundLog {
   const [header, ...rest] = lines;
   const result = rest.pop();
   if (header?.type !== "trace" || result?.type !== "result") throw new Error("not a whole trace");
-  const builder = new StoryBuilder(header, condenses);
+  const builder = new RoundLogBuilder(header, condenses);
   for (const event of rest as TraceEvent[]) builder.add(event);
   return builder.finish(result);
 }
@@ -141,7 +141,7 @@ describe("sections", () => {
 });
 
 test("a large ensemble's notifications are summed up when it is condensed, and kept when not", async () => {
-  const heard = ({ sections }: Story) =>
+  const heard = ({ sections }: RoundLog) =>
     sections[0]?.rounds.flatMap(({ rows }) => rows.map(({ heard }) => heard.length));
   expect(Math.max(...(heard(await told({ servers: 12 })) ?? []))).toBe(11);
   const condensed = await told({ servers: 12 }, true);

@@ -1,8 +1,8 @@
 /** Who has what, and what becomes of it. */
 import { describe, expect, test } from "vitest";
 import type { Header, TraceEvent } from "../../../src/trace/format/events.ts";
-import { type Batch, fateOf } from "../../../src/zookeeper/rounds/batch.ts";
-import { History } from "../../../src/zookeeper/rounds/history-tracker.ts";
+import { type Batch, batchOutcomeOf } from "../../../src/zookeeper/rounds/batch.ts";
+import { HistoryTracker } from "../../../src/zookeeper/rounds/history-tracker.ts";
 import {
   accepts,
   commit,
@@ -17,8 +17,8 @@ import {
   zxidText,
 } from "../../trace/zab-events.ts";
 
-function told(head: Header, ...events: TraceEvent[]): History {
-  const history = new History(head);
+function told(head: Header, ...events: TraceEvent[]): HistoryTracker {
+  const history = new HistoryTracker(head);
   for (const event of events) history.add(event);
   return history;
 }
@@ -28,10 +28,10 @@ function brief(batch: Batch): string {
   const [first, last] = batch.range;
   const zxids = first === last ? zxidText(first) : `${zxidText(first)}-${zxidText(last)}`;
   const dropped = batch.dropped.map(({ sid }) => sid).join();
-  return `${zxids} on ${batch.servers.join() || "nobody"}: ${fateOf(batch)}${dropped && `, dropped by ${dropped}`}`;
+  return `${zxids} on ${batch.servers.join() || "nobody"}: ${batchOutcomeOf(batch)}${dropped && `, dropped by ${dropped}`}`;
 }
 
-const batches = (history: History) => history.batches().map(brief);
+const batches = (history: HistoryTracker) => history.batches().map(brief);
 
 const five = () => header(["1:8", "1:8", "1:8", "1:8", "1:8"], { leader: 3 });
 

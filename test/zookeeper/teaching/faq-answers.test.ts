@@ -2,10 +2,12 @@ import { expect, test } from "vitest";
 import { en } from "../../../src/zookeeper/locales/en/faq.ts";
 import { en as rules } from "../../../src/zookeeper/locales/en/rules.ts";
 import { terms } from "../../../src/zookeeper/teaching/content/terms.ts";
-import { answers } from "../../../src/zookeeper/teaching/faq/answers.ts";
+import { faqAnswers } from "../../../src/zookeeper/teaching/faq/answers.ts";
 
 test("answers name only meanings that a word can have", () => {
   const known = new Set([en, terms, rules.questions].flatMap(Object.keys)).add("epoch");
-  const named = answers.flatMap(({ asked, besides = "" }) => [...asked, besides].flatMap((one) => one.split(/[ |]/)));
+  const named = faqAnswers.flatMap(({ asked, besides = "" }) =>
+    [...asked, besides].flatMap((one) => one.split(/[ |]/)),
+  );
   expect([...new Set(named)].filter((one) => one !== "" && !known.has(one))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { walkedNames } from "../../../src/zookeeper/teaching/content/source-tour.ts";
+import { sourceTourNames } from "../../../src/zookeeper/teaching/content/source-tour.ts";
 import { termOf, terms } from "../../../src/zookeeper/teaching/content/terms.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -30,7 +30,7 @@ test("the list has the classes of the election", () => {
 
 test("every name of the walk and of the glossary is one of the real classes", () => {
   const named = (Object.keys(terms) as (keyof typeof terms)[]).flatMap((id) => termOf(id).java ?? []);
-  expect([...walkedNames, ...named].filter((name) => !exists(name))).toEqual([]);
+  expect([...sourceTourNames, ...named].filter((name) => !exists(name))).toEqual([]);
 });
 
 /** `Class.member`, in texts and comments: of a class that the list has. */

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtin, normalize } from "../../../src/app/protocols/scenarios.ts";
-import { randomElection } from "../../../src/app/teaching/random-election.ts";
+import { generateRandomElection } from "../../../src/app/teaching/random-election.ts";
 import { readTrace } from "../../../src/library/trace.ts";
 import { applyFlags } from "../../../src/scenario/flags/apply-flags.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
@@ -11,12 +11,12 @@ import { traceHeader } from "../../../src/simulation/header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/view/trace-view.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { questionsOf, selected } from "../../../src/zookeeper/teaching/questions/index.ts";
+import { buildQuestions, selectQuestions } from "../../../src/zookeeper/teaching/questions/index.ts";
 import {
   type LeaderQuestion,
   type Mistake,
   type Question,
-  refutedBy,
+  refutingScenarios,
 } from "../../../src/zookeeper/teaching/questions/question.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
@@ -30,7 +30,7 @@ function run(cluster: Cluster): { questions: Question[]; reading: Reading } {
   const result = simulate(cluster, (event) => events.push(event));
   const header = traceHeader(cluster);
   const view = new TraceView({ header, events, result });
-  return { questions: questionsOf(view), reading: new Reading([header, ...events, result]) };
+  return { questions: buildQuestions(view), reading: new Reading([header, ...events, result]) };
 }
 
 /** What is wrong with the questions of an election, a line each. */
@@ -84,7 +84,7 @@ test("every answer of a thousand random elections is what a naive reader derives
   const kinds = new Set<string>();
   fc.assert(
     fc.property(fc.nat(2 ** 32 - 1), (seed) => {
-      const ran = run(normalize(applyFlags(undefined, randomElection(seed))));
+      const ran = run(normalize(applyFlags(undefined, generateRandomElection(seed))));
       for (const { kind } of ran.questions) kinds.add(kind);
       expect(wrongIn(ran)).toEqual([]);
       expect(ran.questions.length).toBeGreaterThan(0);
@@ -112,7 +112,7 @@ describe.each(scenarios)("$name", ({ cluster }) => {
   test("has questions, with the right answers", () => {
     const ran = run(cluster);
     expect(wrongIn(ran)).toEqual([]);
-    expect(selected(ran.questions, 6).length).toBeGreaterThanOrEqual(2);
+    expect(selectQuestions(ran.questions, 6).length).toBeGreaterThanOrEqual(2);
   });
 });
 
@@ -127,7 +127,7 @@ test("the last election of real logs has right answers", async () => {
       const [header, ...rest] = lines as [Header, ...TraceEvent[]];
       if (header === undefined) return 0;
       const view = new TraceView({ header, events: rest.slice(0, -1), result: rest.at(-1) as unknown as ResultEvent });
-      const questions = questionsOf(view);
+      const questions = buildQuestions(view);
       expect(wrongIn({ questions, reading: new Reading(lines) }), name).toEqual([]);
       return questions.length;
     }),
@@ -136,8 +136,8 @@ test("the last election of real logs has right answers", async () => {
 });
 
 test("the run that is named against each mistake shows it to be one", () => {
-  const unshown = (Object.keys(refutedBy) as Mistake[]).filter((mistake) => {
-    const cluster = builtin(refutedBy[mistake]);
+  const unshown = (Object.keys(refutingScenarios) as Mistake[]).filter((mistake) => {
+    const cluster = builtin(refutingScenarios[mistake]);
     const questions = cluster ? run(cluster).questions : [];
     return !questions.some(({ choices }) => choices.some((choice) => choice.mistake === mistake));
   });

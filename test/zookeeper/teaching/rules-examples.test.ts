@@ -5,14 +5,14 @@ import { builtin } from "../../../src/app/protocols/scenarios.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
-import { rulesTextsOf } from "../../../src/zookeeper/locales/messages.ts";
+import { rulesMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { rulesData } from "../../../src/zookeeper/teaching/glossary/rules-page.ts";
+import { buildRulesData } from "../../../src/zookeeper/teaching/glossary/rules-page.ts";
 import { simulated, Told } from "../simulation/run-scenario.ts";
 
 /** Runs the scenario of a misunderstanding. */
 function shown(id: string): Told {
-  const { misunderstandings } = rulesData(rulesTextsOf("en"));
+  const { misunderstandings } = buildRulesData(rulesMessagesOf("en"));
   const cluster = builtin(misunderstandings.find((each) => each.id === id)?.scenario ?? "");
   if (!cluster) throw new Error(`nothing shows ${id}`);
   const events: TraceEvent[] = [];
@@ -142,7 +142,7 @@ test("the leader's zxids have the new epoch in the upper half, and a counter fro
 });
 
 test.each(languages)("the waits that the page names in %s are those of the servers", (language) => {
-  const text = (id: string) => rulesData(rulesTextsOf(language)).rules.find((rule) => rule.id === id)?.text;
+  const text = (id: string) => buildRulesData(rulesMessagesOf(language)).rules.find((rule) => rule.id === id)?.text;
   const { finalizeWait, minNotificationInterval, maxNotificationInterval } = defaultTiming;
   expect(text("finalizeWait")).toContain(`${finalizeWait} ms`);
   expect(text("notTimeout")).toContain(`${minNotificationInterval} ms`);

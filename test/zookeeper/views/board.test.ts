@@ -3,11 +3,11 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { en } from "../../../src/locales/en/board.ts";
 import type { Board, BoardRow } from "../../../src/render/board/board.ts";
-import { signsOf } from "../../../src/render/style.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/view/trace-view.ts";
-import { boardBlocks } from "../../../src/zookeeper/views/board/index.ts";
+import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
@@ -30,8 +30,8 @@ function traceOf(lines: readonly TraceLine[]): Trace {
 
 /** The whole board, nothing folded. */
 function boardOf(trace: Trace): Board {
-  const told = { words: en, signs: signsOf(false), title: undefined, full: true };
-  const block = boardBlocks(new TraceView(trace), told).find(({ kind }) => kind === "board");
+  const told = { words: en, signs: symbolsFor(false), title: undefined, full: true };
+  const block = renderElectionBoard(new TraceView(trace), told).find(({ kind }) => kind === "board");
   if (block?.kind !== "board") throw new Error("there is no board");
   return block.board;
 }
@@ -94,8 +94,8 @@ describe("the board of any simulation", () => {
 
 test("a step alone is told as if the story ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
-    const told = { words: en, signs: signsOf(false), title: "The whole story", step };
-    return boardBlocks(new TraceView(traceOf(linesOf(cluster))), told).filter(({ kind }) => kind !== "board");
+    const told = { words: en, signs: symbolsFor(false), title: "The whole story", step };
+    return renderElectionBoard(new TraceView(traceOf(linesOf(cluster))), told).filter(({ kind }) => kind !== "board");
   };
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {

@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { explainCommand } from "../../../src/text/shell-quote.ts";
+import { formatWhatIfCommand } from "../../../src/text/shell-quote.ts";
 
 test("plain names stand as they are", () => {
-  expect(explainCommand(["five-server-restart"], "4.zxid=8 5.up")).toBe(
+  expect(formatWhatIfCommand(["five-server-restart"], "4.zxid=8 5.up")).toBe(
     'zk-elect explain five-server-restart --what-if "4.zxid=8 5.up"',
   );
 });
@@ -17,7 +17,7 @@ test.each([
   "a\nb\u202e.yaml",
   "",
 ])("a shell reads the name %j as it is", (name) => {
-  const command = explainCommand([name], "start=1,2+3");
+  const command = formatWhatIfCommand([name], "start=1,2+3");
   expect(command).not.toMatch(/[\p{Cc}\p{Cf}]/u);
   const print = command.replace("zk-elect", "printf '%s\\0'");
   const env = { LC_ALL: "C.UTF-8" };

@@ -3,8 +3,8 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../src/simulation/header.ts";
 import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import type { Run } from "../../../src/zookeeper/what-if/facts.ts";
-import type { Again } from "../../../src/zookeeper/what-if/trials.ts";
+import type { ExplainedRun } from "../../../src/zookeeper/what-if/facts.ts";
+import type { RerunnableScenario } from "../../../src/zookeeper/what-if/trials.ts";
 
 /** A scenario that comes with the program. */
 export function scenario(name: string): Cluster {
@@ -14,7 +14,7 @@ export function scenario(name: string): Cluster {
 }
 
 /** Simulates a cluster and explains what happened. */
-export function run(cluster: Cluster): Run {
+export function run(cluster: Cluster): ExplainedRun {
   const explainer = new Explainer(traceHeader(cluster), { condenses: false });
   let line = 1;
   const result = simulate(cluster, (event) => {
@@ -25,6 +25,6 @@ export function run(cluster: Cluster): Run {
 }
 
 /** A cluster that has been run, to be run again. */
-export function again(cluster: Cluster): Again {
+export function again(cluster: Cluster): RerunnableScenario {
   return { cluster, before: run(cluster), change: applyChanges, run };
 }

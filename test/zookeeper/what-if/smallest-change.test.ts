@@ -6,7 +6,7 @@ import { applyChanges } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { smallestChange } from "../../../src/zookeeper/what-if/smallest-change.ts";
+import { findSmallestChange } from "../../../src/zookeeper/what-if/smallest-change.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
@@ -22,7 +22,7 @@ function leaderWith(cluster: Cluster, text: string): number | null {
 
 /** `4.zxid=8`, and what the runs with less came to; or why there is none. */
 function smallest(cluster: Cluster, sid: number): string {
-  const found = smallestChange(again(cluster), sid);
+  const found = findSmallestChange(again(cluster), sid);
   if (found.kind === "none") return found.text === "" ? found.reason : `${found.reason} (${found.text})`;
   const less = found.attempts.map(({ text, leader }) => `[${text}] ${leader ?? "nobody"}`);
   return `${found.text}: not ${less.join(", ")}`;
@@ -30,7 +30,7 @@ function smallest(cluster: Cluster, sid: number): string {
 
 /** Runs everything that is claimed of a server. */
 function check(cluster: Cluster, sid: number): void {
-  const found = smallestChange(again(cluster), sid);
+  const found = findSmallestChange(again(cluster), sid);
   if (found.kind === "none") return;
   expect(leaderWith(cluster, found.text), found.text).toBe(sid);
   expect(found.after.result.leader).toBe(sid);
@@ -49,7 +49,7 @@ const unheard = ["late-vote", "partition", "paused-leader", "split-in-half", "to
 test.each(unheard)("in %s nothing is claimed", (name) => {
   const cluster = scenario(name);
   const { leader } = simulate(cluster);
-  const apart = cluster.servers.filter(({ sid }) => smallestChange(again(cluster), sid).kind === "none");
+  const apart = cluster.servers.filter(({ sid }) => findSmallestChange(again(cluster), sid).kind === "none");
   expect(apart.length).toBeGreaterThan(0);
   expect(apart.map(({ sid }) => sid)).not.toContain(leader);
 });
@@ -60,7 +60,7 @@ describe.each(names.filter((name) => !unheard.includes(name)))("in %s", (name) =
   test.each(
     cluster.servers.filter(({ sid }) => sid !== leader).map(({ sid }) => sid),
   )("server %i wins with what is claimed, and not with less", (sid) => {
-    expect(smallestChange(again(cluster), sid).kind).toBe("found");
+    expect(findSmallestChange(again(cluster), sid).kind).toBe("found");
     check(cluster, sid);
   });
 });

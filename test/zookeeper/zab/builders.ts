@@ -1,24 +1,24 @@
 /** Logs, histories and what leaders and learners do, in few words. */
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
-import { type History, load } from "../../../src/zookeeper/zab/history.ts";
+import { type History, loadDatabase } from "../../../src/zookeeper/zab/history.ts";
 import { stepLeader } from "../../../src/zookeeper/zab/leader.ts";
 import type { LeaderInput, LeaderState } from "../../../src/zookeeper/zab/leader-state.ts";
 import { type LearnerState, stepLearner } from "../../../src/zookeeper/zab/learner.ts";
-import { append, emptyLog, type Log } from "../../../src/zookeeper/zab/log.ts";
-import type { Effect, Packet } from "../../../src/zookeeper/zab/packets.ts";
+import { appendToLog, emptyLog, type TransactionLog } from "../../../src/zookeeper/zab/log.ts";
+import type { Packet, ZabEffect } from "../../../src/zookeeper/zab/packets.ts";
 import { range, z, zxidText } from "../../trace/zab-events.ts";
 
 /** `"1:1-1:8 2:1"` as a log. */
-export function logOf(text: string): Log {
+export function logOf(text: string): TransactionLog {
   let log = emptyLog;
   for (const part of text.split(" ").filter((word) => word !== "")) {
     const [first, last] = range(part);
-    log = append(log, [{ first, last }]);
+    log = appendToLog(log, [{ first, last }]);
   }
   return log;
 }
 
-export function logText(log: Log): string {
+export function logText(log: TransactionLog): string {
   return log.map(({ first, last }) => `${zxidText(first)}${last > first ? `-${zxidText(last)}` : ""}`).join(" ");
 }
 
@@ -43,7 +43,7 @@ export function disk(text: string, given: Given = {}): History {
     snapshot: z(snapshot),
   };
   const memory = { zxid: 0n, processed: 0n, committedLog: emptyLog, beginsFile: true };
-  return load({ ...onDisk, ...memory, files: files.map(z) }, count);
+  return loadDatabase({ ...onDisk, ...memory, files: files.map(z) }, count);
 }
 
 /** Servers 1, 2, … that may vote. */
@@ -52,12 +52,12 @@ export function majority(size: number): QuorumVerifier {
 }
 
 /** Effects in words, but for how far a server has come: where it may crash is tried with whole ensembles. */
-export function toldOf(effects: readonly Effect[]): string[] {
+export function toldOf(effects: readonly ZabEffect[]): string[] {
   return effects.filter(({ kind }) => kind !== "reached").map(told);
 }
 
 /** An effect as `2: LEADERINFO 2` or `serves 2`. */
-function told(effect: Effect): string {
+function told(effect: ZabEffect): string {
   switch (effect.kind) {
     case "send":
       return `${effect.to}: ${packetText(effect.packet)}`;
@@ -112,7 +112,7 @@ export class Leading {
   state: LeaderState;
   readonly begun: string[];
 
-  constructor({ state, effects }: { state: LeaderState; effects: readonly Effect[] }) {
+  constructor({ state, effects }: { state: LeaderState; effects: readonly ZabEffect[] }) {
     this.state = state;
     this.begun = toldOf(effects);
   }

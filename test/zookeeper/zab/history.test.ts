@@ -1,6 +1,12 @@
 /** What a server has on disk and in memory, against ZKDatabase and FileTxnSnapLog. */
 import { describe, expect, test } from "vitest";
-import { commit, fastForward, load, logged, truncated } from "../../../src/zookeeper/zab/history.ts";
+import {
+  commit,
+  fastForward,
+  loadDatabase,
+  logTransactions,
+  truncateHistory,
+} from "../../../src/zookeeper/zab/history.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, logOf, logText } from "./builders.ts";
 
@@ -27,7 +33,7 @@ describe("committed proposals in memory", () => {
   });
 
   test("come with what is applied, and the oldest go", () => {
-    const history = logged(disk("1:1-1:3", { count: 3 }), logOf("1:4-1:6"));
+    const history = logTransactions(disk("1:1-1:3", { count: 3 }), logOf("1:4-1:6"));
     expect([history.zxid, history.processed].map(zxidText)).toEqual(["1:6", "1:3"]);
     expect(logText(history.committedLog)).toBe("1:1-1:3");
     const applied = commit(history, z("1:5"), 3);
@@ -37,7 +43,7 @@ describe("committed proposals in memory", () => {
   });
 
   test("are, once a leader is left, all that is logged (fastForwardDataBase)", () => {
-    const left = fastForward(logged(disk("1:1-1:3"), logOf("1:4")), 500);
+    const left = fastForward(logTransactions(disk("1:1-1:3"), logOf("1:4")), 500);
     expect([left.zxid, left.processed].map(zxidText)).toEqual(["1:4", "1:4"]);
     expect(logText(left.committedLog)).toBe("1:1-1:4");
   });
@@ -45,22 +51,22 @@ describe("committed proposals in memory", () => {
 
 describe("a log cut off (truncateLog)", () => {
   test("ends there, and the process knows only what is left", () => {
-    const left = truncated(disk("1:1-1:8"), z("1:6"), 500);
+    const left = truncateHistory(disk("1:1-1:8"), z("1:6"), 500);
     expect(logText(left.log)).toBe("1:1-1:6");
     expect([left.zxid, left.processed].map(zxidText)).toEqual(["1:6", "1:6"]);
     expect(logText(left.committedLog)).toBe("1:1-1:6");
   });
 
   test("leaves a snapshot that was taken beyond that, and with it what it has (ZOOKEEPER-1549)", () => {
-    const left = truncated(disk("1:1-1:8", { snapshot: "1:7" }), z("1:5"), 500);
+    const left = truncateHistory(disk("1:1-1:8", { snapshot: "1:7" }), z("1:5"), 500);
     expect([logText(left.log), logText(left.treeOnly), zxidText(left.zxid)]).toEqual(["1:1-1:5", "1:6-1:7", "1:5"]);
     // A new process counts as far as the snapshot's name says.
-    expect(zxidText(load(left, 500).zxid)).toBe("1:7");
-    expect(logText(truncated(left, z("1:5"), 500).treeOnly)).toBe("1:6-1:7");
+    expect(zxidText(loadDatabase(left, 500).zxid)).toBe("1:7");
+    expect(logText(truncateHistory(left, z("1:5"), 500).treeOnly)).toBe("1:6-1:7");
   });
 
   test("ends where the leader says even when nothing is logged there (setlastProcessedZxid)", () => {
-    const left = truncated(disk("1:1-1:8"), z("1:0"), 500);
+    const left = truncateHistory(disk("1:1-1:8"), z("1:0"), 500);
     expect([left.zxid, left.processed].map(zxidText)).toEqual(["1:0", "1:0"]);
     expect(left.log).toEqual([]);
   });

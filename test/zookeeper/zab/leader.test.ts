@@ -1,13 +1,13 @@
 /** Leader.java and LearnerHandler.java, method by method. */
 import { describe, expect, test } from "vitest";
-import { initialLeader, lead } from "../../../src/zookeeper/zab/leader.ts";
+import { initialLeader, startLeading } from "../../../src/zookeeper/zab/leader.ts";
 import { makeZxid } from "../../../src/zxid.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, Leading, logText, majority } from "./builders.ts";
 
 /** Leader 1 of so many, which has 1:1-1:8 and has served in epoch 1. */
 function leading(size: number, log = "1:1-1:8", more: Parameters<typeof disk>[1] = {}): Leading {
-  return new Leading(lead(1, majority(size), disk(log, more), more?.count ?? 500));
+  return new Leading(startLeading(1, majority(size), disk(log, more), more?.count ?? 500));
 }
 
 /** Leader 1 of three; 2 is with it in epoch 2. */

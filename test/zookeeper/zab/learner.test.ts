@@ -1,6 +1,11 @@
 /** Learner.java: registerWithLeader and syncWithLeader. */
 import { describe, expect, test } from "vitest";
-import { follow, historyLeft, introduction, type SyncOrder } from "../../../src/zookeeper/zab/learner.ts";
+import {
+  historyAfterShutdown,
+  registrationPacket,
+  type SyncOrder,
+  startFollowing,
+} from "../../../src/zookeeper/zab/learner.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, Learning, logOf, logText } from "./builders.ts";
 
@@ -15,7 +20,7 @@ function learner({
   order = latest,
   ...more
 }: NonNullable<Parameters<typeof disk>[1]> & { votes?: boolean; order?: SyncOrder } = {}): Learning {
-  return new Learning(follow(9, votes, disk("1:1-1:8", more), 500, order));
+  return new Learning(startFollowing(9, votes, disk("1:1-1:8", more), 500, order));
 }
 
 function syncing(more?: Parameters<typeof learner>[0]): Learning {
@@ -35,7 +40,7 @@ const upToDate = { kind: "UPTODATE" } as const;
 
 describe("registerWithLeader", () => {
   test("it says what epoch it has accepted", () => {
-    expect(introduction(learner({ accepted: 3 }).state)).toEqual({
+    expect(registrationPacket(learner({ accepted: 3 }).state)).toEqual({
       kind: "FOLLOWERINFO",
       acceptedEpoch: 3,
       votes: true,
@@ -63,10 +68,10 @@ describe("a DIFF", () => {
   test("is written with NEWLEADER, then currentEpoch, then the acknowledgement", () => {
     const one = syncing();
     expect(one.hears(diff("2:1", "2:1"))).toEqual(["DIFF behind 1:8>2:1 -[] +[2:1]"]);
-    expect(logText(historyLeft(one.state).log)).toBe("1:1-1:8");
+    expect(logText(historyAfterShutdown(one.state).log)).toBe("1:1-1:8");
     expect(one.state.history.currentEpoch).toBe(1);
     expect(one.hears(newLeader)).toEqual(["currentEpoch 1>2", "9: ACK 2:0"]);
-    expect(logText(historyLeft(one.state).log)).toBe("1:1-1:8 2:1");
+    expect(logText(historyAfterShutdown(one.state).log)).toBe("1:1-1:8 2:1");
     expect(one.state.history).toMatchObject({ currentEpoch: 2, snapshot: 0n, zxid: z("2:1") });
   });
 
@@ -83,7 +88,7 @@ describe("a TRUNC", () => {
   test("is done at once; a snapshot comes with NEWLEADER", () => {
     const one = syncing();
     expect(one.hears(trunc("1:6"))).toEqual(["TRUNC ahead 1:8>1:6 -[1:7-1:8] +[]"]);
-    expect(logText(historyLeft(one.state).log)).toBe("1:1-1:6");
+    expect(logText(historyAfterShutdown(one.state).log)).toBe("1:1-1:6");
     one.hears(newLeader);
     expect(zxidText(one.state.history.snapshot)).toBe("1:6");
   });
@@ -118,7 +123,7 @@ describe("a SNAP", () => {
   test("is lost when the learner leaves before NEWLEADER", () => {
     const one = syncing();
     one.hears(snap("2:0", "1:1-1:7"));
-    const left = historyLeft(one.state);
+    const left = historyAfterShutdown(one.state);
     expect([logText(left.log), zxidText(left.zxid)]).toEqual(["1:1-1:8", "1:8"]);
     expect(left).toMatchObject({ acceptedEpoch: 2, currentEpoch: 1 });
   });
@@ -155,7 +160,7 @@ describe("what comes before UPTODATE", () => {
     expect(one.hears(newLeader)).toEqual(["currentEpoch 1>2", "9: ACK 2:0"]);
     expect(one.hears(proposal("2:2"))).toEqual([]);
     expect(one.hears(commit("2:1"))).toEqual([]);
-    expect(logText(historyLeft(one.state).log)).toBe("1:1-1:8");
+    expect(logText(historyAfterShutdown(one.state).log)).toBe("1:1-1:8");
     expect(one.hears(upToDate).sort()).toEqual(["9: ACK 2:2", "logged 2 2:2", "serves 2"]);
     const { zxid, processed } = one.state.history;
     expect([zxid, processed].map(zxidText)).toEqual(["2:2", "2:1"]);

@@ -2,16 +2,16 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  after,
-  append,
-  countOf,
+  appendToLog,
+  containsZxid,
   emptyLog,
-  holds,
-  type Log,
-  lastOf,
-  newest,
-  upTo,
-  without,
+  lastZxidOf,
+  logAfter,
+  logUpTo,
+  subtractLog,
+  type TransactionLog,
+  takeNewest,
+  transactionCountOf,
 } from "../../../src/zookeeper/zab/log.ts";
 import { z } from "../../trace/zab-events.ts";
 import { logOf, logText } from "./builders.ts";
@@ -24,7 +24,7 @@ describe("append", () => {
     ["what stood there gives way, and all behind it", "1:1-1:9 2:1-2:4", "1:6 3:1", "1:1-1:6 3:1"],
     ["all of it gives way", "1:5", "1:2", "1:2"],
   ])("%s", (_, log, more, expected) => {
-    expect(logText(append(logOf(log), logOf(more)))).toBe(expected);
+    expect(logText(appendToLog(logOf(log), logOf(more)))).toBe(expected);
   });
 });
 
@@ -33,12 +33,12 @@ const some = fc.uniqueArray(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer(
   const zxids = [...new Set(pairs.map(([epoch, counter]) => z(`${epoch}:${counter}`)))].sort((a, b) =>
     a < b ? -1 : 1,
   );
-  let log: Log = emptyLog;
-  for (const zxid of zxids) log = append(log, [{ first: zxid, last: zxid }]);
+  let log: TransactionLog = emptyLog;
+  for (const zxid of zxids) log = appendToLog(log, [{ first: zxid, last: zxid }]);
   return { zxids, log };
 });
 
-function plain(log: Log): bigint[] {
+function plain(log: TransactionLog): bigint[] {
   return log.flatMap(({ first, last }) =>
     Array.from({ length: Number(last - first) + 1 }, (_, at) => first + BigInt(at)),
   );
@@ -51,16 +51,16 @@ test("everything is asked of runs as it would be asked of single zxids", () => {
       const { log, zxids } = one;
       expect(plain(log)).toEqual(zxids);
       expect(log.every(({ first }, index) => index === 0 || log[index - 1]?.last !== first - 1n)).toBe(true);
-      expect(countOf(log)).toBe(zxids.length);
-      expect(lastOf(log)).toBe(zxids.at(-1) ?? 0n);
-      expect(holds(log, at)).toBe(zxids.includes(at));
-      expect(plain(upTo(log, at))).toEqual(zxids.filter((has) => has <= at));
-      expect(plain(after(log, at))).toEqual(zxids.filter((has) => has > at));
-      expect(plain(newest(log, count))).toEqual(zxids.slice(Math.max(0, zxids.length - count)));
-      expect(plain(without(log, other.log))).toEqual(zxids.filter((has) => !other.zxids.includes(has)));
+      expect(transactionCountOf(log)).toBe(zxids.length);
+      expect(lastZxidOf(log)).toBe(zxids.at(-1) ?? 0n);
+      expect(containsZxid(log, at)).toBe(zxids.includes(at));
+      expect(plain(logUpTo(log, at))).toEqual(zxids.filter((has) => has <= at));
+      expect(plain(logAfter(log, at))).toEqual(zxids.filter((has) => has > at));
+      expect(plain(takeNewest(log, count))).toEqual(zxids.slice(Math.max(0, zxids.length - count)));
+      expect(plain(subtractLog(log, other.log))).toEqual(zxids.filter((has) => !other.zxids.includes(has)));
       const first = other.zxids[0];
       const kept = first === undefined ? zxids : zxids.filter((has) => has < first);
-      expect(plain(append(log, other.log))).toEqual([...kept, ...other.zxids]);
+      expect(plain(appendToLog(log, other.log))).toEqual([...kept, ...other.zxids]);
     }),
   );
 });

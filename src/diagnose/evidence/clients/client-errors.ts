@@ -2,15 +2,15 @@
 import type { ClientTrouble } from "../../model/findings/clients.ts";
 
 /** ClientCnxnSocket.readLength: four bytes that are the length of an answer, or the beginning of something else. */
-export const tooLong = /Packet len ?(-?\d+) is out of range/;
-export const suspended = /State change: (?:SUSPENDED|LOST)/;
+export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
+export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;
 
 /** That a host name has no address, in the words of Java, C, Go, JavaScript and the system. */
 const unresolved =
   /UnknownHostException|Unresolved ?Address|Unable to resolve address|\bnot resolvable\b|Name or service not known|failure in name resolution|nodename nor servname|No address associated with hostname|no such host\b|\bgetaddrinfo\b|\bgaierror\b|\bHost not found\b|Not found address of host|\bCannot resolve \S/i;
 
 /** The name itself, where no address with a port is told. */
-export const namelessHost =
+export const unresolvedHostPattern =
   /(?:UnknownHostException:|\blookup|\bCannot resolve|\bENOTFOUND|\bEAI_AGAIN|Host not found:|address of host:) ([\w-]+(?:\.[\w-]+)*)/;
 
 const vain =
@@ -21,14 +21,14 @@ const ofClients = ":(?:2181|2182|2281)\\b";
  * What any program says that cannot connect to a port which ZooKeeper has for clients: a proxy in front of it (stunnel, HAProxy,
  * nginx, socat), an exporter, a probe.
  */
-export const callsInVain = new RegExp(`${ofClients}.*(?:${vain})|(?:${vain}).*${ofClients}`, "i");
+export const connectFailedPattern = new RegExp(`${ofClients}.*(?:${vain})|(?:${vain}).*${ofClients}`, "i");
 
 /** What each is a sign of; the first that a log has is told. */
-export const troubles: readonly (readonly [ClientTrouble, RegExp])[] = [
+export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] = [
   // Strimzi's operator asks each pod.
   ["leaderless", /[Zz]ookeeper leader could not be found/],
   // These say why, whatever else comes of it.
-  ["too-long", tooLong],
+  ["too-long", packetTooLongPattern],
   [
     "unknown-user",
     /KeeperErrorCode = AuthFailed|state changed \(AuthFailed\)|cannot authenticate using the |SASL authentication .*failed(?:: | using login context)|\bAuthFailedError\b|\bzk: authentication failed/,
@@ -52,7 +52,7 @@ export const troubles: readonly (readonly [ClientTrouble, RegExp])[] = [
   ],
   ["closed", /Session 0x0 for .*closing socket/i],
   // Curator had a connection.
-  ["closed", suspended],
+  ["closed", connectionSuspendedPattern],
   [
     "silent",
     /KeeperErrorCode = (?:ConnectionLoss|OperationTimeout|Session ?Expired)|Session expired|session has (?:been )?expired|Operation timeout|\bzk: connection closed/,

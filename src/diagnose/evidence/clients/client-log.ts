@@ -3,22 +3,28 @@
  * it shows who does not answer, and not why.
  */
 
-import { inEnglish } from "../../../logs/os-messages/chinese.ts";
-import { stampsIn } from "../../../logs/time/timestamp.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ClientTrouble } from "../../model/findings/clients.ts";
-import type { Speech } from "../../model/findings/connections.ts";
-import { speechIn } from "../../parse/foreign-protocol.ts";
-import { callsInVain, namelessHost, suspended, tooLong, troubles } from "./client-errors.ts";
-import { pauseIn } from "./client-pauses.ts";
-import { sessionsLostIn } from "./expired-sessions.ts";
+import type { ForeignProtocol } from "../../model/findings/connections.ts";
+import { detectProtocol } from "../../parse/foreign-protocol.ts";
+import {
+  clientErrorPatterns,
+  connectFailedPattern,
+  connectionSuspendedPattern,
+  packetTooLongPattern,
+  unresolvedHostPattern,
+} from "./client-errors.ts";
+import { findLongestPause } from "./client-pauses.ts";
+import { findLostSessionIds } from "./expired-sessions.ts";
 
 export interface ClientLog {
   readonly trouble: ClientTrouble;
   /** The servers that it calls, as it names them. */
   readonly servers: readonly string[];
   /** What the server speaks, where that is no ZooKeeper; else null. */
-  readonly speaks: Speech | null;
+  readonly speaks: ForeignProtocol | null;
   /** Whether it had a session by then. */
   readonly hadSession: boolean;
   /** For how long it stood still, in ms; null where it did not. */
@@ -31,7 +37,7 @@ export interface ClientLog {
 
 const isClient =
   /\[zk: \S+\(CONNECTING\) \d+\]|\bClient environment:|\bClientCnxn|\bStaticHostProvider\b|SendThread\(|Opening socket connection to server |ConnectionLossException|\bZOO_(?:ERROR|WARN|INFO)@|\bkazoo\.\w+|KeeperException\$\w+Exception|\bI0Itec\b|\b(?:org\.apache\.curator|o\.a\.c\.f)\.|\bzk: (?:could not connect|connection closed|session has been expired|authentication failed)|\blookup \S*(?:zoo|zk)\S*(?: on \S+)?: no such host|Could not connect to ZooKeeper\b|\bzk-ready \S.*FAILED|while connecting to ZooKeeper\. nodes: |\bdial tcp \S+:2181\b|\bZooKeeperClientTimeoutException\b|\b[Zz]oo[Kk]eeper not connected\b|Unable to connect to zookeeper server|\bZookeeper(?:LeaderFinder|SetOperator|Scaler)\b|\bZookeeperScalingException\b|\bCoordination::Exception\b|\bZooKeeper session has (?:been )?expired\b/;
-const isOfClient = (text: string) => isClient.test(text) || callsInVain.test(text);
+const isOfClient = (text: string) => isClient.test(text) || connectFailedPattern.test(text);
 const address = "[\\w.-]+(?:\\/[\\w.:-]+|\\([\\w.:]+\\))?:\\d+";
 const server = new RegExp(
   `(?:connection to server |connection established to |for server|error occurred:|resolve address:|Socket \\[?|[Cc]onnect(?:ing)? to|refused \\() ?(${address}|[\\w.-]+\\/[\\w.:-]+)`,
@@ -71,7 +77,7 @@ const nearLines = 20;
 const begins = /\[myid[:=]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 
 /** What clients say in a log that servers write, too, as where containers are started together: all other lines are empty. */
-export function linesOfClients(text: string): string {
+export function keepClientLines(text: string): string {
   let isOwn = false;
   let isServers = false;
   const lines = text.split(/\r\n|\r|\n/).map((line) => {
@@ -89,20 +95,21 @@ export function linesOfClients(text: string): string {
  * @returns undefined where it is not that of a client
  */
 export function readClientLog(file: string, text: string, isWhole: boolean): ClientLog | undefined {
-  const lines = inEnglish(text).split(/\r\n|\r|\n/);
+  const lines = translateOsMessages(text).split(/\r\n|\r|\n/);
   if (!lines.some(isOfClient)) return undefined;
-  const isForeign = (line: string) => !isClient.test(line) && callsInVain.test(line);
+  const isForeign = (line: string) => !isClient.test(line) && connectFailedPattern.test(line);
   // A proxy tells first for whom it calls, and at which address it took that.
   const calledIn = (line: string) => (isForeign(line) ? anyServer : server).exec(line)?.[1];
   const servers = new Set(lines.flatMap((line) => calledIn(line) ?? []));
-  const pause = pauseIn(lines);
+  const pause = findLongestPause(lines);
   const { trouble, at } = pause ? { trouble: "paused" as const, at: pause.at } : troubleIn(lines);
   // An exception has its time in the line above it.
-  const time = lines.slice(Math.max(0, at - nearLines), at + 1).flatMap((line) => stampsIn(line).slice(0, 1));
+  const time = lines.slice(Math.max(0, at - nearLines), at + 1).flatMap((line) => findTimestamps(line).slice(0, 1));
   const said = (lines[at] ?? "").trim();
-  const speaks = speechIn(tooLong.exec(said)?.[1] ?? "", 4) ?? null;
-  const nameless = trouble === "unresolved" ? lines.flatMap((line) => namelessHost.exec(line)?.[1] ?? []) : [];
-  const hadSession = /session ?id:? ?=? ?0x[1-9a-f]|session:? 0x[1-9a-f]/i.test(said) || suspended.test(said);
+  const speaks = detectProtocol(packetTooLongPattern.exec(said)?.[1] ?? "", 4) ?? null;
+  const nameless = trouble === "unresolved" ? lines.flatMap((line) => unresolvedHostPattern.exec(line)?.[1] ?? []) : [];
+  const hadSession =
+    /session ?id:? ?=? ?0x[1-9a-f]|session:? 0x[1-9a-f]/i.test(said) || connectionSuspendedPattern.test(said);
   const isUnreached =
     trouble === "silent" && !hadSession && /have not heard from server/.test(said) && isOpening(lines.slice(0, at));
   return {
@@ -110,7 +117,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
     speaks,
     hadSession,
     pausedMs: pause?.ms ?? null,
-    sessions: sessionsLostIn(lines),
+    sessions: findLostSessionIds(lines),
     servers: [...(servers.size > 0 ? servers : new Set(nameless))].slice(0, 5),
     evidence: { file, line: isWhole ? at + 1 : 1, at: time.at(-1)?.stamp.at ?? null, ms: null, text: said },
   };
@@ -120,7 +127,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
 function troubleIn(lines: readonly string[]): { readonly trouble: ClientTrouble; readonly at: number } {
   // What went before a session is over: localhost is tried at ::1 first, where nobody may listen.
   const from = lines.findLastIndex((line) => established.test(line)) + 1;
-  for (const [trouble, pattern] of troubles) {
+  for (const [trouble, pattern] of clientErrorPatterns) {
     const at = lines.findIndex((line, at) => at >= from && pattern.test(line));
     if (at >= 0) return { trouble, at };
   }

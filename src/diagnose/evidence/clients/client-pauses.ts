@@ -3,7 +3,7 @@
  * has heard nothing for two thirds of its session's time; who notices only long after that did not run meanwhile.
  */
 
-export interface Pause {
+export interface ClientPause {
   /** The first line that shows it, from 0. */
   readonly at: number;
   readonly ms: number;
@@ -24,14 +24,14 @@ const longestMs = 180_000;
 const usualMs = 30_000;
 
 /** The longest time for which a client stood still, where that was longer than its session lasts. */
-export function pauseIn(lines: readonly string[]): Pause | undefined {
+export function findLongestPause(lines: readonly string[]): ClientPause | undefined {
   const sessionMs = Math.max(...lines.map((line) => Number(negotiated.exec(line)?.[1] ?? 0)));
   const isLost = lines.some((line) => lost.test(line));
-  const pauses = lines.flatMap((line, at): Pause[] => {
+  const pauses = lines.flatMap((line, at): ClientPause[] => {
     const heard = Number(unheard.exec(line)?.[1] ?? 0);
     const own = Number(slept.exec(line)?.slice(1).find(Boolean) ?? 0);
     if (heard >= (sessionMs || longestMs)) return [{ at, ms: heard }];
     return isLost && own >= (sessionMs || usualMs) ? [{ at, ms: own }] : [];
   });
-  return pauses.reduce<Pause | undefined>((most, one) => (most && most.ms >= one.ms ? most : one), undefined);
+  return pauses.reduce<ClientPause | undefined>((most, one) => (most && most.ms >= one.ms ? most : one), undefined);
 }

@@ -2,7 +2,7 @@
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface CallList {
+export interface ConnectString {
   /** `zk1:2181`, or a name alone. */
   readonly servers: readonly string[];
   readonly evidence: Evidence;
@@ -17,8 +17,8 @@ const ofQuorum = /zookeeper[._]quorum(?:<\/name>\s*<value>|\s*[=:])\s*["']?((?:[
 /** More are not looked at: a client repeats its own with each session. */
 const most = 20;
 
-export function callListsIn(file: string, text: string): CallList[] {
-  const found: CallList[] = [];
+export function readConnectStrings(file: string, text: string): ConnectString[] {
+  const found: ConnectString[] = [];
   for (const { 1: listed = "", index } of [withPorts, ofQuorum].flatMap((one) => [...text.matchAll(one)])) {
     const servers = [...new Set(listed.split(/, ?/))];
     if (servers.length < 2) continue;

@@ -1,9 +1,9 @@
 /** Sessions that clients had and servers let go, as the end of a log and those of clients show them. */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import type { Tail } from "../server-log/tail-summary.ts";
+import type { TailBuffer } from "../server-log/tail-summary.ts";
 
-export interface Expired {
+export interface ExpiredSession {
   readonly session: string;
   /** How long it lasts without its client, in ms. */
   readonly timeoutMs: number;
@@ -24,11 +24,11 @@ const losing =
 const ofSession = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
 
 /** @param text lines of a client */
-export function sessionsLostIn(text: readonly string[]): ReadonlySet<string> {
+export function findLostSessionIds(text: readonly string[]): ReadonlySet<string> {
   return new Set(text.flatMap((line) => (losing.test(line) ? (ofSession.exec(line)?.[1] ?? []) : [])));
 }
 
-export function expiredIn(file: string, { text, isWhole }: Tail): Expired[] {
+export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer): ExpiredSession[] {
   if (!isWhole || !expiring.test(text)) return [];
   return text.split(/\r?\n/).flatMap((line, at) => {
     const [, session, ms] = expiring.exec(line) ?? [];
@@ -38,7 +38,10 @@ export function expiredIn(file: string, { text, isWhole }: Tail): Expired[] {
 }
 
 /** A session that a client lost with its connection, as it lived and found no server in time: the one that its line names, if any. */
-export function expiredOf({ sessions, evidence }: Loser, expired: readonly Expired[]): Expired | undefined {
+export function matchExpiredSession(
+  { sessions, evidence }: Loser,
+  expired: readonly ExpiredSession[],
+): ExpiredSession | undefined {
   const own = expired.filter(({ session }) => sessions.has(session));
   return own.find(({ session }) => evidence.text.includes(session)) ?? own[0];
 }

@@ -44,7 +44,7 @@ export function lineOf(file: string, line: number, text: string): Evidence {
 }
 
 /** How these servers are set up, or all containers alike; undefined where their images are not known, or differ. */
-export function setupAmong(
+export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },
   sids: readonly number[],
 ): Setup | undefined {

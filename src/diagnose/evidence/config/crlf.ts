@@ -7,7 +7,7 @@ const shownReturn = /\^M\$?$/gm;
 const shownEnd = /\$$/gm;
 
 /** A configuration as it is, where a command has shown the ends of its lines. */
-export function withRealEnds(text: string): string {
+export function restoreLineEndings(text: string): string {
   const lines = text.split("\n").filter((line) => /\S/.test(line));
   const isShown = lines.length > 1 && lines.every((line) => /\$\r?$/.test(line));
   const returned = text.replace(shownReturn, "\r");
@@ -15,7 +15,7 @@ export function withRealEnds(text: string): string {
 }
 
 /** The first setting whose line ends as on Windows. */
-export function windowsLineIn(file: string, text: string): Evidence | undefined {
+export function findCrlfLine(file: string, text: string): Evidence | undefined {
   const lines = text.split("\n");
   const at = lines.findIndex((line) => /^\s*[\w.-]+\s*=.*\r$/.test(line));
   return at < 0 ? undefined : evidenceAt(file, at, lines[at]);
@@ -25,7 +25,7 @@ export function windowsLineIn(file: string, text: string): Evidence | undefined 
 const listed = /^\s*d[rwxsStT-]{9}\S* .*\s'?([^\s'?]+?)'?(\?|\\r|\$'\\r'|\^M)?$/;
 
 /** What zkServer.sh makes of such a zoo.cfg: a second folder for the file with its process id. */
-export function strayFoldersIn(file: string, text: string): Evidence[] {
+export function findCrlfFolders(file: string, text: string): Evidence[] {
   const lines = text.split(/\r?\n/);
   const folders = lines.map((line) => listed.exec(line));
   const plain = new Set(folders.flatMap((found) => (found && found[2] === undefined ? [found[1]] : [])));

@@ -3,7 +3,7 @@ import { type ImageVariables, variablesOfImage } from "../../../deployment/image
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface ReadConfig {
+export interface LoadedConfigPath {
   readonly path: string;
   /** Of the image whose entry point has written it; undefined where none has, or it is not known. */
   readonly image: ImageVariables | undefined;
@@ -14,7 +14,7 @@ export interface ReadConfig {
 const reads = /Reading configuration from: (\S+)/;
 
 /** The last that a text names. */
-export function readConfigsIn(file: string, text: string): ReadConfig[] {
+export function readLoadedConfigPaths(file: string, text: string): LoadedConfigPath[] {
   const lines = text.split(/\r\n|\r|\n/);
   const at = lines.findLastIndex((line) => reads.test(line));
   const path = reads.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");

@@ -23,11 +23,11 @@ export function readMyidFile(file: string, content: string): MyidFile {
 }
 
 /** Whether a terminal showed, in place of the file, that there is none. */
-export function lacksMyid(shown: string): boolean {
+export function showsMissingMyid(shown: string): boolean {
   return /\bmyid['"’”]?: No such file or directory$/.test(shown);
 }
 
 /** Whether a file is one: by its name, as its content may be anything. */
-export function isMyid(file: string): boolean {
+export function isMyidFile(file: string): boolean {
   return /(?:^|[/\\])myid$/.test(file);
 }

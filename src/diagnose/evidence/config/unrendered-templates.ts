@@ -2,7 +2,7 @@
 import { looksLikeConfig } from "./zoo-cfg.ts";
 
 /** A place that nothing was filled in at. */
-export interface Unfilled {
+export interface UnrenderedPlaceholder {
   /** 1-based. */
   readonly line: number;
   readonly text: string;
@@ -12,7 +12,7 @@ export interface Unfilled {
 const place = /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|^\s*server\.[^#]*?(\$\{\w+\})/;
 
 /** The first of them in a zoo.cfg; undefined where that is none, or has none. */
-export function unfilledIn(text: string): Unfilled | undefined {
+export function findUnrenderedPlaceholder(text: string): UnrenderedPlaceholder | undefined {
   if (!looksLikeConfig(text)) return undefined;
   const lines = text.split(/\r\n|\r|\n/);
   const at = lines.findIndex((line) => !/^\s*[#!]/.test(line) && place.test(line));

@@ -1,17 +1,17 @@
 /** A zoo.cfg or dynamic file as it is written, wrong lines and all: what is wrong with it is found elsewhere. */
 
 import type { Neighbours } from "../../../deployment/compose.ts";
-import type { Ignored } from "../../../deployment/image-entrypoints.ts";
+import type { IgnoredVariable } from "../../../deployment/image-entrypoints.ts";
 import { parseServerAddress, type ServerAddress } from "../../../deployment/server-address.ts";
-import { countFromZero, sidOfName } from "../../../logs/identity/id-from-name.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
-import { unseen } from "../../as-java.ts";
+import { invisibleCharacters } from "../../as-java.ts";
 import type { Member } from "../../members.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Shown } from "../../shown.ts";
-import { withoutComment } from "../../trailing-comment.ts";
-import { windowsLineIn, withRealEnds } from "./crlf.ts";
+import type { LineContext } from "../../shown.ts";
+import { stripTrailingComment } from "../../trailing-comment.ts";
+import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";
 
 /** A `server.N` line. */
@@ -63,7 +63,7 @@ export interface ConfigFile {
   /** The first line that says anything. */
   readonly top: Evidence;
   /** Where it was, if a text shows it. */
-  readonly shown?: Shown | undefined;
+  readonly shown?: LineContext | undefined;
   /** Of a container: the docker-compose file, or commands, that it is from. */
   readonly origin?: string;
   /** Of a container: the names that it can call others by; undefined where it may have the network of its host. */
@@ -75,7 +75,7 @@ export interface ConfigFile {
   /** Of a container: whether a file or a command that is not here may set more. */
   readonly isOpen?: boolean;
   /** Of a container: variables that its image does not read, each with the one that it wants. */
-  readonly ignored?: readonly (Omit<Ignored, "line"> & { readonly evidence: Evidence })[];
+  readonly ignored?: readonly (Omit<IgnoredVariable, "line"> & { readonly evidence: Evidence })[];
   /** Of a container: which ZooKeeper runs in it, by its image. */
   readonly image?: { readonly version: string; readonly evidence: Evidence } | undefined;
 }
@@ -110,18 +110,18 @@ function pathOf({ file, shown }: Named): string {
 }
 
 export function readConfigFile(file: string, written: string): ConfigFile {
-  const text = withRealEnds(written);
-  const config = configOf(file, file, readProperties(text, "java"), text);
+  const text = restoreLineEndings(written);
+  const config = parseConfig(file, file, readProperties(text, "java"), text);
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
   // Kafka's scripts leave it to Java.
-  return isOnWindows || file.endsWith(".properties") ? config : { ...config, windowsLine: windowsLineIn(file, text) };
+  return isOnWindows || file.endsWith(".properties") ? config : { ...config, windowsLine: findCrlfLine(file, text) };
 }
 
 /**
  * @param name as it is told apart from others, which may stand in the same file
  * @param text of the file
  */
-export function configOf(name: string, file: string, properties: readonly Property[], text: string): ConfigFile {
+export function parseConfig(name: string, file: string, properties: readonly Property[], text: string): ConfigFile {
   // Masked as a whole, because the key of a secret can be on another line than its value.
   const written = maskSecrets(text).split(/\r\n|\r|\n/);
   const lines: ConfigLine[] = [];
@@ -140,10 +140,10 @@ export function configOf(name: string, file: string, properties: readonly Proper
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
     lines.push({ key, value: property.value, raw, evidence });
     // That the server has another one is told of the line.
-    const value = withoutComment(property.value);
+    const value = stripTrailingComment(property.value);
     const [, kind, digits] = /^(server|group|weight)\.(.*)$/.exec(key) ?? [];
     const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
-    const address = kind === "server" && !unseen.test(value) ? parseServerAddress(value) : undefined;
+    const address = kind === "server" && !invisibleCharacters.test(value) ? parseServerAddress(value) : undefined;
     if (kind === undefined) settings.set(key, { value, evidence });
     else if (id === undefined || (kind === "server" && !address)) badLines.push({ key, value, evidence });
     else if (kind === "group") groups.push({ group: id, ids: value.split(":").map(Number), evidence });
@@ -187,7 +187,7 @@ export function versionOf(config: Versioned): bigint {
  * The configurations that are in force: servers keep a dynamic file of each version that they had, and those of an earlier
  * one than the latest do not matter any more, also where that one is only named.
  */
-export function inForce<T extends Versioned>(configs: readonly T[]): T[] {
+export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {
     const own = configs.filter(({ shown }) => shown?.host === host);
     const named = own.map(({ settings }) => dynamic.exec(settings?.get("dynamicConfigFile")?.value ?? "")?.[1]);
@@ -207,18 +207,18 @@ export function isWildcard(host: string): boolean {
  * Whose configuration it is, as far as can be told: by the myid file that belongs to it, by the server that is
  * 0.0.0.0 to itself, or by a name such as zoo-3.cfg or zk3/zoo.cfg.
  */
-export function ownerOf(
+export function findConfigOwner(
   config: ConfigFile,
   myids: readonly MyidFile[],
   configs: readonly ConfigFile[],
 ): number | undefined {
-  const myid = (shownWith(config, myids) ?? myids.find((one) => belongsTo(one, config, configs)))?.id;
+  const myid = (shownWith(config, myids) ?? myids.find((one) => myidBelongsToConfig(one, config, configs)))?.id;
   if (myid !== undefined) return myid;
   const self = [...config.servers.values()].filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
   if (self.length === 1) return self[0]?.id;
   const named = nameOf(config);
-  const isFromZero = config.shown?.isPod || countFromZero(configs.map(nameOf));
-  const sid = sidOfName(named, isFromZero);
+  const isFromZero = config.shown?.isPod || areNamesZeroBased(configs.map(nameOf));
+  const sid = sidFromName(named, isFromZero);
   return sid !== undefined && config.servers.has(sid) ? sid : undefined;
 }
 
@@ -234,7 +234,7 @@ function shownWith({ shown, top }: ConfigFile, myids: readonly MyidFile[]): Myid
 }
 
 /** Whether a myid file is in the data folder of a configuration, both are of one container, or they came in one folder of their own. */
-export function belongsTo(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
+export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (myid.file === config.file) return true;
   const data = config.settings.get("dataDir")?.value.replace(/\/+$/, "");
   const folder = folderOf(myid.file);
@@ -249,18 +249,18 @@ function folderOf(file: string): string {
 }
 
 /** The line in which a configuration has the server that reads it. */
-export function ownLine(
+export function findOwnServerLine(
   config: ConfigFile,
   myids: readonly MyidFile[],
   configs: readonly ConfigFile[],
 ): Evidence | undefined {
-  const owner = ownerOf(config, myids, configs);
+  const owner = findConfigOwner(config, myids, configs);
   return owner === undefined ? undefined : config.servers.get(owner)?.evidence;
 }
 
 /** Whether the server that reads a configuration has 0.0.0.0 as its own address there. */
 export function isOwnWildcard(config: ConfigFile, myids: readonly MyidFile[], configs: readonly ConfigFile[]): boolean {
-  const owner = ownerOf(config, myids, configs);
+  const owner = findConfigOwner(config, myids, configs);
   const own = owner === undefined ? undefined : config.servers.get(owner);
   return own?.endpoints.every(({ host }) => isWildcard(host)) ?? false;
 }

@@ -14,12 +14,12 @@ export interface DataFile {
 const name = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
 
 /** Whether a file may be one, by its name; `log.1` may be another log as well. */
-export function isDataName(file: string): boolean {
+export function isDataFileName(file: string): boolean {
   return name.test(file);
 }
 
 /** What its name says of one; undefined where that is no name of one. */
-export function dataFileNamed(file: string, isEmpty: boolean): DataFile | undefined {
+export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
   const [, which, digits] = name.exec(file) ?? [];
   if (!which || !digits) return undefined;
   // Util.getZxidFromName: -1 is that of an empty database which may not vote.
@@ -30,7 +30,7 @@ export function dataFileNamed(file: string, isEmpty: boolean): DataFile | undefi
 }
 
 /** What LogFormatter, zkTxnLogToolkit.sh and SnapshotFormatter print of one: it says no more of servers than the file does. */
-export function printedDataIn(text: string): DataFile["which"] | undefined {
+export function detectDataDump(text: string): DataFile["which"] | undefined {
   if (/^ZooKeeper Transactional Log File with dbid /m.test(text)) return "log";
   return /^ZNode Details \(count=\d+\):/m.test(text) ? "snapshot" : undefined;
 }

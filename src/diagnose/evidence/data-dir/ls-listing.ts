@@ -1,9 +1,9 @@
 /** Transaction logs without a byte, as a full disk leaves them: lists of files show which, and the server only that there is one. */
-import type { Case } from "../../facts/facts.ts";
+import type { Facts } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import type { DataFile } from "./data-files.ts";
-import { dataFileNamed } from "./data-files.ts";
+import { parseDataFileName } from "./data-files.ts";
 
 /** Rows of `ls -l` and `dir`: the size, and the name. */
 const rows: readonly RegExp[] = [
@@ -12,7 +12,7 @@ const rows: readonly RegExp[] = [
 ];
 
 /** The newest log of each list where it is empty. */
-export function emptyLogsIn(file: string, text: string): DataFile[] {
+export function findEmptyTransactionLogs(file: string, text: string): DataFile[] {
   if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(text)) return [];
   const found: DataFile[] = [];
   let newest: DataFile | undefined;
@@ -23,7 +23,7 @@ export function emptyLogsIn(file: string, text: string): DataFile[] {
       newest = undefined;
       continue;
     }
-    const data = dataFileNamed(name, true);
+    const data = parseDataFileName(name, true);
     if (data?.which !== "log" || (newest && newest.zxid > data.zxid)) continue;
     const evidence = evidenceAt(file, at, line);
     newest = { ...data, isEmpty: size === "0", evidence };
@@ -32,7 +32,7 @@ export function emptyLogsIn(file: string, text: string): DataFile[] {
 }
 
 /** What a server says of its data, and the empty log that it is: one finding. */
-export function withEmptyLogs(findings: readonly Finding[], { dataFiles }: Case): Finding[] {
+export function withEmptyLogs(findings: readonly Finding[], { dataFiles }: Facts): Finding[] {
   const isOfLog = (one: Finding) => one.kind === "database" && one.problem === "cut-short" && one.first !== null;
   const told = findings.filter(isOfLog);
   const shown = findings.filter((one) => one.kind === "database" && one.empty !== undefined && one.first === null);

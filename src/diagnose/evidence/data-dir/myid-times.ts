@@ -3,7 +3,7 @@ import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
 /** Rows of `ls -l` and answers of `stat` that tell when a myid file was written. */
-export function myidTimesIn(file: string, text: string): Evidence[] {
+export function readMyidTimes(file: string, text: string): Evidence[] {
   const lines = text.split(/\r\n|\r|\n/);
   let isOfMyid = false;
   return lines.flatMap((line, at): Evidence[] => {

@@ -1,7 +1,7 @@
 /** Commands that ask a server, as a terminal shows them before its answer. */
 
 /** Where one was asked, "" where the command does not say; `isPod`: by the name of a Kubernetes pod. */
-export interface Asked {
+export interface CommandTarget {
   readonly host: string;
   readonly isPod: boolean;
 }
@@ -33,7 +33,7 @@ const local = /^(?:localhost$|127\.|::1$|0\.0\.0\.0$|\$)/;
 const nobodys = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 
 /** Who is asked in a line; undefined where nobody is. */
-export function askedIn(line: string): Asked | undefined {
+export function commandTarget(line: string): CommandTarget | undefined {
   const [, ...hosts] = target.exec(line) ?? [];
   const host = hosts.find(Boolean);
   if (host !== undefined && !local.test(host)) return { host, isPod: false };
@@ -47,7 +47,7 @@ export function askedIn(line: string): Asked | undefined {
 }
 
 /** Which port is asked in a line, or did not answer there. */
-export function portIn(line: string): number | undefined {
+export function commandPort(line: string): number | undefined {
   const [, ...ports] = portAt.exec(line) ?? [];
   const port = ports.find(Boolean);
   return port === undefined ? undefined : Number(port);

@@ -1,16 +1,16 @@
 /** Configurations within a longer text: people paste them into issues and mails, beside their logs. */
 
-import { fence, type Shown, shownIn, showsFile } from "../../shown.ts";
-import { myidsIn } from "./printed-myids.ts";
+import { buildLineContexts, codeFencePattern, type LineContext, showsFile } from "../../shown.ts";
+import { readPrintedMyids } from "./printed-myids.ts";
 
-export interface Passage {
+export interface EmbeddedFile {
   readonly kind: "config" | "compose" | "manifest" | "myid";
   /** 1-based, where it begins. */
   readonly line: number;
   /** With an empty line for each one before it, so that its own keep their numbers. */
   readonly text: string;
   /** Of a configuration: how the text calls it, and where. */
-  readonly shown?: Shown;
+  readonly shown?: LineContext;
   /** Of a myid file: where it is shown, "" where nothing says. */
   readonly host?: string;
 }
@@ -23,12 +23,12 @@ const logged = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|E
 const prompt = /^(?:\[[\w.-]+@[\w.-]+[ :][^\]]*\]|[\w.-]+@[\w.-]+:\S*) ?[#$] /m;
 
 /** Whether there is more in a text than a configuration. */
-export function isLetter(text: string): boolean {
+export function hasSurroundingText(text: string): boolean {
   return marks.test(text) || logged.test(text) || prompt.test(text) || text.split(/\r\n|\r|\n/).some(showsFile);
 }
 
 /** Whether a text has several configurations, one below the other, as of the servers of an ensemble. */
-export function hasSeveral(text: string): boolean {
+export function hasMultipleConfigs(text: string): boolean {
   return settingsIn(linesOf(text)).length > 1;
 }
 
@@ -39,13 +39,13 @@ const single = /^(?:clientPort|dataDir|tickTime)$/;
 /** Fewer lines of a zoo.cfg are a sentence about it. */
 const fewest = 3;
 
-export function passagesIn(text: string): Passage[] {
+export function findEmbeddedFiles(text: string): EmbeddedFile[] {
   const written = text.split(/\r\n|\r|\n/);
   const lines = linesOf(text);
   const compose = yamlIn(lines, /^(\s*)services\s*:\s*$/, "compose");
   const manifests = yamlIn(lines, /^(\s*)apiVersion\s*:/, "manifest");
   // Ids that follow each other are no numbers of lines.
-  const myids = myidsIn(written).map((one): Passage => ({ kind: "myid", ...one }));
+  const myids = readPrintedMyids(written).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...settingsIn(lines), ...compose, ...manifests, ...myids];
 }
 
@@ -76,16 +76,19 @@ const nearLines = 3;
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
 /** Lines of a zoo.cfg that follow each other; comments and empty lines may be between. */
-function settingsIn(lines: readonly string[]): Passage[] {
-  const passages: Passage[] = [];
-  const shown = shownIn(lines);
+function settingsIn(lines: readonly string[]): EmbeddedFile[] {
+  const passages: EmbeddedFile[] = [];
+  const shown = buildLineContexts(lines);
   let keys: string[] = [];
   let from = 0;
   const end = (to: number) => {
     const own = shown[from];
     // All that a host has in a fence of its own is its list of members, however short.
     const isWhole =
-      own !== undefined && own.host !== "" && fence.test(lines[from - 1] ?? "") && fence.test(lines[to] ?? "");
+      own !== undefined &&
+      own.host !== "" &&
+      codeFencePattern.test(lines[from - 1] ?? "") &&
+      codeFencePattern.test(lines[to] ?? "");
     const enough = configName.test(own?.path ?? "") ? 1 : isWhole ? fewest - 1 : fewest;
     const isConfig = keys.filter((key) => known.test(key)).length >= enough && !isListed(lines, from, to);
     if (isConfig) passages.push({ ...passage("config", lines, from, to, 0), ...(own && { shown: own }) });
@@ -119,7 +122,7 @@ function isListed(lines: readonly string[], from: number, to: number): boolean {
 }
 
 /** The lines around one such as `services:` that are indented as far, or farther: a docker-compose file, or a manifest. */
-function yamlIn(lines: readonly string[], key: RegExp, kind: "compose" | "manifest"): Passage[] {
+function yamlIn(lines: readonly string[], key: RegExp, kind: "compose" | "manifest"): EmbeddedFile[] {
   return lines.flatMap((line, at) => {
     const indent = key.exec(line)?.[1]?.length;
     if (indent === undefined) return [];
@@ -143,7 +146,13 @@ function withoutTabs(lines: readonly string[]): string[] {
   });
 }
 
-function passage(kind: Passage["kind"], lines: readonly string[], from: number, to: number, indent: number): Passage {
+function passage(
+  kind: EmbeddedFile["kind"],
+  lines: readonly string[],
+  from: number,
+  to: number,
+  indent: number,
+): EmbeddedFile {
   const own = lines.slice(from, to).map((line) => line.slice(indent));
   return { kind, line: from + 1, text: "\n".repeat(from) + own.join("\n") };
 }

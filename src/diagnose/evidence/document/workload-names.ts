@@ -1,8 +1,8 @@
 /** Whose container, pod or process it is that the system ended, as docker and kubectl name it. */
-import { sidOfName } from "../../../logs/identity/id-from-name.ts";
-import { askedIn } from "./command-target.ts";
+import { sidFromName } from "../../../logs/identity/id-from-name.ts";
+import { commandTarget } from "./command-target.ts";
 
-export interface Named {
+export interface WorkloadName {
   readonly name: string;
   readonly sid: number | undefined;
   /** How often it was started again, where the same line says so. */
@@ -10,17 +10,17 @@ export interface Named {
 }
 
 /** The pods in a list of them, by their names. */
-export function podsIn(text: string): string[] {
+export function readPodNames(text: string): string[] {
   return Array.from(
     text.matchAll(/^[^\S\n]*(?:[a-z\d][\w-]* +)?(?:pod\/)?([a-z][\w.-]*) +\d+\/\d+ +[A-Z]/gm),
     ([, name = ""]) => name,
   );
 }
 
-export const nobody: Named = { name: "", sid: undefined };
+export const noWorkload: WorkloadName = { name: "", sid: undefined };
 
 /** What stands before the row of a pod: blanks of a pasted text, and its namespace (`kubectl get pods -A`). */
-export const outerColumns = /^\s*(?:[a-z\d][\w-]* +)?(?=(?:pod\/)?[\w.-]+ +\d+\/\d+ +[A-Z])/;
+export const podRowPrefix = /^\s*(?:[a-z\d][\w-]* +)?(?=(?:pod\/)?[\w.-]+ +\d+\/\d+ +[A-Z])/;
 
 /** "zk-1  0/1  OOMKilled  5 (2m ago)  1d", "pod/zk-1". */
 const podIn = /^(?:pod\/)?(\S+) +\d+\/\d+ +\S+ +(\d+)|\bpod\/([\w.-]+)/;
@@ -37,18 +37,18 @@ const inspecting = /\b(?:docker|podman) (?:container )?inspect\b.* (?:-f|--forma
 const hashed = /-[\da-z]{8,10}-[\da-z]{5}$/;
 
 /** The name of a pod without what Kubernetes puts behind that of a Deployment. */
-export function plainName(pod: string): string {
+export function stripDeploymentSuffix(pod: string): string {
   return pod.replace(hashed, "");
 }
 
 /** What the pods of one ensemble have in common: their name without their number. */
 export function workloadOf(pod: string): string {
-  return plainName(pod).replace(/\d+$/, "");
+  return stripDeploymentSuffix(pod).replace(/\d+$/, "");
 }
 
 /** Whether Deployments count their servers from 0, where each server is one of its own; pods of a StatefulSet always do. */
-export function countsFromZero(text: string): boolean {
-  return podsIn(text).some((pod) => hashed.test(pod) && sidOfName(plainName(pod), false) === 0);
+export function areDeploymentsZeroBased(text: string): boolean {
+  return readPodNames(text).some((pod) => hashed.test(pod) && sidFromName(stripDeploymentSuffix(pod), false) === 0);
 }
 /** Programs beside the servers. */
 const helper = /operator|exporter|client|navigator|metrics|\bui\b|\bweb\b|init/i;
@@ -58,7 +58,7 @@ const helper = /operator|exporter|client|navigator|metrics|\bui\b|\bweb\b|init/i
  *
  * @param isFromZero whether Deployments count from there
  */
-export function namedIn(line: string, isFromZero: boolean): Named | undefined {
+export function workloadNamedInLine(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, listed, count, event] = podIn.exec(line) ?? [];
   const pod = listed ?? event;
   if (pod !== undefined) return { ...podOf(pod, isFromZero), count };
@@ -71,40 +71,40 @@ export function namedIn(line: string, isFromZero: boolean): Named | undefined {
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
   // The image tells a server whose name does not.
-  return named ?? (/\bzookeeper\b/.test(line) ? nobody : containerOf(last));
+  return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
 /** Of whom the next lines are: `kubectl describe pod`, or a command that asks for one. */
-export function headingIn(line: string, isFromZero: boolean): Named | undefined {
+export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, blanks, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
   // Further in stand the names of its volumes.
   if (pod && (blanks === "" || pod.sid !== undefined)) return pod;
   const inspected = inspecting.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);
-  const asked = askedIn(line);
+  const asked = commandTarget(line);
   return asked?.isPod ? podOf(asked.host, isFromZero) : undefined;
 }
 
 /** The name in the JSON of `docker inspect`, which has a slash before it. */
-export function inspectedIn(line: string): Named | undefined {
+export function parseDockerInspectName(line: string): WorkloadName | undefined {
   const name = /"Name": ?"\/([\w.-]+)"/.exec(line)?.[1];
   return name === undefined ? undefined : containerOf(name);
 }
 
 /** Whether it is a server, though its name has no id. */
-export function isOurs(name: string): boolean {
-  return hashed.test(name) && /(?:^|[-_.])(?:zookeeper|zoo|zk)$/.test(plainName(name));
+export function isZooKeeperWorkload(name: string): boolean {
+  return hashed.test(name) && /(?:^|[-_.])(?:zookeeper|zoo|zk)$/.test(stripDeploymentSuffix(name));
 }
 
-function containerOf(name: string): Named {
-  return { name, sid: sidOfName(name, false) };
+function containerOf(name: string): WorkloadName {
+  return { name, sid: sidFromName(name, false) };
 }
 
 /** Pods count from 0; between what they are and their number others words may stand, as in zk-prod-1. */
-function podOf(name: string, isFromZero: boolean): Named {
-  if (hashed.test(name)) return { name, sid: sidOfName(plainName(name), isFromZero) };
+function podOf(name: string, isFromZero: boolean): WorkloadName {
+  if (hashed.test(name)) return { name, sid: sidFromName(stripDeploymentSuffix(name), isFromZero) };
   const number = /(?:^|[-_.])(?:zookeeper|zoo|zk)[-_.].*-(\d{1,3})$/.exec(name)?.[1];
-  const sid = sidOfName(name, true) ?? (number === undefined || helper.test(name) ? undefined : Number(number) + 1);
+  const sid = sidFromName(name, true) ?? (number === undefined || helper.test(name) ? undefined : Number(number) + 1);
   return { name, sid };
 }

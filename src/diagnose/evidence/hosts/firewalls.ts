@@ -1,13 +1,13 @@
 /** Firewalls of machines, as a terminal shows them: firewalld, ufw, iptables. */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Wall } from "../../model/findings/hosts.ts";
+import type { FirewallTool } from "../../model/findings/hosts.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { askedIn } from "../document/command-target.ts";
-import { admits, type Chain, ruleIn } from "./iptables.ts";
+import { commandTarget } from "../document/command-target.ts";
+import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {
-  readonly by: Wall;
+  readonly by: FirewallTool;
   /** Where it was shown, "" where nothing says. */
   readonly host: string;
   readonly isOn: boolean;
@@ -32,14 +32,14 @@ const unknown = () => undefined;
 const open = () => true;
 
 /** The last state of each host, and where nothing names them, each that is shown. */
-export function firewallsIn(file: string, text: string): Firewall[] {
+export function readFirewalls(file: string, text: string): Firewall[] {
   if (!telling.test(text)) return [];
   const lines = text.split(/\r\n|\r|\n/);
   const found: Firewall[] = [];
   let host = "";
   let isStopped = false;
   for (const [at, line] of lines.entries()) {
-    const asked = askedIn(line);
+    const asked = commandTarget(line);
     if (asked && asked.host !== host) [host, isStopped] = [asked.host, false];
     if (stops.test(line)) {
       isStopped = true;
@@ -73,8 +73,12 @@ function stateAt(lines: readonly string[], at: number, evidence: Evidence): Stat
   const line = (lines[at] ?? "").normalize("NFKC");
   const above = lines.slice(Math.max(0, at - 2), at).join("\n");
   const next = lines.slice(at + 1).find((one) => /\S/.test(one)) ?? "";
-  const off = (by: Wall): State => ({ by, isOn: false, isStopped: false, admits: open, evidence });
-  const on = (by: Wall, lets: Firewall["admits"] = unknown): State => ({ ...off(by), isOn: true, admits: lets });
+  const off = (by: FirewallTool): State => ({ by, isOn: false, isStopped: false, admits: open, evidence });
+  const on = (by: FirewallTool, lets: Firewall["admits"] = unknown): State => ({
+    ...off(by),
+    isOn: true,
+    admits: lets,
+  });
   if (/^\s*(?:FirewallD is not running|Unit firewalld\.service could not be found)/i.test(line))
     return off("firewalld");
   if (/iptables: (?:Firewall is not running|未运行防火墙)/.test(line)) return off("iptables");
@@ -111,7 +115,7 @@ function zoneAt(
   lines: readonly string[],
   at: number,
   file: string,
-  on: (by: Wall, lets: Firewall["admits"]) => State,
+  on: (by: FirewallTool, lets: Firewall["admits"]) => State,
 ): State | undefined {
   const own: string[] = [];
   for (let to = at; /^\s+\S/.test(lines[to] ?? ""); to++) own.push(lines[to] as string);
@@ -178,8 +182,8 @@ function tableBelow(lines: readonly string[], at: number): Firewall["admits"] {
 function chainsFrom(
   lines: readonly string[],
   at: number,
-  on: (by: Wall, lets: Firewall["admits"]) => State,
-  off: (by: Wall) => State,
+  on: (by: FirewallTool, lets: Firewall["admits"]) => State,
+  off: (by: FirewallTool) => State,
 ): State {
   const chains = new Map<string, Chain>();
   const chainOf = (name: string, policy?: string) => {
@@ -196,14 +200,14 @@ function chainsFrom(
       chainOf(chain, policy);
       continue;
     }
-    const found = ruleIn(line);
+    const found = parseIptablesRule(line);
     if (found?.rule) chainOf(found.chain ?? current).rules.push(found.rule);
-    else if (askedIn(line)) break;
+    else if (commandTarget(line)) break;
   }
   const isBare = [...chains.values()].every(
     ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
   );
   // Those of firewalld are changed by its own command.
   const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
-  return isBare ? off("iptables") : on(by, (port) => admits(port, chains));
+  return isBare ? off("iptables") : on(by, (port) => allowsPort(port, chains));
 }

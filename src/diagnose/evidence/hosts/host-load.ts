@@ -2,7 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { askedIn } from "../document/command-target.ts";
+import { commandTarget } from "../document/command-target.ts";
 
 interface Shown {
   /** Where it is shown, "" where nothing says. */
@@ -16,7 +16,7 @@ export interface FullDisk extends Shown {
 }
 
 /** For how long a JVM stood still to collect garbage, by its own log. */
-export interface Collection extends Shown {
+export interface GcPause extends Shown {
   readonly ms: number;
 }
 
@@ -25,9 +25,9 @@ export interface Ping extends Shown {
   readonly answers: boolean;
 }
 
-export interface Load {
+export interface HostLoad {
   readonly disks: readonly FullDisk[];
-  readonly collections: readonly Collection[];
+  readonly collections: readonly GcPause[];
   readonly pings: readonly Ping[];
 }
 
@@ -43,14 +43,14 @@ const pinged = /^-+ (\S+) ping statistics -+/;
 const lost = /(\d+(?:\.\d+)?)% (?:packet loss|包丢失|丢包)/;
 
 /** Undefined where a text has none of them. */
-export function loadIn(file: string, text: string): Load | undefined {
+export function readHostLoad(file: string, text: string): HostLoad | undefined {
   if (!/100% +\/|\breal=|\bstopped: |\bPause |ping statistics/.test(text)) return undefined;
-  const [disks, collections, pings]: [FullDisk[], Collection[], Ping[]] = [[], [], []];
+  const [disks, collections, pings]: [FullDisk[], GcPause[], Ping[]] = [[], [], []];
   let host = "";
   let target = "";
   for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
     target = pinged.exec(line)?.[1] ?? target;
-    if (!pinged.test(line)) host = askedIn(line)?.host ?? host;
+    if (!pinged.test(line)) host = commandTarget(line)?.host ?? host;
     const shown = { host, evidence: evidenceAt(file, at, line) };
     const mount = disk.exec(line)?.[1];
     if (mount !== undefined) disks.push({ ...shown, mount });

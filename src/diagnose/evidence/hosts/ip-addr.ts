@@ -2,7 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { askedIn } from "../document/command-target.ts";
+import { commandTarget } from "../document/command-target.ts";
 
 export interface HostAddress {
   /** The machine on which it is shown, "" where nothing says. */
@@ -22,12 +22,12 @@ const card = /^(?:\d+: )?([\w.-]+)(?:@\S+)?:? +(?:Link encap:|flags=|<[A-Z])/;
 const own = /^\s*inet (?:addr:)?(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d+)?\s/;
 const entry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
 
-export function addressesIn(file: string, text: string): HostAddress[] {
+export function readHostAddresses(file: string, text: string): HostAddress[] {
   if (!/^[^\S\n]*inet /m.test(text)) return [];
   let host = "";
   let isInner = false;
   return text.split(/\r\n|\r|\n/).flatMap((line, at): HostAddress[] => {
-    host = askedIn(line)?.host ?? host;
+    host = commandTarget(line)?.host ?? host;
     const interfaceName = card.exec(line)?.[1];
     if (interfaceName !== undefined) isInner = /^lo\d*$/.test(interfaceName);
     const evidence = evidenceAt(file, at, line);

@@ -1,5 +1,5 @@
 /** What the rules of iptables do with a connection that comes from another host. */
-import { portOf } from "../../parse/socket-address.ts";
+import { parsePort } from "../../parse/socket-address.ts";
 
 interface Rule {
   readonly target: string;
@@ -29,7 +29,9 @@ const usual =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
 /** A line as `iptables -L` and `-S` print it; undefined where it is none, null where it says nothing of such a connection. */
-export function ruleIn(line: string): { readonly chain: string | undefined; readonly rule: Rule | null } | undefined {
+export function parseIptablesRule(
+  line: string,
+): { readonly chain: string | undefined; readonly rule: Rule | null } | undefined {
   const [, chain, said = ""] = /^\s*-A (\S+)(.*)$/.exec(line) ?? [];
   if (chain !== undefined) {
     const protocol = /(?: -p )(\w+)/.exec(said)?.[1] ?? "all";
@@ -51,7 +53,7 @@ function ruleOf(target: string, protocol: string, said: string, isPartial: boole
   const [, listed] = /(?:\bdpts?:|\bdports |--dports? )([\w,:-]+)/.exec(said) ?? [];
   const ports = listed?.split(",").map((one): readonly [number, number] => {
     const [from = "", to = from] = one.split(":");
-    return [portOf(from) ?? -1, portOf(to) ?? -1];
+    return [parsePort(from) ?? -1, parsePort(to) ?? -1];
   });
   return { target, ports, isPartial: isPartial || /\S/.test(said.replace(usual, "")) };
 }
@@ -60,7 +62,7 @@ function ruleOf(target: string, protocol: string, said: string, isPartial: boole
 const deepest = 10;
 
 /** Whether a connection to a port is let in; undefined where the rules that are shown do not tell. */
-export function admits(
+export function allowsPort(
   port: number,
   chains: ReadonlyMap<string, Chain>,
   name = "INPUT",

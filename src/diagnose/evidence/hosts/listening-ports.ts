@@ -2,8 +2,8 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { portOf } from "../../parse/socket-address.ts";
-import { askedIn } from "../document/command-target.ts";
+import { parsePort } from "../../parse/socket-address.ts";
+import { commandTarget } from "../document/command-target.ts";
 
 interface Listener {
   readonly address: string;
@@ -15,7 +15,7 @@ interface Listener {
 }
 
 /** What one command printed. */
-export interface Listing {
+export interface PortListing {
   /** "" where nothing says. */
   readonly host: string;
   readonly listeners: readonly Listener[];
@@ -42,9 +42,9 @@ const listens = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--l
 const remade =
   /\b(?:ESTAB(?:LISHED)?|(?:TIME|CLOSE|FIN)[-_]\w+|SYN[-_]\w+)\b|\| *(?:sudo )?(?:awk|cut|uniq|wc|head|tail)\b|\bgrep\b[^|]* (?:-[a-zA-Z]*[co]|--count\b)|\bgrep\b[^|]* -[a-zA-Z]*v[^|]*LISTEN/i;
 
-export function listingsIn(file: string, text: string): Listing[] {
+export function readPortListings(file: string, text: string): PortListing[] {
   if (!/\bLISTEN|\b(?:netstat|ss|lsof) +-/.test(text)) return [];
-  const found: Listing[] = [];
+  const found: PortListing[] = [];
   let host = "";
   let filter: string | undefined;
   let listeners: Listener[] | undefined;
@@ -64,7 +64,7 @@ export function listingsIn(file: string, text: string): Listing[] {
       top ??= evidence;
       continue;
     }
-    const asked = askedIn(line);
+    const asked = commandTarget(line);
     const asks = command.exec(line)?.[1];
     if (asked || asks !== undefined) end(asked !== undefined);
     if (asked) host = asked.host;
@@ -77,14 +77,14 @@ export function listingsIn(file: string, text: string): Listing[] {
 function listenerIn(line: string, evidence: Evidence): Listener | undefined {
   for (const row of rows) {
     const { address = "", port = "", program = "", pid = "" } = row.exec(line)?.groups ?? {};
-    const number = portOf(port);
+    const number = parsePort(port);
     if (number !== undefined) return { address, port: number, program, pid, evidence };
   }
   return undefined;
 }
 
 /** By what the command asks for: `-i:2181`, `grep 2181`, `grep -E "2181|3888"`, `grep java`, or all. */
-function showing(filter: string | undefined, listeners: readonly Listener[]): Listing["shows"] {
+function showing(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
   const words =
     filter === undefined
       ? []

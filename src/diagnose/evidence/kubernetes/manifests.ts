@@ -1,8 +1,8 @@
 /** Kubernetes objects, and where they stand. */
-import type { Objects } from "../../../deployment/kubernetes-workloads.ts";
+import type { KubernetesWorkloads } from "../../../deployment/kubernetes-workloads.ts";
 
 /** The Kubernetes objects of a file, and its lines. */
-export interface GivenObjects extends Objects {
+export interface ManifestFile extends KubernetesWorkloads {
   readonly file: string;
   readonly lines: readonly string[];
 }

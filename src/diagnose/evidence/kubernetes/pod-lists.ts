@@ -3,7 +3,7 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { PodEnsemble } from "../../model/findings/processes.ts";
 import { workloadOf } from "../document/workload-names.ts";
-import { podRowIn } from "./pod-rows.ts";
+import { parsePodRow } from "./pod-rows.ts";
 
 export interface ListedPod {
   readonly namespace: string;
@@ -27,12 +27,12 @@ const mostRows = 20;
  * Rows that do not hold any more, by line from 0: with `-w` kubectl writes one for each change. That a pod fails holds until it
  * is another pod, which counts its starts anew.
  */
-export function outdatedRows(text: string): Set<number> {
+export function findOutdatedRows(text: string): Set<number> {
   const outdated = new Set<number>();
   const rows = new Map<string, { at: number; state: string; restarts: number }[]>();
   for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
     if (/\b(?:kubectl|oc)\b/.test(line)) rows.clear();
-    const row = podRowIn(line);
+    const row = parsePodRow(line);
     if (!row) continue;
     const { state, restarts } = row;
     const place = `${row.namespace}/${row.name}`;
@@ -45,13 +45,13 @@ export function outdatedRows(text: string): Set<number> {
 }
 
 /** By line, from 0. */
-export function podLists(text: string): Map<number, ListedPod> {
+export function readPodLists(text: string): Map<number, ListedPod> {
   const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
   let namespace = "";
   let isWhole = true;
   for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
     if (/\b(?:kubectl|oc)\b/.test(line)) [namespace, isWhole] = [asked.exec(line)?.[1] ?? "", !sifted.test(line)];
-    const row = podRowIn(line);
+    const row = parsePodRow(line);
     if (!row?.isServer) continue;
     rows.push({ at, namespace: row.namespace ?? namespace, name: row.name, isReady: row.isReady, isWhole });
   }

@@ -1,5 +1,5 @@
 /** A row of `kubectl get pods`: `qa2  pod/zk-1  0/1  CrashLoopBackOff  5 (2m ago)  1d`, with or without the first column. */
-import { isOurs, namedIn } from "../document/workload-names.ts";
+import { isZooKeeperWorkload, workloadNamedInLine } from "../document/workload-names.ts";
 
 export interface PodRow {
   /** Undefined where the list has no such column. */
@@ -20,11 +20,11 @@ const row =
   /^\s*(?:([a-z\d][\w-]*) +)?(?:pod\/)?([a-z\d][\w.-]*) +(\d+)\/(\d+) +([A-Z][\w:/]*) +(\d+)(?: +\([^)]*\))?(?: +(\S+))?/;
 
 /** @param isFromZero whether Deployments count their servers from there */
-export function podRowIn(line: string, isFromZero = false): PodRow | undefined {
+export function parsePodRow(line: string, isFromZero = false): PodRow | undefined {
   const [, namespace, name, ready, all, state = "", restarts, age = ""] = row.exec(line) ?? [];
   if (name === undefined) return undefined;
-  const sid = namedIn(`pod/${name}`, isFromZero)?.sid;
+  const sid = workloadNamedInLine(`pod/${name}`, isFromZero)?.sid;
   const isReady = ready === all && state === "Running";
-  const isServer = sid !== undefined || isOurs(name);
+  const isServer = sid !== undefined || isZooKeeperWorkload(name);
   return { namespace, name, sid, isServer, isReady, state, restarts: Number(restarts), age };
 }

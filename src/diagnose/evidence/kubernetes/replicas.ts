@@ -2,7 +2,7 @@
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface Replicas {
+export interface ReplicaCount {
   /** Of the StatefulSet. */
   readonly set: string;
   /** "" where nothing says. */
@@ -20,8 +20,8 @@ const scaled =
   /\bscale\b.* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+).* --replicas[ =](\d+)|\bscale\b.* --replicas[ =](\d+).* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+)/;
 
 /** The last of each counts. */
-export function replicasIn(file: string, text: string): Replicas[] {
-  const found = new Map<string, Replicas>();
+export function readReplicaCounts(file: string, text: string): ReplicaCount[] {
+  const found = new Map<string, ReplicaCount>();
   let namespace = "";
   // In a manifest the name stands above the number, both one step below the parts of the object.
   let name: string | undefined;

@@ -1,10 +1,10 @@
 /** Rolling updates that end the next server before the last one is back, as `kubectl get pods -w` shows them. */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { countsFromZero } from "../document/workload-names.ts";
-import { podRowIn } from "./pod-rows.ts";
+import { areDeploymentsZeroBased } from "../document/workload-names.ts";
+import { parsePodRow } from "./pod-rows.ts";
 
-export interface HastyUpdate {
+export interface UnsafeRollingUpdate {
   /** The one that had only just been started, and the one that was ended then. */
   readonly started: { readonly name: string; readonly sid: number | undefined };
   readonly ended: { readonly name: string; readonly sid: number | undefined };
@@ -16,13 +16,13 @@ export interface HastyUpdate {
 /** A server that is asked whether it serves is not ready sooner, in seconds. */
 const soon = 20;
 
-export function hastyUpdatesIn(file: string, text: string): HastyUpdate[] {
+export function readUnsafeRollingUpdates(file: string, text: string): UnsafeRollingUpdate[] {
   if (!/\bTerminating\b/.test(text)) return [];
-  const isFromZero = countsFromZero(text);
+  const isFromZero = areDeploymentsZeroBased(text);
   const ending = new Set<string>();
-  let started: (HastyUpdate["started"] & { readonly age: number }) | undefined;
-  return text.split(/\r\n|\r|\n/).flatMap((line, at): HastyUpdate[] => {
-    const row = podRowIn(line, isFromZero);
+  let started: (UnsafeRollingUpdate["started"] & { readonly age: number }) | undefined;
+  return text.split(/\r\n|\r|\n/).flatMap((line, at): UnsafeRollingUpdate[] => {
+    const row = parsePodRow(line, isFromZero);
     if (!row?.isServer) return [];
     const { name, sid, state } = row;
     const seconds = /^(\d+)s$/.exec(row.age)?.[1];

@@ -10,12 +10,12 @@ const excluded = /traffic\.sidecar\.istio\.io\/exclude(?:Inbound|Outbound)Ports/
 const listensAll = /quorumListenOnAllIPs\s*[:=]\s*["']?true|LISTEN_ALLIPS_ENABLED/i;
 
 /** Whether a text shows that servers listen at all addresses, or are called past the proxy. */
-export function isReachable(text: string): boolean {
+export function bypassesSidecar(text: string): boolean {
   return excluded.test(text) || listensAll.test(text);
 }
 
-export function sidecarsIn(file: string, text: string): Evidence[] {
-  if (!sidecar.test(text) || isReachable(text)) return [];
+export function readSidecars(file: string, text: string): Evidence[] {
+  if (!sidecar.test(text) || bypassesSidecar(text)) return [];
   const lines = text.split(/\r\n|\r|\n/);
   const at = lines.findIndex((line) => sidecar.test(line));
   return [evidenceAt(file, at, lines[at])];

@@ -2,11 +2,11 @@
  * Files with settings that a start script reads by the way (`source`, `.`), and that the shell does not understand: bash goes
  * on, and starts the server without them.
  */
-import { inEnglish } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface LostSettings {
+export interface EnvScriptError {
   readonly path: string;
   /** What the shell says. */
   readonly reason: string;
@@ -19,12 +19,12 @@ const complaint =
 const goesOn =
   /JMX enabled by default|^.{0,80}Using config: |Starting zookeeper \.\.\.(?!.*FAILED)|Reading configuration from: /;
 
-export function lostSettingsIn(file: string, text: string): LostSettings[] {
+export function readEnvScriptErrors(file: string, text: string): EnvScriptError[] {
   if (!/env|profile|bashrc|\/etc\//.test(text)) return [];
   const lines = text.split(/\r\n|\r|\n/);
   const last = lines.findLastIndex((line) => goesOn.test(line));
   return lines.slice(0, Math.max(last, 0)).flatMap((line, at) => {
-    const [, path, reason = ""] = complaint.exec(inEnglish(line)) ?? [];
+    const [, path, reason = ""] = complaint.exec(translateOsMessages(line)) ?? [];
     const evidence = evidenceAt(file, at, line);
     return path === undefined ? [] : [{ path, reason, evidence }];
   });

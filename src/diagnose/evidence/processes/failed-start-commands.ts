@@ -1,12 +1,12 @@
 /** Commands that were to start a server, or a client, and started nothing, as a terminal shows them. */
 
-import { inEnglish } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { VainCause } from "../../model/findings/processes.ts";
+import type { FailedStartCause } from "../../model/findings/processes.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface VainStart {
-  readonly why: VainCause;
+export interface FailedStartCommand {
+  readonly why: FailedStartCause;
   /** As it was called, without its folder. */
   readonly script: string;
   /** With what it must be told. */
@@ -33,12 +33,12 @@ const isUp = /\.\.\. ?STARTED\s*$|\bQuorumPeerMain\b|^Mode: |\b(?:INFO|WARN|ERRO
 /** So many lines above the complaint the command stands at most: scripts say first what they use. */
 const near = 4;
 
-export function vainStartsIn(file: string, text: string): VainStart[] {
+export function readFailedStartCommands(file: string, text: string): FailedStartCommand[] {
   if (!script.test(text)) return [];
   const written = text.split(/\r\n|\r|\n/);
-  const lines = written.map((line) => inEnglish(line).trim());
+  const lines = written.map((line) => translateOsMessages(line).trim());
   const last = lines.findLastIndex((line) => isUp.test(line));
-  return lines.flatMap((line, at): VainStart[] => {
+  return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : whyIn(line);
     if (!why) return [];
     // A usage, and a command that is not known, name it themselves.
@@ -56,7 +56,7 @@ export function vainStartsIn(file: string, text: string): VainStart[] {
   });
 }
 
-function whyIn(line: string): VainCause | undefined {
+function whyIn(line: string): FailedStartCause | undefined {
   if (usage.test(line)) return "usage";
   if (noPath.test(line)) return "path";
   return noCommand.test(line) ? "unknown" : undefined;

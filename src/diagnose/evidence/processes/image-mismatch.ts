@@ -1,6 +1,6 @@
 /** Containers in which Java does not find ZooKeeper: the script that starts it is made for another image. */
 
-export interface UnfitImage {
+export interface ImageMismatch {
   readonly file: string;
   /** "zookeeper:3.4.13"; "" where nothing shows it. */
   readonly image: string;
@@ -15,7 +15,7 @@ const ofContainer =
 /** A release that can run is unpacked to a folder that ends with -bin. */
 const sources = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 
-export function unfitImagesIn(file: string, text: string): UnfitImage[] {
+export function readImageMismatches(file: string, text: string): ImageMismatch[] {
   if (!lacking.test(text) || !ofContainer.test(text) || sources.test(text)) return [];
   const image =
     /(?<![\w./-])((?:[\w.-]+(?::\d+)?\/)*[\w.-]*(?:zookeeper|zk|kafka)[\w.-]*:v?\d[\w.-]*)/.exec(text)?.[1] ?? "";

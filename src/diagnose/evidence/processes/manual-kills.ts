@@ -1,11 +1,11 @@
 /** Servers that somebody killed at a terminal, as when their port was wanted for another program, and did not start again. */
-import { sidOfName } from "../../../logs/identity/id-from-name.ts";
+import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { programsIn } from "../../programs.ts";
-import { askedIn } from "../document/command-target.ts";
+import { readProcessList } from "../../programs.ts";
+import { commandTarget } from "../document/command-target.ts";
 
-export interface HandKill {
+export interface ManualKill {
   readonly sid: number | undefined;
   /** null where the command does not name them. */
   readonly pid: string | null;
@@ -34,17 +34,17 @@ const mostKills = 20;
 const longest = 400;
 
 /** Those after which the same terminal shows that nobody answers, and no other start. */
-export function handKillsIn(file: string, text: string): HandKill[] {
+export function readManualKills(file: string, text: string): ManualKill[] {
   if (!/kill|fuser/i.test(text)) return [];
-  const servers = new Set(programsIn(text).flatMap(({ pid, name }) => (server.test(name) ? [pid] : [])));
+  const servers = new Set(readProcessList(text).flatMap(({ pid, name }) => (server.test(name) ? [pid] : [])));
   const lines = text.split(/\r\n|\r|\n/);
   let current = "";
   const hosts = lines.map((line) => {
-    current = askedIn(line)?.host ?? current;
+    current = commandTarget(line)?.host ?? current;
     return current;
   });
   const commands = lines.flatMap((line, at) => (line.length <= longest && kills.test(line) ? [{ line, at }] : []));
-  return commands.slice(-mostKills).flatMap(({ line, at }): HandKill[] => {
+  return commands.slice(-mostKills).flatMap(({ line, at }): ManualKill[] => {
     const host = hosts[at] ?? "";
     // Others may lead since.
     const below = lines.filter((_, other) => other > at && hosts[other] === host);
@@ -59,7 +59,7 @@ export function handKillsIn(file: string, text: string): HandKill[] {
     if (pid === undefined && !ofName.test(line) && !(isOwn && above.some((one) => isUp.test(one)))) return [];
     const isWanted = isByPort || (pid !== undefined && holders.includes(pid));
     const evidence = evidenceAt(file, at, line);
-    const sid = host === "" ? undefined : sidOfName(host, false);
+    const sid = host === "" ? undefined : sidFromName(host, false);
     return [{ sid, pid: pid ?? null, port: isWanted ? port : null, evidence }];
   });
 }

@@ -2,7 +2,7 @@
  * Programs that fail beside ZooKeeper, where the output of several containers stands in one text. A JVM or a shell says the same
  * whatever it was to run: whose line it is tells the name before it.
  */
-import { endFailures } from "../../../logs/messages/exit-errors.ts";
+import { exitErrorPatterns } from "../../../logs/messages/exit-errors.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import { isServerLog } from "../clients/client-log.ts";
@@ -23,7 +23,7 @@ const own: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
 
-export function neighbourFailuresIn(file: string, text: string): NeighbourFailure[] {
+export function readNeighbourFailures(file: string, text: string): NeighbourFailure[] {
   const lines = text.split(/\r\n|\r|\n/).flatMap((line, at) => {
     const [front = "", ...names] = prefix.exec(line) ?? [];
     const name = names.find(Boolean);
@@ -38,7 +38,7 @@ export function neighbourFailuresIn(file: string, text: string): NeighbourFailur
     if (isServerLog(written.map(({ said }) => said).join("\n"))) return [];
     const ended = new RegExp(`^\\S*${name.replace(/\W/g, "\\$&")} exited with code (?!0\\b)\\d`, "m").test(text);
     return written.flatMap(({ at, said }): NeighbourFailure[] => {
-      const entry = endFailures.map(({ parse }) => parse(said, "")).find(Boolean);
+      const entry = exitErrorPatterns.map(({ parse }) => parse(said, "")).find(Boolean);
       if (entry?.kind !== "failure" || !own.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = evidenceAt(file, at, said);

@@ -2,7 +2,7 @@
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface Unit {
+export interface ServiceUnit {
   readonly by: "systemd" | "supervisor";
   /** Whether it cannot keep a server up. */
   readonly returns: boolean;
@@ -16,11 +16,11 @@ const starts = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-
 /** Such a unit may leave its process behind. */
 const leaves = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
 
-export function unitsIn(file: string, text: string): Unit[] {
+export function readServiceUnits(file: string, text: string): ServiceUnit[] {
   const lines = text.split(/\r\n|\r|\n/);
   const limited = lines.findIndex((line) => /^\s*LimitNOFILE\s*=/.test(line));
   const limit = limited < 0 ? undefined : evidenceAt(file, limited, lines[limited]);
-  return lines.flatMap((line, at): Unit[] => {
+  return lines.flatMap((line, at): ServiceUnit[] => {
     if (!runs.test(line)) return [];
     const by = /^\s*ExecStart/.test(line) ? "systemd" : "supervisor";
     const returns = starts.test(line) && !(by === "systemd" && leaves.test(text));

@@ -3,7 +3,7 @@ import { failurePatterns } from "../../../logs/messages/index.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-export interface Thrown {
+export interface StackTrace {
   /** The innermost of those that belong together: it is the cause. */
   readonly evidence: Evidence;
   /** Where it came from: from where a server starts, from elsewhere, or nothing says. */
@@ -23,14 +23,14 @@ const journal = /^\S.{0,80}? [\w@.-]+\[\d+\]: (?=\S)/;
 const logged = /\b(?:INFO|WARN|ERROR|DEBUG|FATAL)\b|\d:\d\d:\d\d/;
 const ofSystem = /\bsystemd\[\d+\]: /;
 
-export function thrownIn(file: string, text: string): Thrown[] {
+export function readStackTraces(file: string, text: string): StackTrace[] {
   if (!/Exception|Error/.test(text)) return [];
-  const found: Thrown[] = [];
+  const found: StackTrace[] = [];
   const lines = text.split(/\r\n|\r|\n/);
   let isOpen = false;
   for (const [at, written] of lines.entries()) {
     const line = written.replace(journal, "");
-    const last: Thrown | undefined = isOpen ? found.pop() : undefined;
+    const last: StackTrace | undefined = isOpen ? found.pop() : undefined;
     const said = thrown.exec(line)?.[1]?.trim();
     if (frame.test(line)) {
       if (last) found.push({ ...last, from: last.from === "start" || starting.test(line) ? "start" : "elsewhere" });

@@ -1,17 +1,17 @@
 /** What the program that starts and stops a server logs of it: Exhibitor, Supervisor, Monit. The server's own log is another. */
 
-import { stampsIn } from "../../../logs/time/timestamp.ts";
+import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
-import { type Shown, shownIn } from "../../shown.ts";
+import { buildLineContexts, type LineContext } from "../../shown.ts";
 
 type Event = "stops" | "serves" | "down" | "list" | "other";
 
-export interface Supervised {
+export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
   /** The log that has it, of several in one text. */
-  readonly log: Shown;
+  readonly log: LineContext;
   /** The servers that it is told to manage, "" elsewhere. */
   readonly list: string;
   readonly evidence: Evidence;
@@ -34,15 +34,15 @@ const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
   ["Monit", "other", new RegExp(`\\b(?:info|error)\\s*: ${name} (?:start|stop|restart|process|failed|connection)`)],
 ];
 
-export function supervisedIn(file: string, text: string): Supervised[] {
+export function readSupervisorLogs(file: string, text: string): SupervisorReport[] {
   const lines = text.split(/\r\n|\r|\n/);
   if (!lines.some((line) => events.some(([, , pattern]) => pattern.test(line)))) return [];
-  const shown = shownIn(lines);
-  return lines.flatMap((line, at): Supervised[] => {
+  const shown = buildLineContexts(lines);
+  return lines.flatMap((line, at): SupervisorReport[] => {
     const [by, event, pattern] = events.find(([, , one]) => one.test(line)) ?? [];
     const log = shown[at];
     if (!by || !event || !log) return [];
-    const stamp = stampsIn(line)[0]?.stamp;
+    const stamp = findTimestamps(line)[0]?.stamp;
     const time = /\d\d:\d\d:\d\d/.exec(stamp?.at ?? "")?.[0] ?? null;
     const evidence = { file, line: at + 1, at: time, ms: stamp?.local ?? null, text: line.trim() };
     return [{ by, event, log, list: (event === "list" && pattern?.exec(line)?.[1]) || "", evidence }];

@@ -5,19 +5,19 @@ import type { Evidence } from "../../model/finding.ts";
 import { type ExitCode, exitCodes, type Killer } from "../../model/findings/processes.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import {
-  countsFromZero,
-  headingIn,
-  inspectedIn,
-  isOurs,
-  type Named,
-  namedIn,
-  nobody,
-  outerColumns,
-  podsIn,
+  areDeploymentsZeroBased,
+  isZooKeeperWorkload,
+  noWorkload,
+  parseDockerInspectName,
+  parseWorkloadHeading,
+  podRowPrefix,
+  readPodNames,
+  type WorkloadName,
+  workloadNamedInLine,
 } from "../document/workload-names.ts";
-import { type ListedPod, outdatedRows, podLists } from "../kubernetes/pod-lists.ts";
+import { findOutdatedRows, type ListedPod, readPodLists } from "../kubernetes/pod-lists.ts";
 
-export interface Kill {
+export interface SystemKill {
   readonly by: Killer;
   /** As its pod or container is called; undefined where nothing names it. */
   readonly sid: number | undefined;
@@ -152,26 +152,26 @@ function codeIn(line: string): ExitCode | undefined {
 }
 
 /** What the system says of each process in a text: kubectl describe, get and events, docker, journalctl, dmesg. */
-export function killsIn(file: string, text: string): Kill[] {
-  const kills = new Map<string, Kill & { readonly rank: number }>();
+export function readSystemKills(file: string, text: string): SystemKill[] {
+  const kills = new Map<string, SystemKill & { readonly rank: number }>();
   const restarts = new Map<string, number>();
-  let current: Named = nobody;
+  let current: WorkloadName = noWorkload;
   let unit = "zookeeper";
   const said = new Map<string, Evidence>();
   const codes = new Map<string, ExitCode>();
-  const isFromZero = countsFromZero(text);
-  const listed = podLists(text);
-  const outdated = outdatedRows(text);
+  const isFromZero = areDeploymentsZeroBased(text);
+  const listed = readPodLists(text);
+  const outdated = findOutdatedRows(text);
   // Another namespace may have another pod of that name.
   const homes = groupBy([...listed.values()], ({ name }) => name).filter(
     (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
   );
   // Beside pods that are called so, "pinot-server-0" is a server of something else.
-  const isCalledSo = podsIn(text).some((pod) => isSoCalled.test(pod));
+  const isCalledSo = readPodNames(text).some((pod) => isSoCalled.test(pod));
   const isShared = (name: string) => homes.some(([one]) => one.name === name);
   for (const { at, line: raw, started } of linesOf(text)) {
     if (outdated.has(at)) continue;
-    const line = raw.replace(outerColumns, "");
+    const line = raw.replace(podRowPrefix, "");
     const evidence = evidenceAt(file, at, raw);
     const speaker = output.exec(line)?.[1];
     if (speaker !== undefined) said.set(speaker, evidence);
@@ -179,15 +179,15 @@ export function killsIn(file: string, text: string): Kill[] {
     unit = unitIn.exec(line.trim())?.[1] ?? unit;
     if (/^\s*Active: /.test(line) && !/zoo|zk|exhibitor/i.test(unit)) continue;
     if (startedAgain.test(line)) for (const [key, { by }] of kills) if (by === "stopped") kills.delete(key);
-    current = headingIn(line, isFromZero) ?? current;
-    const inspected = inspectedIn(line);
+    current = parseWorkloadHeading(line, isFromZero) ?? current;
+    const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
       // docker inspect tells first how a container ended, and then what it is called.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
-    const { name, sid, count } = namedIn(line, isFromZero) ?? inspected ?? current;
+    const { name, sid, count } = workloadNamedInLine(line, isFromZero) ?? inspected ?? current;
     const pod = listed.get(at);
     const place = pod && isShared(name) ? `${pod.namespace}/${name}` : name;
     const again = started ?? count;
@@ -200,7 +200,7 @@ export function killsIn(file: string, text: string): Kill[] {
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? killers.length)) continue;
     // What else runs there is no server of ours.
-    if (name !== "" && sid === undefined && !isOurs(name)) continue;
+    if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) continue;
     if (pod && isCalledSo && !isSoCalled.test(name)) continue;
     const service = ofSystemd.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? unit };
     const known = pod ?? kills.get(key)?.pod ?? [...listed.values()].find((one) => one.name === name);

@@ -1,5 +1,5 @@
 /** Followers whose connection a leader closes: where the log does not tell which server that is, by address. */
-import type { Threaded } from "../../../logs/messages/define-message.ts";
+import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 
@@ -15,7 +15,7 @@ interface Lost extends Occurrence {
   readonly address: string;
 }
 
-export class LostFollowers {
+export class DroppedFollowers {
   readonly #hosts = new Map<string, Lost>();
   /** A line about a follower, and the next may say which one it is. */
   #open: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
@@ -23,7 +23,7 @@ export class LostFollowers {
   note(record: LogRecord): void {
     const { entry, cause = "" } = record;
     if (entry.kind !== "failure") return;
-    const { handler } = entry as Threaded;
+    const { handler } = entry as ThreadAwareEntry;
     if (entry.signature === "learner-broken") {
       const isSilent = /Read timed out/.test(cause);
       const isLost = isSilent || /EOFException|Connection reset|Broken pipe/.test(cause);

@@ -3,7 +3,7 @@ import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
 /** Messages of one failure on one server, about the same thing. */
-export interface Tally extends Occurrence {
+export interface FailureCount extends Occurrence {
   readonly signature: string;
   readonly sid: number;
   /** In which log. */
@@ -17,8 +17,8 @@ export interface Tally extends Occurrence {
 const most = 2000;
 
 /** Failures that are told by their messages alone, counted. */
-export class Tallies {
-  readonly #all = new Map<string, Tally>();
+export class FailureCounts {
+  readonly #all = new Map<string, FailureCount>();
 
   add({ entry, sid, stream, cause = "" }: LogRecord, evidence: Evidence): void {
     if (entry.kind !== "failure") return;
@@ -34,14 +34,14 @@ export class Tallies {
   }
 
   /** The same without what these streams say. */
-  without(streams: ReadonlySet<number>): Tallies {
-    const rest = new Tallies();
+  without(streams: ReadonlySet<number>): FailureCounts {
+    const rest = new FailureCounts();
     for (const [key, tally] of this.#all) if (!streams.has(tally.stream)) rest.#all.set(key, tally);
     return rest;
   }
 
   /** Those of these signatures, in the order in which they first came. */
-  of(...signatures: string[]): Tally[] {
+  of(...signatures: string[]): FailureCount[] {
     return [...this.#all.values()].filter(({ signature }) => signatures.includes(signature));
   }
 }

@@ -2,12 +2,12 @@
 import type { ServerLog } from "./server-log.ts";
 
 /** A log as short as this that does not begin with a start is a piece of one, in lines. */
-export const fewLines = 60;
+export const maxFragmentLines = 60;
 
 /**
  * Whether a log is such a piece. How long something lasted is not seen there, so that it counts when it is seen at all:
  * somebody chose those lines.
  */
-export function isPiece({ callsAll, length }: ServerLog): boolean {
-  return !callsAll && length !== undefined && length <= fewLines;
+export function isFragment({ callsAll, length }: ServerLog): boolean {
+  return !callsAll && length !== undefined && length <= maxFragmentLines;
 }

@@ -1,21 +1,21 @@
 /** Which server is at the other end of a connection that a leader closes: what it says then has an address, and no id. */
-import type { Threaded } from "../../../logs/messages/define-message.ts";
-import { remembered } from "../../../logs/model/memoize.ts";
+import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
+import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 
 /** A broken log may have any number of connections; more than this are not kept. */
 const most = 1000;
 
-const hostIn = remembered((address) => /\/((?!127\.)\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1] ?? null);
+const hostIn = memoize((address) => /\/((?!127\.)\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1] ?? null);
 
-export class LearnerNames {
+export class LearnerAddresses {
   /** By address and port of a connection: its thread has them in its name. */
   readonly #connections = new Map<string, number>();
   /** By address alone; null where several servers have it. */
   readonly #hosts = new Map<string, number | null>();
 
   note({ entry }: LogRecord): void {
-    const { handler } = entry as Threaded;
+    const { handler } = entry as ThreadAwareEntry;
     if (entry.kind === "learner" && handler !== undefined) {
       if (this.#connections.size >= most) this.#connections.clear();
       this.#connections.set(handler, entry.sid);

@@ -1,9 +1,9 @@
 import type { Evidence } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
-import type { Stretch } from "./uptime-tracker.ts";
+import type { TimeSpan } from "./uptime-tracker.ts";
 
 /** A stretch of time for which a server looked for a leader. */
-export interface Looking {
+export interface LookingPeriod {
   readonly since: Evidence;
   /** Its last line, and the time of that. */
   until: number;
@@ -12,7 +12,7 @@ export interface Looking {
   /** When it last heard a peer, or last could not open a connection to it. */
   readonly latest: Map<number, number>;
   /** The longest time between two of these. */
-  readonly silent: Map<number, Stretch>;
+  readonly silent: Map<number, TimeSpan>;
   /** Peers of which it dropped the connection, as the one with the smaller sid. */
   readonly dropped: Map<number, Occurrence>;
   /** Peers to which its connections broke. */
@@ -31,7 +31,7 @@ export interface Looking {
 }
 
 /** The longest time of a stretch in which nothing came from a peer, though nothing refused a connection to it. */
-export function silenceIn(looking: Looking, peer: number, until = looking.until): Stretch {
+export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, latest, silent } = looking;
   const now = { from: latest.get(peer) ?? since.ms ?? until, to: until };
   const before = silent.get(peer);
@@ -39,27 +39,27 @@ export function silenceIn(looking: Looking, peer: number, until = looking.until)
 }
 
 /** The longest time for which it sent no vote, by its own log, in ms. */
-export function longestGap({ longestGapMs, sentMs, until }: Looking): number {
+export function longestSendGapMs({ longestGapMs, sentMs, until }: LookingPeriod): number {
   return Math.max(longestGapMs, until - (sentMs ?? until));
 }
 
 /** For how long it looked, in ms. */
-export function lookedFor({ since, until }: Looking): number {
+export function lookingDurationMs({ since, until }: LookingPeriod): number {
   return until - (since.ms ?? until);
 }
 
 /** The longer of two stretches of LOOKING. */
-export function longer(a: Looking | undefined, b: Looking | undefined): Looking | undefined {
-  return a && b ? (lookedFor(b) > lookedFor(a) ? b : a) : (a ?? b);
+export function longerPeriod(a: LookingPeriod | undefined, b: LookingPeriod | undefined): LookingPeriod | undefined {
+  return a && b ? (lookingDurationMs(b) > lookingDurationMs(a) ? b : a) : (a ?? b);
 }
 
-export function sends(looking: Looking, ms: number): void {
+export function recordVoteSent(looking: LookingPeriod, ms: number): void {
   looking.longestGapMs = Math.max(looking.longestGapMs, ms - (looking.sentMs ?? ms));
   looking.sentMs = ms;
 }
 
-export function hearsAgain(looking: Looking, peer: number, ms: number): void {
-  looking.silent.set(peer, silenceIn(looking, peer, ms));
+export function recordVoteReceived(looking: LookingPeriod, peer: number, ms: number): void {
+  looking.silent.set(peer, longestSilence(looking, peer, ms));
   if (!looking.heard.has(peer)) looking.heard.set(peer, ms);
   looking.latest.set(peer, ms);
 }

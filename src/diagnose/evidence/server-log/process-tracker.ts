@@ -2,10 +2,10 @@
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
-import { diskProblem } from "../../parse/java-errors.ts";
+import { classifyDiskError } from "../../parse/java-errors.ts";
 
 /** An end that was logged, or something after which a process does not go on as before. */
-export interface End {
+export interface ProcessEnd {
   /** The lines that say so. */
   seen: Occurrence;
   /** What was said last before it, by its signature; "" where no line is known. */
@@ -19,7 +19,7 @@ export interface End {
 }
 
 /** A start; `led`: the process before was a leader when it was last heard of. */
-export interface Start {
+export interface ProcessStart {
   readonly evidence: Evidence;
   readonly led: boolean;
 }
@@ -65,12 +65,12 @@ interface Last {
   again?: Occurrence;
 }
 
-export class Lives {
+export class ProcessTracker {
   readonly sid: number;
   readonly stream: number;
-  readonly ends = new Map<string, End>();
+  readonly ends = new Map<string, ProcessEnd>();
   /** The most starts in a row of which each came soon, and without a word of how the process before had ended. */
-  restarts: readonly Start[] = [];
+  restarts: readonly ProcessStart[] = [];
   /** Whether its last process has ended, by its own words. */
   isOver = false;
   /** Starts of which each came while the process before still wrote, so that logs of several were joined; else none. */
@@ -89,7 +89,7 @@ export class Lives {
   #hasRun = false;
   /** Whether it has the line with which a server starts, which logs with warnings alone lack. */
   #saysStarts = false;
-  #row: readonly Start[] = [];
+  #row: readonly ProcessStart[] = [];
   #leads = false;
 
   constructor({ sid, stream }: LogRecord) {
@@ -209,7 +209,7 @@ export class Lives {
       // Of an exception below another line the line is known already.
       if (signature === "out-of-memory" && this.#last) this.#last.reason = reason;
       // A file that a script could not write is missing later on.
-      else if (this.#last?.signature === "script-failed" && diskProblem(this.#last.reason ?? "")) return;
+      else if (this.#last?.signature === "script-failed" && classifyDiskError(this.#last.reason ?? "")) return;
       // Why it gives up is said before that it does.
       else if (beforeStart.has(this.#last?.signature ?? "") && vague.test(reason ?? "")) return;
       // Several threads may say the same: the first is nearest to the cause.

@@ -1,14 +1,14 @@
-import type { Threaded } from "../../../logs/messages/define-message.ts";
+import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/record.ts";
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { DiskProblem, FollowCause } from "../../model/findings/replication.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
-import { calledHost, diskProblem, followCause } from "../../parse/java-errors.ts";
-import { LostFollowers } from "./dropped-followers.ts";
-import { LearnerNames } from "./learner-addresses.ts";
+import { classifyDiskError, classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
+import { DroppedFollowers } from "./dropped-followers.ts";
+import { LearnerAddresses } from "./learner-addresses.ts";
 
 /** A time for which a server led or followed. */
 interface Spell {
@@ -41,7 +41,7 @@ function isBrief({ fromMs }: Spell, { ms }: Evidence): boolean {
 }
 
 /** Times that a server followed one leader that stayed, and left it at once. */
-export interface Visits {
+export interface BriefFollows {
   readonly seen: Occurrence;
   readonly leader: number;
   /** The round in which that one was elected. */
@@ -68,7 +68,7 @@ export interface FailedFollow {
 }
 
 /** A time for which a server led with a quorum; `to` is undefined while it does. */
-export interface Term {
+export interface LeaderTerm {
   readonly from: Evidence;
   /** Who followed, where the log says. */
   readonly sids: readonly number[];
@@ -93,7 +93,7 @@ const maxCame = 1000;
 const ending: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
 
 /** What is kept of how one server led and followed. */
-export class Service {
+export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
   /** What it could not write on its way to lead or to follow, by what was wrong with its disk. */
   readonly unwritten = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
@@ -112,7 +112,7 @@ export class Service {
   leaderSilent: (Occurrence & { leader: number | null }) | undefined;
   /** Leaders that went away while it followed them, where the log has no states. */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
-  visits: Visits | undefined;
+  visits: BriefFollows | undefined;
   /** `loading`: those of them that had just come, and had not taken over the data. */
   followerSilent:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
@@ -123,7 +123,7 @@ export class Service {
   slowDisk: (Occurrence & { longestMs: number }) | undefined;
   /** Followers that came again and again to one leader: how often in all. */
   readonly restless = new Map<number, Occurrence>();
-  readonly terms: Term[] = [];
+  readonly terms: LeaderTerm[] = [];
   #spell: Spell | undefined;
   /** Its own last vote, and the leader of which others told it. */
   #vote: number | null = null;
@@ -152,8 +152,8 @@ export class Service {
   /** Its last line was of a follower that it heard nothing from: the next says which one. */
   #isDropping = false;
   /** Connections to followers that it closed. */
-  readonly lost = new LostFollowers();
-  readonly #learners = new LearnerNames();
+  readonly lost = new DroppedFollowers();
+  readonly #learners = new LearnerAddresses();
   /** Where it has just refused what a leader sent, since some of it was missing. */
   #gap: Evidence | undefined;
   /** The last votes of others that look for a leader. */
@@ -163,7 +163,7 @@ export class Service {
   readonly #sid: number;
 
   /** @param before what is known of the same process by the log before */
-  constructor(sid: number, before?: Service) {
+  constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
     this.#spell = before.#spell;
@@ -261,7 +261,7 @@ export class Service {
       case "failure":
         this.#failed(entry.signature, entry.args, cause, evidence);
         if (entry.signature === "learner-broken")
-          this.#loses((entry as Threaded).handler, entry.args["unnamed"] !== undefined, cause, evidence);
+          this.#loses((entry as ThreadAwareEntry).handler, entry.args["unnamed"] !== undefined, cause, evidence);
         break;
     }
   }
@@ -325,7 +325,7 @@ export class Service {
 
   /** The epoch must be on its own disk before it leads or follows (Leader.getEpochToPropose, Learner.registerWithLeader). */
   #writes(cause: string, evidence: Evidence): void {
-    const disk = diskProblem(cause);
+    const disk = classifyDiskError(cause);
     if (disk) this.unwritten.set(disk, { ...countOccurrence(this.unwritten.get(disk), evidence), reason: cause });
   }
 
@@ -335,7 +335,7 @@ export class Service {
     const isSame = (one: Occurrence | undefined) => one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameMs;
     if (!this.#spell && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
     if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
-      const came = ascending(this.#came);
+      const came = sortUnique(this.#came);
       const deserters = this.#deserters;
       this.neverSynchronised = { ...countOccurrence(this.neverSynchronised, evidence), reason, came, deserters };
     } else if (/Not sufficient followers|Only \d+ followers/.test(reason)) {
@@ -355,7 +355,7 @@ export class Service {
     if (spell) spell.counted = true;
     if (spell && (evidence.ms ?? 0) - spell.fromMs > longSyncMs) [spell.done, spell.loads] = [true, false];
     const gap = this.#gap;
-    const cause = gap ? "gap" : followCause(reason);
+    const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
     const { leader } = this;
     // Where only the line is left of it, without its exception, it says no more than that.
@@ -375,7 +375,7 @@ export class Service {
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
       // The line that is shown is about the leader that is named.
-      const isOther = before !== undefined && calledHost(before.reason) !== calledHost(reason);
+      const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
         seen: isOther ? { ...seen, first: shown } : seen,

@@ -1,19 +1,25 @@
-import { CallWatch } from "../../../logs/membership/dialled-peers.ts";
-import type { Threaded } from "../../../logs/messages/define-message.ts";
+import { DialledPeerTracker } from "../../../logs/membership/dialled-peers.ts";
+import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
-import { connectCause } from "../../parse/java-errors.ts";
+import { classifyConnectError } from "../../parse/java-errors.ts";
 import { isWildcard } from "../config/zoo-cfg.ts";
-import { hearsAgain, type Looking, longer, lookedFor, sends } from "./looking-period.ts";
-import { Service } from "./role-tracker.ts";
-import { StandstillWatch } from "./stall-tracker.ts";
-import type { LastError, Signs } from "./tail-summary.ts";
-import { TlsWatch } from "./tls-tracker.ts";
-import { Presence } from "./uptime-tracker.ts";
+import {
+  type LookingPeriod,
+  longerPeriod,
+  lookingDurationMs,
+  recordVoteReceived,
+  recordVoteSent,
+} from "./looking-period.ts";
+import { RoleTracker } from "./role-tracker.ts";
+import { StallTracker } from "./stall-tracker.ts";
+import type { LastError, TailSummary } from "./tail-summary.ts";
+import { TlsTracker } from "./tls-tracker.ts";
+import { UptimeTracker } from "./uptime-tracker.ts";
 
 /** Connections to a peer that could not be opened, since something was last heard from it. */
 export interface Unreachable {
@@ -92,13 +98,13 @@ export class ServerLog {
   /** Whether it was an observer when it last had a leader. */
   observes = false;
   /** While it is LOOKING. */
-  looking: Looking | undefined;
+  looking: LookingPeriod | undefined;
   /** The longest time for which it was. */
-  longest: Looking | undefined;
+  longest: LookingPeriod | undefined;
   /** The leader of which it was told while it looked, by a server that follows it or by the leader itself. */
   toldLeader: number | undefined;
   /** Those that had a leader by then, when it last looked for one, with that leader. */
-  together: Looking["found"] = new Map();
+  together: LookingPeriod["found"] = new Map();
   /** When it last opened a session for a client, which all servers are told, in ms since 1970. */
   servedMs = Number.NEGATIVE_INFINITY;
   readonly heard = new Map<number, Heard>();
@@ -111,15 +117,15 @@ export class ServerLog {
   readonly called = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
   /** Connections that broke, since something was last heard over them. */
   readonly broken = new Map<number, Occurrence>();
-  readonly service: Service;
-  readonly standstill = new StandstillWatch();
-  readonly tls = new TlsWatch();
-  readonly presence = new Presence();
+  readonly service: RoleTracker;
+  readonly standstill = new StallTracker();
+  readonly tls = new TlsTracker();
+  readonly presence = new UptimeTracker();
   /** How many records it has, and the first of them by time and text. */
   records = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
-  readonly #calls = new CallWatch();
+  readonly #calls = new DialledPeerTracker();
   /** Connections that it dropped before a line said in which state it is. */
   readonly #dropped = new Map<number, Occurrence>();
   /** The state that it has by its notifications, and since when, where the line is not there that says so. */
@@ -133,7 +139,7 @@ export class ServerLog {
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
-    this.service = new Service(record.sid, isContinued ? before.service : undefined);
+    this.service = new RoleTracker(record.sid, isContinued ? before.service : undefined);
     if (isContinued) {
       this.state = before.state;
       this.observes = before.observes;
@@ -149,7 +155,7 @@ export class ServerLog {
   }
 
   /** What its last lines show, known or not. */
-  addSigns(signs: Signs): void {
+  addSigns(signs: TailSummary): void {
     const { ms, isSought, beganMs } = signs;
     this.isStarting = signs.isStarting;
     this.servedMs = signs.servedMs;
@@ -188,7 +194,7 @@ export class ServerLog {
     this.presence.add(record);
     this.last = evidence;
     this.until = Math.max(this.until, record.ms);
-    if ((entry as Threaded).isClosed) this.closed ??= evidence;
+    if ((entry as ThreadAwareEntry).isClosed) this.closed ??= evidence;
     if (entry.kind === "left" && record.cause === undefined && entry.reason.startsWith("Exception when ")) {
       this.lacksCause = true;
     }
@@ -211,7 +217,7 @@ export class ServerLog {
 
   /** Those that it knows, and did not call when it looked for a leader: they have been removed. */
   get uncalled(): readonly number[] {
-    return this.looking ? this.#calls.missing(this.#peers, lookedFor(this.looking)) : [];
+    return this.looking ? this.#calls.missing(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
   /** Whether it would say that a server ended: it has no connection to those that it has not met since the members changed. */
@@ -333,7 +339,7 @@ export class ServerLog {
 
   /** It looks no longer. */
   #found(state: PeerState | undefined): void {
-    this.longest = longer(this.longest, this.looking);
+    this.longest = longerPeriod(this.longest, this.looking);
     this.together = this.looking?.found ?? this.together;
     this.looking = undefined;
     this.state = state;
@@ -346,7 +352,7 @@ export class ServerLog {
         this.isRecent ||= entry.release === "3.6.0";
         // Where nothing says in which state it is, what it hears does.
         if (this.state === undefined && entry.myState === "LOOKING") this.#looks(evidence);
-        if (entry.from === this.sid && this.looking) sends(this.looking, ms);
+        if (entry.from === this.sid && this.looking) recordVoteSent(this.looking, ms);
         if (!this.#isPeer(entry.from)) break;
         this.#hears(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {
@@ -422,7 +428,7 @@ export class ServerLog {
     const seen = countOccurrence(this.unreachable.get(peer)?.seen, evidence);
     if (this.called.get(peer)?.address !== address) this.#place(peer, address);
     this.called.set(peer, { address, evidence });
-    this.unreachable.set(peer, { seen, cause: connectCause(cause, address), address });
+    this.unreachable.set(peer, { seen, cause: classifyConnectError(cause, address), address });
     this.looking?.latest.set(peer, evidence.ms ?? 0);
   }
 
@@ -445,7 +451,7 @@ export class ServerLog {
     // Rounds go up while a process lives, and with each leader that it gives up.
     const isAnew = before !== undefined && looks && (round < before.round || (round === before.round && !before.looks));
     this.heard.set(peer, { first: before && !isAnew ? before.first : ms, last: ms, round, looks });
-    if (this.looking) hearsAgain(this.looking, peer, ms);
+    if (this.looking) recordVoteReceived(this.looking, peer, ms);
     this.unreachable.delete(peer);
     this.broken.delete(peer);
     this.tls.hears(peer);

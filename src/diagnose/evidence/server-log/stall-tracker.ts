@@ -24,7 +24,7 @@ interface Standstill {
 }
 
 /** What one server's log tells of such times: the longest of each kind. */
-export class StandstillWatch {
+export class StallTracker {
   /** With its data, as one line says. */
   data: Standstill | undefined;
   /** From the moment when it left its office, or its leader, until it looks for a leader again. */

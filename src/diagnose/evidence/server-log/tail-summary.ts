@@ -4,9 +4,9 @@ import { shortenLongRuns } from "../../../logs/model/long-runs.ts";
 import type { Pattern } from "../../../logs/model/record.ts";
 import { readLog } from "../../../logs/read/read-log.ts";
 import type { Zone } from "../../../logs/time/zone.ts";
-import { decoded } from "../../../text/encoding.ts";
+import { decodeBytes } from "../../../text/encoding.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { unnamed } from "../../model/server-id.ts";
+import { unknownSid } from "../../model/server-id.ts";
 
 /** Bytes of the end of a log that are kept. */
 const tailBytes = 32 << 10;
@@ -28,11 +28,11 @@ export interface LastError {
 const ours =
   /org\.apache\.zookeeper|\bo\.a\.z\.|\[myid[:=]|\b(?:Quorum|Leader|Learner|Follower|Observer|File|ZooKeeper|ZK)\w*[@:]\d/;
 
-export function isOurs(line: string): boolean {
+export function isZooKeeperLine(line: string): boolean {
   return ours.test(line);
 }
 
-export interface Signs {
+export interface TailSummary {
   /** The last time, in ms since 1970. */
   readonly ms: number;
   /** Whether it has lines below the level WARN. */
@@ -58,7 +58,7 @@ export interface Signs {
 }
 
 /** The end of a log whose bytes pass by. */
-export class Tail {
+export class TailBuffer {
   /** The last bytes, at most `tailBytes`. */
   #bytes = new Uint8Array(0);
   #text: string | undefined;
@@ -86,7 +86,7 @@ export class Tail {
   /** Its whole lines; all of a short log. */
   get text(): string {
     if (this.#text === undefined) {
-      const text = shortenLongRuns(decoded(this.#bytes));
+      const text = shortenLongRuns(decodeBytes(this.#bytes));
       this.#text = this.isWhole ? text : text.slice(text.indexOf("\n") + 1);
     }
     return this.#text;
@@ -157,12 +157,12 @@ interface Said {
 }
 
 /** What the end of a log shows of each server that writes into it. */
-export async function signsOf<K extends Known>(
+export async function summarizeTail<K extends Known>(
   file: string,
-  tail: Tail,
+  tail: TailBuffer,
   zone: Zone,
   logs: readonly K[],
-): Promise<{ readonly log: K; readonly signs: Signs }[]> {
+): Promise<{ readonly log: K; readonly signs: TailSummary }[]> {
   const { text, isWhole } = tail;
   const lines = text.split("\n");
   const said: Said[] = [];
@@ -170,7 +170,7 @@ export async function signsOf<K extends Known>(
   const chunks = (async function* () {
     yield new TextEncoder().encode(text);
   })();
-  const reading = { patterns: anyLine, zone, unnamed, nextStream: () => streams++, warn: () => {} };
+  const reading = { patterns: anyLine, zone, unnamed: unknownSid, nextStream: () => streams++, warn: () => {} };
   for await (const records of readLog({ file, chunks }, reading)) {
     for (const { sid, ms, at, line, entry } of records) {
       if (entry.kind === "failure") said.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });
@@ -218,7 +218,7 @@ function lastOf(errors: readonly Said[]): readonly Said[] {
   return begin < 0 ? [] : errors.slice(Math.max(begin, errors.length - mostErrors));
 }
 
-function ofMessages({ ms }: Evidence, lines: readonly string[]): Signs {
+function ofMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
   const length = lengthOf(1, lines, []);
   return {
     ms: ms ?? Number.NEGATIVE_INFINITY,
@@ -284,7 +284,7 @@ function errorIn(
   return {
     said: { file, line: line + offset, at, ms: ms - aheadMs, text },
     reason,
-    isOurs: isOurs(lines[line - 1] ?? ""),
+    isOurs: isZooKeeperLine(lines[line - 1] ?? ""),
   };
 }
 

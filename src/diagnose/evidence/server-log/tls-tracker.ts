@@ -1,6 +1,6 @@
 /** TLS handshakes that failed, with other servers and with clients, as one log has them. */
 
-import { remembered } from "../../../logs/model/memoize.ts";
+import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
@@ -24,9 +24,9 @@ const longest = 2000;
 
 const ofClients: ReadonlySet<string> = new Set(["netty-exception", "client-certificate"]);
 
-const isOfTls = remembered((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
+const isOfTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
 
-export class TlsWatch {
+export class TlsTracker {
   readonly #all = new Map<string, Handshake>();
   /** By what the first exception says: who they are it does not. */
   readonly #clients = new Map<string, Handshake>();

@@ -2,7 +2,7 @@
 import type { LogRecord } from "../../../logs/model/record.ts";
 
 /** A time, in ms since 1970. */
-export interface Stretch {
+export interface TimeSpan {
   readonly from: number;
   readonly to: number;
 }
@@ -10,11 +10,11 @@ export interface Stretch {
 /** A broken log may have any number of starts; more than this are not kept. */
 const most = 1000;
 
-export class Presence {
-  readonly #absences: Stretch[] = [];
+export class UptimeTracker {
+  readonly #absences: TimeSpan[] = [];
   #lastMs = Number.POSITIVE_INFINITY;
   /** Before it last began to look for a leader. */
-  #calm: Stretch | undefined;
+  #calm: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
@@ -30,7 +30,7 @@ export class Presence {
   }
 
   /** What is left of a time without those in which it may have been off. */
-  within({ from, to }: Stretch): Stretch[] {
+  within({ from, to }: TimeSpan): TimeSpan[] {
     let left = to > from ? [{ from, to }] : [];
     for (const away of this.#absences) {
       left = left

@@ -4,31 +4,31 @@ import { counterOf, epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 /** A zxid that a server said it has, and the line in which it did. */
-export interface Held {
+export interface LoggedZxid {
   readonly zxid: bigint;
   readonly evidence: Evidence;
 }
 
 /** Data that a server had before a restart, and what it had after it. */
-export interface Loss {
-  readonly had: Held;
-  readonly now: Held;
+export interface DataLoss {
+  readonly had: LoggedZxid;
+  readonly now: LoggedZxid;
   /** Whether a leader has since brought it up to date with less than it had. */
   isProven: boolean;
 }
 
 /** Data that a leader had it cut off, and that it holds all the same: the snapshot, and the line that cut back the log. */
-export interface Remnant {
-  readonly snapshot: Held;
-  readonly cut: Held;
+export interface TruncationRemnant {
+  readonly snapshot: LoggedZxid;
+  readonly cut: LoggedZxid;
 }
 
 /** Data that a server gave up for those of a leader. */
-export interface Overwritten {
-  readonly had: Held;
+export interface OverwrittenData {
+  readonly had: LoggedZxid;
   readonly leader: number;
   /** What that leader had, and the line in which it takes it. */
-  readonly taken: Held;
+  readonly taken: LoggedZxid;
   /** Whether its log was cut back for that. */
   readonly isCut: boolean;
 }
@@ -37,25 +37,25 @@ export interface Overwritten {
 const maxLeaders = 1000;
 
 /** What one server holds, by the zxids that its log names. */
-export class DataWatch {
-  loss: Loss | undefined;
+export class ZxidTracker {
+  loss: DataLoss | undefined;
   /** ZOOKEEPER-1549: TRUNC cuts back the log, and not a snapshot that is newer. */
-  remnant: Remnant | undefined;
+  remnant: TruncationRemnant | undefined;
   /** For those of a leader that was elected without any. */
-  overwritten: Overwritten | undefined;
+  overwritten: OverwrittenData | undefined;
   /** For those of one that had none of its last epoch: that is as it should be, unless a leader had served in that epoch. */
-  replaced: Overwritten | undefined;
+  replaced: OverwrittenData | undefined;
   /** What it held when it last said so. */
-  held: Held | undefined;
+  held: LoggedZxid | undefined;
   /** The zxid with which each leader was last voted for, as it heard it. */
   readonly voted = new Map<number, bigint>();
   /** Whom it found leading while it looked, with the vote that elected that one. */
   #leading: LoggedVote | undefined;
-  #before: Held | undefined;
+  #before: LoggedZxid | undefined;
   #isRestarted = false;
   /** The newest snapshot that it took, and the point to which its log was cut back last. */
-  #snapshot: Held | undefined;
-  #cut: Held | undefined;
+  #snapshot: LoggedZxid | undefined;
+  #cut: LoggedZxid | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
 
   add({ entry, ms }: LogRecord, evidence: Evidence): void {
@@ -105,16 +105,16 @@ export class DataWatch {
     else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.replaced ??= given;
   }
 
-  #cutsBack(cut: Held): void {
+  #cutsBack(cut: LoggedZxid): void {
     this.#cut = cut;
     if (this.#snapshot && this.#snapshot.zxid > cut.zxid) this.#keeps(this.#snapshot);
   }
 
-  #keeps(snapshot: Held): void {
+  #keeps(snapshot: LoggedZxid): void {
     if (this.#cut) this.remnant ??= { snapshot, cut: this.#cut };
   }
 
-  #holds(now: Held): void {
+  #holds(now: LoggedZxid): void {
     const had = this.#before;
     if (had && this.#isRestarted && now.zxid < had.zxid) this.loss ??= { had, now, isProven: false };
     this.held = now;

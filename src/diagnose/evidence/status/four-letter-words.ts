@@ -1,24 +1,24 @@
 /** What servers said to `srvr`, `stat`, `mntr` or `ruok`, or to the AdminServer, saved to a file or copied from a terminal. */
-import { countFromZero, sidOfName } from "../../../logs/identity/id-from-name.ts";
-import { inEnglish } from "../../../logs/os-messages/chinese.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import type { ConfigFile } from "../config/zoo-cfg.ts";
-import { type Asked, askedIn, portIn } from "../document/command-target.ts";
-import { loopedHosts } from "../document/shell-loops.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../document/command-target.ts";
+import { assignLoopHosts } from "../document/shell-loops.ts";
 import type { ServerLog } from "../server-log/server-log.ts";
-import { latestOf } from "./latest-responses.ts";
-import { type Unanswered, unansweredIn } from "./missing-responses.ts";
-import { isOfStatusList, type Status, statusesIn } from "./solr-exhibitor.ts";
-import { type Answer, type Mode, nothingElse } from "./status-response.ts";
+import { selectLatestResponses } from "./latest-responses.ts";
+import { findMissingResponses, type MissingResponse } from "./missing-responses.ts";
+import { isStatusListLine, readStatusList, type Status } from "./solr-exhibitor.ts";
+import { emptyStatusDetails, type StatusMode, type StatusResponse } from "./status-response.ts";
 
 const begins = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
 const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
 /** How an answer shows what a server is; the group of a role names it. */
-const modes: readonly (readonly [Mode | "role", RegExp])[] = [
+const modes: readonly (readonly [StatusMode | "role", RegExp])[] = [
   [
     "not-serving",
     /This ZooKeeper instance is not currently serving requests|^Error contacting service\. ?It is probably not running/,
@@ -41,12 +41,12 @@ const modes: readonly (readonly [Mode | "role", RegExp])[] = [
 
 const isPlain = /^[\t -~]*$/;
 
-function modeIn(line: string): Mode | undefined {
+function modeIn(line: string): StatusMode | undefined {
   // Whoever types it from a screen may have the punctuation of another language.
-  const said = (isPlain.test(line) ? line : inEnglish(line.normalize("NFKC"))).trimStart();
+  const said = (isPlain.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
   for (const [mode, pattern] of modes) {
     const match = pattern.exec(said);
-    if (match) return mode === "role" ? ((match[1] ?? match[2]) as Mode) : mode;
+    if (match) return mode === "role" ? ((match[1] ?? match[2]) as StatusMode) : mode;
   }
   return undefined;
 }
@@ -62,9 +62,9 @@ function partedFromHost(line: string): { readonly host: string | undefined; read
 }
 
 /** Whether a text has such answers in it. */
-export function hasAnswers(text: string): boolean {
+export function hasStatusResponses(text: string): boolean {
   const lines = text.split(/\r\n|\r|\n/);
-  return lines.some((line) => modeIn(partedFromHost(line).text) !== undefined || isOfStatusList(line));
+  return lines.some((line) => modeIn(partedFromHost(line).text) !== undefined || isStatusListLine(line));
 }
 
 /** What a shell, or the server itself, says when that does not start or serve. */
@@ -72,33 +72,35 @@ const unstarted =
   /\b\w+Exception\b|already running as process|FAILED TO START|main class|加载主类|: line \d+: |: (?:No such file or directory|Permission denied|command not found)/;
 
 /** Whether a text is such answers, and no log that repeats one, nor a terminal at which a server did not start. */
-export function looksLikeAnswers(text: string): boolean {
-  return hasAnswers(text) && !/\b(?:INFO|WARN|ERROR)\b/.test(text) && !unstarted.test(inEnglish(text));
+export function looksLikeStatusOutput(text: string): boolean {
+  return (
+    hasStatusResponses(text) && !/\b(?:INFO|WARN|ERROR)\b/.test(text) && !unstarted.test(translateOsMessages(text))
+  );
 }
 
 /** All answers in a file, each with the server that gave it where that can be told. */
-export function readAnswers(file: string, text: string): Answer[] {
-  const statuses = statusesIn(text);
+export function readStatusResponses(file: string, text: string): StatusResponse[] {
+  const statuses = readStatusList(text);
   if (statuses.length > 0) return statuses.map((status) => listed(file, text, status));
   const blocks: Block[] = [];
-  let asked: Asked = { host: "", isPod: false };
+  let asked: CommandTarget = { host: "", isPod: false };
   let port: number | undefined;
   let config = "";
   let block: Block | undefined;
   let above = "";
   const place = new Place();
   const lines = text.split(/\r\n|\r|\n/);
-  const looped = loopedHosts(lines, (line) => modeIn(line) !== undefined);
+  const looped = assignLoopHosts(lines, (line) => modeIn(line) !== undefined);
   for (const [at, whole] of lines.entries()) {
     const { host: shown, text: line } = partedFromHost(whole);
     const host = shown ?? looped.get(at);
     const mode = modeIn(line);
     // Some put a host between two lines of dashes.
-    const here = mode === undefined ? askedIn(/^[-=]{3,}$/.test(above) ? `${above} ${line}` : line) : undefined;
+    const here = mode === undefined ? commandTarget(/^[-=]{3,}$/.test(above) ? `${above} ${line}` : line) : undefined;
     above = line;
     const next = host === undefined ? here : host === asked.host ? undefined : { host, isPod: false };
     if (next) [asked, port, config] = [next, undefined, ""];
-    port = portIn(line) ?? port;
+    port = commandPort(line) ?? port;
     config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
     place.note(asked.host, config, at + 1);
     if (next || begins.test(line) || (mode && block?.mode)) block = undefined;
@@ -111,32 +113,34 @@ export function readAnswers(file: string, text: string): Answer[] {
   }
   const answers = [
     ...blocks.flatMap((one) => one.answer ?? []),
-    ...unansweredIn(lines).map((one) => unsaid(file, one, lines)),
+    ...findMissingResponses(lines).map((one) => unsaid(file, one, lines)),
   ];
-  return latestOf(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter((one) => !isServedAfter(one, text));
+  return selectLatestResponses(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter(
+    (one) => !isServedAfter(one, text),
+  );
 }
 
 /** Of a server that said nothing. */
-function unsaid(file: string, { host, isPod, port, line }: Unanswered, lines: readonly string[]): Answer {
+function unsaid(file: string, { host, isPod, port, line }: MissingResponse, lines: readonly string[]): StatusResponse {
   const evidence = evidenceAt(file, line - 1, lines[line - 1]);
-  return { ...nothingElse, sid: sidOfName(host, isPod), host, port, mode: "unreachable", evidence };
+  return { ...emptyStatusDetails, sid: sidFromName(host, isPod), host, port, mode: "unreachable", evidence };
 }
 
 /** Whether a client on the same machine has a session further down: the server has been started since. */
-function isServedAfter({ mode, host, evidence }: Answer, text: string): boolean {
+function isServedAfter({ mode, host, evidence }: StatusResponse, text: string): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
   const below = text.split(/\r\n|\r|\n/).slice(evidence.line);
   return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
 }
 
 /** An answer that stands in a list of all servers. */
-function listed(file: string, text: string, { host, mode }: Status): Answer {
+function listed(file: string, text: string, { host, mode }: Status): StatusResponse {
   const lines = text.split(/\r\n|\r|\n/);
   const at = lines.findIndex(
     (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
   );
   const evidence = evidenceAt(file, at, lines[at]);
-  return { ...nothingElse, sid: sidOfName(host, false), host, mode, evidence };
+  return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
 }
 
 /** Since which line a text shows the same server: by its host, and its configuration where a host has several. */
@@ -155,24 +159,24 @@ class Place {
 
 /** The lines of one answer. */
 class Block {
-  mode: Mode | undefined;
+  mode: StatusMode | undefined;
   config = "";
   #port: number | undefined;
   #since = 1;
-  readonly #asked: Asked;
+  readonly #asked: CommandTarget;
   #evidence: Evidence | undefined;
   #zxid: bigint | undefined;
-  #nodes: Answer["nodes"] = null;
+  #nodes: StatusResponse["nodes"] = null;
   #synced: number | undefined;
   #voters: number | undefined;
   #leader: number | undefined;
   #command: string | undefined;
 
-  constructor(asked: Asked) {
+  constructor(asked: CommandTarget) {
     this.#asked = asked;
   }
 
-  add(line: string, mode: Mode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
+  add(line: string, mode: StatusMode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
     if (mode) [this.mode, this.#port, this.#since, this.#evidence] = [mode, port, since, evidence];
     const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);
     if (zxid) this.#zxid = BigInt((zxid[1] ?? zxid[2]) as string);
@@ -187,11 +191,11 @@ class Block {
     this.#command ??= refused.exec(line)?.[1];
   }
 
-  get answer(): Answer | undefined {
+  get answer(): StatusResponse | undefined {
     const { host, isPod } = this.#asked;
     if (!this.mode || !this.#evidence) return undefined;
     return {
-      sid: host === "" ? undefined : sidOfName(host, isPod),
+      sid: host === "" ? undefined : sidFromName(host, isPod),
       host,
       port: this.#port ?? null,
       config: this.config,
@@ -209,11 +213,11 @@ class Block {
 }
 
 /** The same with the servers that they are of: by the hosts of configurations or logs, or a name such as zk1. */
-export function assigned(
-  answers: readonly Answer[],
+export function assignResponsesToServers(
+  answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
   logs: readonly ServerLog[] = [],
-): Answer[] {
+): StatusResponse[] {
   const servers = configs.flatMap((config) => [...config.servers.values()]);
   const places = [
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
@@ -224,18 +228,18 @@ export function assigned(
     host === ""
       ? undefined
       : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
-  const isFromZero = countFromZero(answers.map(({ evidence }) => evidence.file));
+  const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
   // Where one is called 0, they are pods, and counted from there; so they are where a log has the name and the id of one.
   const isZero =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
-    logs.some(({ sid, first, saysState }) => saysState && sid > 0 && sidOfName(first.file, false) === sid - 1);
+    logs.some(({ sid, first, saysState }) => saysState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
     // What a list of pods has is counted so already.
-    const isPlain = sid !== undefined && sid === sidOfName(host, false);
+    const isPlain = sid !== undefined && sid === sidFromName(host, false);
     const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
     const own = sid === undefined ? undefined : sid + (isZero && isPlain ? 1 : 0);
-    return { ...answer, sid: listedAt(asked) ?? own ?? sidOfName(evidence.file, isFromZero) };
+    return { ...answer, sid: listedAt(asked) ?? own ?? sidFromName(evidence.file, isFromZero) };
   });
 }
 

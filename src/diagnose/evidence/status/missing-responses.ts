@@ -1,9 +1,9 @@
 /** Servers that were asked and said nothing, where others that were asked alike did. */
-import { typedIn } from "../../../text/shell-prompt.ts";
-import { type Asked, askedIn, portIn } from "../document/command-target.ts";
-import { loopAt } from "../document/shell-loops.ts";
+import { parsePromptCommand } from "../../../text/shell-prompt.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../document/command-target.ts";
+import { parseShellLoop } from "../document/shell-loops.ts";
 
-export interface Unanswered extends Asked {
+export interface MissingResponse extends CommandTarget {
   readonly port: number | null;
   /** Where a terminal shows that it was asked, 1-based. */
   readonly line: number;
@@ -12,22 +12,29 @@ export interface Unanswered extends Asked {
 /** `echo srvr | nc zk1 2181`: netcat says nothing of a port that is closed. */
 const asks = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wchs)\b.*\b(?:nc|ncat|netcat)\b/;
 
-export function unansweredIn(lines: readonly string[]): Unanswered[] {
+export function findMissingResponses(lines: readonly string[]): MissingResponse[] {
   const asked = lines.flatMap((line, at) => {
     if (!asks.test(line)) return [];
-    const { turns, printed } = loopAt(lines, at) ?? {};
+    const { turns, printed } = parseShellLoop(lines, at) ?? {};
     if (turns && printed) {
       return printed.map(({ heading, below }, turn) => ({
-        asked: askedIn(lines[heading] ?? "") ?? askedIn(turns[turn]?.commands ?? ""),
-        port: portIn(turns[turn]?.commands ?? ""),
+        asked: commandTarget(lines[heading] ?? "") ?? commandTarget(turns[turn]?.commands ?? ""),
+        port: commandPort(turns[turn]?.commands ?? ""),
         line: heading + 1,
         isSilent: below.every((place) => isBlank(lines[place])),
       }));
     }
-    const command = turns ? undefined : typedIn(line);
+    const command = turns ? undefined : parsePromptCommand(line);
     const next = lines.slice(at + 1).find((one) => !isBlank(one));
     if (command === undefined || next === undefined) return [];
-    return [{ asked: askedIn(line), port: portIn(line), line: at + 1, isSilent: typedIn(next) !== undefined }];
+    return [
+      {
+        asked: commandTarget(line),
+        port: commandPort(line),
+        line: at + 1,
+        isSilent: parsePromptCommand(next) !== undefined,
+      },
+    ];
   });
   if (asked.every(({ isSilent }) => isSilent)) return [];
   return asked.flatMap(({ isSilent, asked: { host = "", isPod = false } = {}, port = null, line }) =>

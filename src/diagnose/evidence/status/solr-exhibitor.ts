@@ -1,21 +1,21 @@
 /** What Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`) say of all servers at once, in JSON. */
-import type { Mode } from "./status-response.ts";
+import type { StatusMode } from "./status-response.ts";
 
 export interface Status {
   readonly host: string;
-  readonly mode: Mode;
+  readonly mode: StatusMode;
 }
 
 /** Whether a line may be of such a list. */
-export function isOfStatusList(line: string): boolean {
+export function isStatusListLine(line: string): boolean {
   return /"(?:isLeader|zk_server_state)" ?:/.test(line);
 }
 
 /** Every server in the document within a text; a terminal may show other lines around it. */
-export function statusesIn(text: string): Status[] {
+export function readStatusList(text: string): Status[] {
   const from = text.search(/^[^\S\n]*[[{]/m);
   const to = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]")) + 1;
-  if (from < 0 || !isOfStatusList(text)) return [];
+  if (from < 0 || !isStatusListLine(text)) return [];
   try {
     return [...statusesOf(JSON.parse(text.slice(from, to)))];
   } catch {
@@ -32,10 +32,15 @@ function* statusesOf(value: unknown): Generator<Status> {
   else for (const each of Object.values(fields)) yield* statusesOf(each);
 }
 
-const roles: readonly Mode[] = ["leader", "follower", "observer", "standalone", "read-only"];
+const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
 
 /** Exhibitor's InstanceStateTypes: 3 serves, 1 is about to, 2 does not; of all others the process does not run, or nobody answers. */
-function modeOf({ zk_server_state: state, ok, isLeader, code }: Readonly<Record<string, unknown>>): Mode | undefined {
+function modeOf({
+  zk_server_state: state,
+  ok,
+  isLeader,
+  code,
+}: Readonly<Record<string, unknown>>): StatusMode | undefined {
   const role = isLeader === true ? "leader" : roles.find((one) => one === state);
   if (role) return role;
   if (typeof isLeader === "boolean")

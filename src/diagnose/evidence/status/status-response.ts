@@ -5,12 +5,12 @@ import type { Evidence } from "../../model/finding.ts";
  * `refused`: the command is not allowed; `alive`: it runs, and says no more; `unreachable`: nobody answers. `running` and
  * `unready` are not its own words: a list of processes has it.
  */
-export type Mode =
+export type StatusMode =
   | ("leader" | "follower" | "observer" | "standalone" | "read-only")
   | ("not-serving" | "refused" | "alive" | "unreachable" | "running" | "unready");
 
 /** One answer. */
-export interface Answer {
+export interface StatusResponse {
   /** As the line before it or the name of the file says; undefined where neither does. */
   readonly sid: number | undefined;
   /** Where it was asked, "" where nothing says. */
@@ -19,7 +19,7 @@ export interface Answer {
   readonly port: number | null;
   /** The file that zkServer.sh says it uses, "" where it does not. */
   readonly config: string;
-  readonly mode: Mode;
+  readonly mode: StatusMode;
   /** Present where it leads by what the others say, and itself says that it does not serve. */
   readonly isMute?: true;
   readonly zxid: string | null;
@@ -39,7 +39,7 @@ export interface Answer {
 }
 
 /** What an answer leaves open that says no more than how a server is. */
-export const nothingElse = {
+export const emptyStatusDetails = {
   port: null,
   config: "",
   zxid: null,

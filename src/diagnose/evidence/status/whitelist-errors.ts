@@ -16,7 +16,7 @@ const refusal =
 /** The server's own words, in its log or as its answer: these are read as what they are. */
 const ofServer = /\bCommand \w+ is not executed|^\s*\w{4} is not executed/;
 
-export function refusedCommandsIn(file: string, text: string): RefusedCommands[] {
+export function readRefusedCommands(file: string, text: string): RefusedCommands[] {
   if (!/whitelist/i.test(text)) return [];
   return text.split(/\r\n|\r|\n/).flatMap((line, at): RefusedCommands[] => {
     const commands = [...new Set(line.match(command) ?? [])];

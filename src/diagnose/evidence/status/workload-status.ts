@@ -1,10 +1,10 @@
 /** What lists of processes say of servers that run: `kubectl get pods`, `docker ps`, `systemctl status`. */
-import { sidOfName } from "../../../logs/identity/id-from-name.ts";
+import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { containerIn } from "../../running-processes.ts";
-import { countsFromZero } from "../document/workload-names.ts";
-import { type PodRow, podRowIn } from "../kubernetes/pod-rows.ts";
-import { type Answer, nothingElse } from "./status-response.ts";
+import { parseRunningContainer } from "../../running-processes.ts";
+import { areDeploymentsZeroBased } from "../document/workload-names.ts";
+import { type PodRow, parsePodRow } from "../kubernetes/pod-rows.ts";
+import { emptyStatusDetails, type StatusResponse } from "./status-response.ts";
 
 /** So young a pod is not expected to be ready. */
 const young = /^(?:\d+s|1m(?:\d+s)?)$/;
@@ -21,20 +21,20 @@ interface Process {
 }
 
 /** The servers in a text that run, by the last row of each. */
-export function processesIn(file: string, text: string): Answer[] {
-  const found = new Map<string, Answer>();
-  const isFromZero = countsFromZero(text);
+export function readWorkloadStatus(file: string, text: string): StatusResponse[] {
+  const found = new Map<string, StatusResponse>();
+  const isFromZero = areDeploymentsZeroBased(text);
   let service = "";
   for (const [at, raw] of text.split(/\r\n|\r|\n/).entries()) {
     service = unit.exec(raw)?.[1] ?? service;
-    const row = podRowIn(raw, isFromZero);
+    const row = parsePodRow(raw, isFromZero);
     // With `kubectl get pods -w` a later row says that it runs no more.
     if (row && row.state !== "Running") found.delete(row.name);
     const process = active.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
     if (!process) continue;
     const { host, sid, isReady } = process;
     const evidence = evidenceAt(file, at, raw);
-    found.set(host, { ...nothingElse, sid, host, mode: isReady ? "running" : "unready", evidence });
+    found.set(host, { ...emptyStatusDetails, sid, host, mode: isReady ? "running" : "unready", evidence });
   }
   return [...found.values()];
 }
@@ -50,8 +50,8 @@ function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): P
 }
 
 function containerOf(line: string): Process | undefined {
-  const name = containerIn(line);
+  const name = parseRunningContainer(line);
   return name === undefined
     ? undefined
-    : { host: name, sid: sidOfName(name, false), isReady: !line.includes("(unhealthy)") };
+    : { host: name, sid: sidFromName(name, false), isReady: !line.includes("(unhealthy)") };
 }

@@ -1,5 +1,5 @@
 /** Clients, and whoever else comes to a port. */
-import type { Speech } from "./connections.ts";
+import type { ForeignProtocol } from "./connections.ts";
 
 /** The log of a client, and what it says of these servers. */
 export interface ClientFinding {
@@ -7,7 +7,7 @@ export interface ClientFinding {
   readonly trouble: ClientTrouble;
   readonly servers: readonly string[];
   /** What these speak, where it is another protocol; else null. */
-  readonly speaks: Speech | null;
+  readonly speaks: ForeignProtocol | null;
   /** Whether it had a session, and may keep it if it finds another server in time. */
   readonly hadSession: boolean;
   /** Present where it stood still: for how long, in ms. */

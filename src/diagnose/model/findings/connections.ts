@@ -84,7 +84,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "bad-greeting";
       readonly version: string | null;
-      readonly speaks: Speech | "newer" | "much-newer" | "ipv6" | null;
+      readonly speaks: ForeignProtocol | "newer" | "much-newer" | "ipv6" | null;
     };
 
 /** A certificate that others do not accept. */
@@ -120,4 +120,4 @@ export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "
 export type ConnectCause = "refused" | "timeout" | "no-route" | "other";
 
 /** `text`: letters, which are no protocol that is known here. */
-export type Speech = "http" | "tls" | "ssh" | "text";
+export type ForeignProtocol = "http" | "tls" | "ssh" | "text";

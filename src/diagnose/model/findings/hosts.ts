@@ -5,7 +5,7 @@ export type MachineFinding =
   /** Its firewall is on and does not open these ports, none where it is not shown which; `callers` cannot connect there. */
   | {
       readonly kind: "firewalled";
-      readonly by: Wall;
+      readonly by: FirewallTool;
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
       /** Those for other servers, as far as these are shown. */
@@ -45,4 +45,4 @@ export type MachineFinding =
   | { readonly kind: "not-running"; readonly hosts: readonly string[] };
 
 /** What stands between a machine and others. */
-export type Wall = "firewalld" | "ufw" | "iptables";
+export type FirewallTool = "firewalld" | "ufw" | "iptables";

@@ -21,7 +21,7 @@ export type LeaderFinding =
   /** A change of members that was asked for, and refused. */
   | {
       readonly kind: "reconfig-refused";
-      readonly why: (typeof refusals)[number] | "quorum";
+      readonly why: (typeof reconfigRefusals)[number] | "quorum";
       /** Present where servers ask for it as they start, and end when it is refused. */
       readonly joins?: true;
       /** Those that look for a leader meanwhile, and lack them. */
@@ -49,4 +49,4 @@ export type LeaderFinding =
   | { readonly kind: "paused"; readonly longestMs: number };
 
 /** Why members may not be changed, whoever is up: `few` voting members would be left; with `groups` not one by one. */
-export const refusals = ["off", "auth", "few", "groups"] as const;
+export const reconfigRefusals = ["off", "auth", "few", "groups"] as const;

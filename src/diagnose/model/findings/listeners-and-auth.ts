@@ -1,7 +1,7 @@
-import type { Speech } from "./connections.ts";
+import type { ForeignProtocol } from "./connections.ts";
 
 /** Addresses, and who is let in. */
-export type PlaceFinding =
+export type ListenerOrAuthFinding =
   /**
    * It listens for elections on the loopback interface alone, and the others are elsewhere. `reached`: present where it is another
    * address than the loopback's, and others come to these. `unlisted`: a machine has its own name there, and no server line is
@@ -40,7 +40,7 @@ export type PlaceFinding =
   /** Somebody speaks another protocol to a port: `clients` where the log says who. */
   | {
       readonly kind: "other-protocol";
-      readonly speaks: Speech;
+      readonly speaks: ForeignProtocol;
       readonly port: "client" | "quorum";
       readonly clients: readonly string[];
     };

@@ -11,7 +11,7 @@ export type ProcessFinding =
       readonly reason: string | null;
       /** Whether it was one of its threads, without which the process may go on. */
       readonly thread: boolean;
-      readonly flaw: Flaw | null;
+      readonly flaw: ExitCause | null;
     }
   /**
    * An error that no rule knows; `reason`: the innermost exception below it. `serves`: present where the server had a leader, or
@@ -24,7 +24,7 @@ export type ProcessFinding =
       readonly serves?: true;
     }
   /** `about`: the file or user that it names, else ""; `reason`: the exception below it, where there is one. */
-  | { readonly kind: "mishap"; readonly what: Mishap; readonly about: string; readonly reason: string | null }
+  | { readonly kind: "mishap"; readonly what: RecoverableError; readonly about: string; readonly reason: string | null }
   /** `reason`: what the JVM ran out of, in its words ("Java heap space"). */
   | { readonly kind: "out-of-memory"; readonly reason: string }
   /** A key store or trust store that cannot be used. */
@@ -57,7 +57,7 @@ export type ProcessFinding =
   /** Another program, whose output stands beside that of ZooKeeper, ended for a reason of its own. */
   | { readonly kind: "neighbour"; readonly name: string; readonly reason: string }
   /** A command that was to start it started nothing; `call`: how that script does. */
-  | { readonly kind: "not-started"; readonly why: VainCause; readonly script: string; readonly call: string }
+  | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
   /** A rolling update ended a server `age` seconds after it had started another one; both by the names of their pods. */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /** It runs by itself, without an ensemble; `meant`: though something shows that it is to be of one; `hosts`: those of whom only the host is known. */
@@ -97,10 +97,10 @@ export type ProcessFinding =
  */
 export type Killer =
   | ("memory" | "probe" | "signal" | "itself" | "evicted" | "node" | "stopped" | "crashed" | "emulated" | "uncalled")
-  | Unstarted;
+  | NotStartedCause;
 
 /** Why a container was never started. */
-export type Unstarted = "pending" | "forbidden" | "image" | "volume" | "setup" | "unit";
+export type NotStartedCause = "pending" | "forbidden" | "image" | "volume" | "setup" | "unit";
 
 /** With which codes ZooKeeper ends for a reason that each of them names (ExitCode, from 3.5). */
 export const exitCodes = [2, 3, 4, 10, 12, 13, 14] as const;
@@ -111,7 +111,7 @@ export type ExitCode = (typeof exitCodes)[number];
  * What is at fault where a process ends, as far as there is a cure for it: classes of several versions, or an old Java; what it
  * has next is not what the leader commits (`out-of-step`); or the program itself (`bug`).
  */
-export type Flaw = "jars" | "old-java" | "out-of-step" | "bug";
+export type ExitCause = "jars" | "old-java" | "out-of-step" | "bug";
 
 /**
  * What errors are a sign of after which a server goes on, by the signatures of these.
@@ -134,7 +134,7 @@ export type Flaw = "jars" | "old-java" | "out-of-step" | "bug";
  * - `answer-misread`: its release answers old clients so that some lose the thread
  * - `vote-unread`: it cannot read what another server sends in elections
  */
-export const mishapNames = [
+export const recoverableErrorNames = [
   ...(["members-unwritten", "members-stale", "epoch-unwritten", "log-damaged", "snapshot-damaged"] as const),
   ...([
     "init-short",
@@ -150,7 +150,7 @@ export const mishapNames = [
   ...(["snapshots-skipped", "quota-exceeded", "vote-unread", "answer-misread"] as const),
 ];
 
-export type Mishap = (typeof mishapNames)[number];
+export type RecoverableError = (typeof recoverableErrorNames)[number];
 
 /** The pods of one ensemble, by a list that shows more than one. */
 export interface PodEnsemble {
@@ -164,7 +164,7 @@ export interface PodEnsemble {
  * Why a command started nothing. `usage`: its script only said how it is called; `path`: Windows cannot run what the script
  * calls; `unknown`: nor the script itself.
  */
-export type VainCause = "usage" | "path" | "unknown";
+export type FailedStartCause = "usage" | "path" | "unknown";
 
 /** Programs that start a server, and watch it. */
 export type Supervisor = "Exhibitor" | "Supervisor" | "Monit";

@@ -3,7 +3,7 @@ import type { StateReason } from "../../../trace/format/events.ts";
 import type { ClientTls, ConnectCause } from "./connections.ts";
 
 /** Elections and what follows them. */
-export type ServiceFinding =
+export type ReplicationFinding =
   | {
       readonly kind: "no-quorum";
       readonly looking: readonly number[];

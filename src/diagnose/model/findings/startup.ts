@@ -3,7 +3,7 @@ import type { Setup } from "../../../deployment/images.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
 /** Starting. */
-export type StartFinding =
+export type StartupFinding =
   /** `ids`: all whose ids are not there; `id` is the first. `setup`: of containers, by which variables they get these; `dynamic`: reconfigurations change the list. */
   | {
       readonly kind: "not-in-list";

@@ -1,5 +1,5 @@
 /** Answers to four-letter words, and of the AdminServer. */
-export type AnswerFinding =
+export type StatusFinding =
   /**
    * It says that it does not serve: it has no leader, or leads where leaders do not serve; unless `isUp` it may not run
    * either. `hosts`: those of whom only the host is known.

@@ -1,6 +1,6 @@
 /** Sentences about certificates that servers do not accept from each other. */
 
-import { capital, form, servers } from "../../../locales/en/grammar.ts";
+import { capitalize, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Certificate, TlsProblem } from "../../model/findings/connections.ts";
 import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import { withStanding } from "./common.ts";
@@ -9,7 +9,7 @@ import { oneAtATime } from "./procedures.ts";
 const certificates = (of: readonly number[]) =>
   of.length === 0
     ? "the certificate of a server that calls it"
-    : `the ${form(of, "certificate", "certificates")} of ${servers(of)}`;
+    : `the ${pluralForm(of, "certificate", "certificates")} of ${servers(of)}`;
 
 function timeText({ of, ends, begins }: Certificate): string {
   const isOne = of.length < 2;
@@ -29,18 +29,18 @@ export const certificateText = {
     const refuse = by.length === 1 ? "refuses" : "refuse";
     if (problem === "time") {
       const refusal = isMutual(certificate) ? "they refuse each other's" : `${who} ${refuse} ${them}`;
-      return `${capital(certificates(of))} ${timeText(certificate)}, so ${refusal}.`;
+      return `${capitalize(certificates(of))} ${timeText(certificate)}, so ${refusal}.`;
     }
     const whose = isMutual(certificate) ? "each other's certificates" : certificates(of);
-    if (problem === "untrusted") return `${capital(who)} ${by.length === 1 ? "does" : "do"} not trust ${whose}.`;
+    if (problem === "untrusted") return `${capitalize(who)} ${by.length === 1 ? "does" : "do"} not trust ${whose}.`;
     const why = of.length > 1 ? "they are for other host names" : "it is for another host name";
-    return `${capital(who)} ${refuse} ${whose}${problem === "name" ? `: ${why}` : ""}.`;
+    return `${capitalize(who)} ${refuse} ${whose}${problem === "name" ? `: ${why}` : ""}.`;
   },
   effect: (out: readonly number[], standing: QuorumState): string => {
     if (out.length === 0) return "They exchange no votes.";
     return standing.left.length === 0
       ? "They exchange no votes: nobody can be elected."
-      : withStanding(`${servers(out)} ${form(out, "exchanges", "exchange")} no votes with the others`, standing);
+      : withStanding(`${servers(out)} ${pluralForm(out, "exchanges", "exchange")} no votes with the others`, standing);
   },
   cure: ({ of, by, ends, begins }: Certificate, problem: TlsProblem): string => {
     const isOne = of.length < 2;

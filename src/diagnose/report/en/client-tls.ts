@@ -1,6 +1,6 @@
 /** Sentences about TLS between servers and their clients. */
 
-import { form, servers } from "../../../locales/en/grammar.ts";
+import { pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";
 import { restart } from "./procedures.ts";
 
@@ -14,16 +14,16 @@ const behind = ({ reason }: ClientTls) => (reason === null ? "" : `: ${reason}`)
 export const clientTlsText = {
   what: (sids: readonly number[], tls: ClientTls): string => {
     const who = sids.length === 0 ? "a server" : servers(sids);
-    const refuse = `${who[0]?.toUpperCase()}${who.slice(1)} ${form(sids, "refuses", "refuse")}`;
+    const refuse = `${who[0]?.toUpperCase()}${who.slice(1)} ${pluralForm(sids, "refuses", "refuse")}`;
     if (tls.by === "client") {
-      const whose = `the ${form(sids, "certificate", "certificates")} of ${who}`;
+      const whose = `the ${pluralForm(sids, "certificate", "certificates")} of ${who}`;
       return `Clients refuse ${whose}${tls.problem === "time" ? `: it ${timeText(tls)}` : ""}.`;
     }
     switch (tls.problem) {
       case "time":
         return `${refuse} clients whose certificate ${timeText(tls)}.`;
       case "untrusted":
-        return `${refuse} clients whose certificate ${form(sids, "it does", "they do")} not trust.`;
+        return `${refuse} clients whose certificate ${pluralForm(sids, "it does", "they do")} not trust.`;
       case "name":
         return `${refuse} clients whose certificate is for another host name.`;
       case "missing":

@@ -1,5 +1,13 @@
-import { amount, capital, form, inWords, list, plural, servers } from "../../../locales/en/grammar.ts";
-import { valueIn, writtenOut } from "../../../locales/shared/numbers.ts";
+import {
+  capitalize,
+  formatSupport,
+  list,
+  plural,
+  pluralForm,
+  servers,
+  spellOutCount,
+} from "../../../locales/en/grammar.ts";
+import { expandExponent, extractInvalidNumber } from "../../../locales/shared/numbers.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../../model/diagnosis.ts";
 import type { Severity } from "../../model/finding.ts";
@@ -170,7 +178,7 @@ const syncedText = (synced: readonly number[] | null) =>
     ? ""
     : synced.length === 0
       ? "none was synchronised"
-      : `only ${servers(synced)} ${form(synced, "was", "were")} synchronised`;
+      : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronised`;
 
 const tlsProblems: Partial<Record<TlsProblem, string>> = {
   plain: ": what answers there speaks no TLS",
@@ -228,7 +236,7 @@ const findings: Sentences = {
   ...mishapFindings,
   "data-lost": {
     what: ({ sids, lost }) =>
-      `${Servers(sids)} came back without data that ${form(sids, "it", "they")} had: ${zxidText(lost)}.`,
+      `${Servers(sids)} came back without data that ${pluralForm(sids, "it", "they")} had: ${zxidText(lost)}.`,
     effect: ({ severity, holder }) => {
       if (severity !== "error") return "The others have it, and bring it up to date from theirs.";
       const kept = holder === null ? "" : `; S${holder.sid} holds newer data (zxid ${holder.zxid})`;
@@ -262,7 +270,7 @@ const findings: Sentences = {
   },
   "log-copy": {
     what: ({ files }) =>
-      `${form(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
+      `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
     effect: () => "What is said twice is counted once.",
     cure: () => "Nothing need be done.",
   },
@@ -271,11 +279,11 @@ const findings: Sentences = {
       port !== undefined
         ? `${reaching(sids, peers)}: S${peer} listens for elections on port ${port}, and is called at another one.`
         : movedTo !== null
-          ? `${reaching(sids, peers)}: it calls an address that S${peer} had before; S${peer} listens at ${movedTo} now.${uncalled ? ` Nor ${form(uncalled.by, "does", "do")} ${servers(uncalled.by)} call ${servers(uncalled.sids)} back.` : ""}`
-          : `${reaching(sids, peers)}: ${connect[cause]}${peerRuns ? `, though ${servers(peers)} ${form(peers, "runs", "run")}` : ""}.`,
+          ? `${reaching(sids, peers)}: it calls an address that S${peer} had before; S${peer} listens at ${movedTo} now.${uncalled ? ` Nor ${pluralForm(uncalled.by, "does", "do")} ${servers(uncalled.by)} call ${servers(uncalled.sids)} back.` : ""}`
+          : `${reaching(sids, peers)}: ${connect[cause]}${peerRuns ? `, though ${servers(peers)} ${pluralForm(peers, "runs", "run")}` : ""}.`,
     effect: ({ sids, peers, peerRuns, standing, uncalled }) =>
       uncalled
-        ? `${servers(uncalled.sids)} ${form(uncalled.sids, "hears", "hear")} nothing from ${servers(uncalled.by)}, and ${form(uncalled.sids, "is", "are")} left out.`
+        ? `${servers(uncalled.sids)} ${pluralForm(uncalled.sids, "hears", "hear")} nothing from ${servers(uncalled.by)}, and ${pluralForm(uncalled.sids, "is", "are")} left out.`
         : isMutual(sids, peers)
           ? alone
           : peerRuns
@@ -317,13 +325,13 @@ const findings: Sentences = {
       if (self)
         return `If S${peer} is another machine, correct /etc/hosts on ${servers(sids)}: it has the name of S${peer} at ${self}, which is that machine itself. If all run on one, start ${servers(peers)}.`;
       return cause === "refused"
-        ? `Start ${servers(peers)}, or see ${form(peers, "its log", "their logs")} for why ${form(peers, "it", "they")} ended; if S${peer} runs, check that it listens on ${address}.`
-        : `Check that ${servers(peers)} ${form(peers, "is", "are")} up and that nothing (firewall, network policy, route) stands between, as to ${address}.`;
+        ? `Start ${servers(peers)}, or see ${pluralForm(peers, "its log", "their logs")} for why ${pluralForm(peers, "it", "they")} ended; if S${peer} runs, check that it listens on ${address}.`
+        : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up and that nothing (firewall, network policy, route) stands between, as to ${address}.`;
     },
   },
   unresolved: {
     what: ({ sids, peers, hosts }) =>
-      `${peers.length === 0 && hosts.length > 1 ? `${Servers(sids)} cannot reach ${form(sids, "its", "their")} peers` : reaching(sids, peers)}: ${form(hosts, `the host name ${hosts[0]} does`, `the host names ${list(hosts)} do`)} not resolve.`,
+      `${peers.length === 0 && hosts.length > 1 ? `${Servers(sids)} cannot reach ${pluralForm(sids, "its", "their")} peers` : reaching(sids, peers)}: ${pluralForm(hosts, `the host name ${hosts[0]} does`, `the host names ${list(hosts)} do`)} not resolve.`,
     effect: ({ sids, peers, hosts, standing }) =>
       isMutual(sids, peers)
         ? alone
@@ -337,7 +345,7 @@ const findings: Sentences = {
       if (hosts.some(isOfPod))
         return "See that those pods exist (kubectl get pods). If so, set publishNotReadyAddresses: true in the headless service, and podManagementPolicy: Parallel in the StatefulSet: no pod is ready without a quorum, and until then its name does not resolve. If both are set, compare the end of that name with the domain of the cluster (/etc/resolv.conf in a pod).";
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
-      const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${form(peers, "its entry", "their entries")} in /etc/hosts or DNS.`;
+      const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS.`;
       // As Docker has them.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct} Between containers a name resolves only while the other one runs, and in a network that both are in.`
@@ -367,7 +375,7 @@ const findings: Sentences = {
         return "Set sslQuorum alike on all servers; to change it without a stop, set portUnification=true on all first.";
       if (problem === "version")
         return "Set ssl.quorum.protocol, ssl.quorum.enabledProtocols and ssl.quorum.ciphersuites alike on all, and compare their versions of Java.";
-      return `Give all the same sslQuorum setting, and check certificates, host names and trust stores (ssl.quorum.*) of ${servers(peers)} and those that call ${form(peers, "it", "them")}.`;
+      return `Give all the same sslQuorum setting, and check certificates, host names and trust stores (ssl.quorum.*) of ${servers(peers)} and those that call ${pluralForm(peers, "it", "them")}.`;
     },
   },
   "server-down": {
@@ -377,19 +385,19 @@ const findings: Sentences = {
       }
       const down =
         since === null
-          ? `${form(sids, "was", "were")} never there`
-          : `${form(sids, "is", "are")} down since ${timeOf(since)}`;
-      const left = support.guessed ? "" : `; ${amount(support)} are up, and ${support.need} are needed`;
+          ? `${pluralForm(sids, "was", "were")} never there`
+          : `${pluralForm(sids, "is", "are")} down since ${timeOf(since)}`;
+      const left = support.guessed ? "" : `; ${formatSupport(support)} are up, and ${support.need} are needed`;
       return `${servers(sids)} ${down}${left}.`;
     },
     effect: ({ sids, until, standing }) =>
       until !== null
         ? `While it is down, ${servers(sids)} does not vote.`
-        : withStanding(`${servers(sids)} ${form(sids, "does", "do")} not vote`, standing),
+        : withStanding(`${servers(sids)} ${pluralForm(sids, "does", "do")} not vote`, standing),
     cure: ({ sids, until }) =>
       until !== null
         ? `Ask it: echo srvr | nc HOST 2181 answers with its mode if it is up.`
-        : `Start ${servers(sids)}, or see ${form(sids, "its log for why it", "their logs for why they")} ended.`,
+        : `Start ${servers(sids)}, or see ${pluralForm(sids, "its log for why it", "their logs for why they")} ended.`,
   },
   "one-way": {
     what: ({ sids, peers, mutual, silentMs, isHeard }) => {
@@ -399,8 +407,8 @@ const findings: Sentences = {
         return `S${sids[0]} and the others (${servers(peers)}) ${hear} nothing of each other${time}, though all run.`;
       if (mutual) return `${servers(sids)} ${hear} nothing of each other${time}, though both run.`;
       const runs = isHeard
-        ? `${form(peers, "runs and hears", "run and hear")} S${sids[0]}`
-        : form(peers, "runs", "run");
+        ? `${pluralForm(peers, "runs and hears", "run and hear")} S${sids[0]}`
+        : pluralForm(peers, "runs", "run");
       return `${first(sids)} ${time === "" ? "never hears" : "did not hear"} ${servers(peers)}${time}, though ${servers(peers)} ${runs}.`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
@@ -416,7 +424,7 @@ const findings: Sentences = {
         ? `${Servers(sids)} ${verb(sids, "has", "have")} 0.0.0.0 as ${verb(sids, "its", "their")} own election address.`
         : proven
           ? `${first(sids)} has 0.0.0.0 as its own address, so that ${servers(peers)} cannot call it back.`
-          : `${first(sids)} drops its connections to ${servers(peers)} again and again, and ${form(peers, "that one never calls", "they never call")} back.`,
+          : `${first(sids)} drops its connections to ${servers(peers)} again and again, and ${pluralForm(peers, "that one never calls", "they never call")} back.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
         ? "From 3.5.0 to 3.5.7, and in 3.6.0, servers with larger sids cannot call back there; later versions can."
@@ -461,24 +469,24 @@ const findings: Sentences = {
   },
   "not-in-list": {
     what: ({ ids, listed }) =>
-      `${servers(ids)} ${form(ids, "does not find its own id", "do not find their own ids")} in the list of servers${listed.length === 0 ? "" : ` (${servers(listed)})`}.`,
-    effect: ({ ids }) => `${servers(ids)} ${form(ids, "does", "do")} not start.`,
+      `${servers(ids)} ${pluralForm(ids, "does not find its own id", "do not find their own ids")} in the list of servers${listed.length === 0 ? "" : ` (${servers(listed)})`}.`,
+    effect: ({ ids }) => `${servers(ids)} ${pluralForm(ids, "does", "do")} not start.`,
     cure: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
       if (pods)
         return pods.from === pods.wanted
           ? `The StatefulSet ${pods.set} has ${pods.count} pods: list all of them (server lines, or --servers), or set replicas: ${listed.length}.`
           : `The start script gives ${pods.set}-0 the id ${pods.from}, and its line is server.${pods.wanted}: let it write the number of the pod${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
       if (refused)
-        return `If ${servers(ids)} ${form(ids, "was", "were")} to join by the change that was refused, see there, and ask for it again. If not, correct ${form(ids, "its myid file", "their myid files")}.`;
+        return `If ${servers(ids)} ${pluralForm(ids, "was", "were")} to join by the change that was refused, see there, and ask for it again. If not, correct ${pluralForm(ids, "its myid file", "their myid files")}.`;
       if (setup?.isNumbered)
         return `${setup.list} numbers its addresses from 1: ${setup.id === "ZOO_SERVER_ID" ? `write the id behind each, as HOST:2888:3888::${id}, or set` : "set"} ${setup.id} to the place of the server in that list.`;
       if (setup)
-        return `Correct ${setup.id}, or add the missing ${form(ids, "server", "servers")} to ${setup.list}, alike on all.`;
+        return `Correct ${setup.id}, or add the missing ${pluralForm(ids, "server", "servers")} to ${setup.list}, alike on all.`;
       if (removed)
         return `It was a member before, so its myid file is right. To have it back, write server.${id} into the list that it reads, beside the members, start it, and add it in zkCli.sh on one of them: reconfig -add "server.${id}=…"; without reconfiguration write it into zoo.cfg on every server. If it is to stay away, do not start it.`;
       if (dynamic)
-        return `Correct ${form(ids, "its myid file", "their myid files")}. If S${id} is to join, write server.${id} into the dynamic file that it reads, beside the members, start it, and add it in zkCli.sh on one of them: reconfig -add "server.${id}=…".`;
-      return `Correct ${form(ids, "its myid file", "their myid files")}, or add ${list(ids.map((one) => `server.${one}`))} to zoo.cfg on every server.`;
+        return `Correct ${pluralForm(ids, "its myid file", "their myid files")}. If S${id} is to join, write server.${id} into the dynamic file that it reads, beside the members, start it, and add it in zkCli.sh on one of them: reconfig -add "server.${id}=…".`;
+      return `Correct ${pluralForm(ids, "its myid file", "their myid files")}, or add ${list(ids.map((one) => `server.${one}`))} to zoo.cfg on every server.`;
     },
   },
   "addresses-exchanged": {
@@ -530,13 +538,13 @@ const findings: Sentences = {
       if (how === "connection") return `${first(sids)} is called by a server with its own id.`;
       if (scaled) return `The ${copiesOf(scaled)} all have the id S${sids[0]}.`;
       return how === "logs"
-        ? `${capital(inWords(files.length))} servers run with the id ${sids[0]}: ${list(files)}.`
+        ? `${capitalize(spellOutCount(files.length))} servers run with the id ${sids[0]}: ${list(files)}.`
         : sids.length > 1
           ? `The ids ${servers(sids)} are each given twice: ${list(partedPlaces(files))}.`
-          : `The id S${sids[0]} is given ${files.length > 2 ? `${inWords(files.length)} times` : "twice"}: ${list(partedPlaces(files))}.`;
+          : `The id S${sids[0]} is given ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}: ${list(partedPlaces(files))}.`;
     },
     effect: ({ sids, free }) => {
-      const nobody = free.length === 0 ? "" : ` No server has the ${form(free, "id", "ids")} ${servers(free)}.`;
+      const nobody = free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${servers(free)}.`;
       return sids.length > 1
         ? `Only one of each two has a part in elections.${nobody}`
         : `Only one of them has a part in elections; the others take each for S${sids[0]}.${nobody}`;
@@ -579,7 +587,7 @@ const findings: Sentences = {
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
-      `${first(sids)} does not accept its configuration: ${problem === "port" ? `a port in it is no number (${reason})` : problem === "number" ? `a number is wanted where "${valueIn(reason)}" stands` : reason}.`,
+      `${first(sids)} does not accept its configuration: ${problem === "port" ? `a port in it is no number (${reason})` : problem === "number" ? `a number is wanted where "${extractInvalidNumber(reason)}" stands` : reason}.`,
     effect: () => "It does not start.",
     cure: ({ problem }) => settingCures[problem],
   },
@@ -673,7 +681,7 @@ const findings: Sentences = {
     cure: ({ sids, problem, leader, empty, alone }) => {
       const name = nameServers(sids);
       if (empty)
-        return `${list(empty)} ${form(empty, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(empty)} from version-2, and make room on the disk.`)}`;
+        return `${list(empty)} ${pluralForm(empty, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(empty)} from version-2, and make room on the disk.`)}`;
       if (problem === "too-long")
         return `Start ${name} with the system property jute.maxbuffer above that length (in SERVER_JVMFLAGS), and then set the same value on all servers.`;
       if (problem === "newer")
@@ -690,35 +698,37 @@ const findings: Sentences = {
   },
   "no-quorum": {
     what: ({ looking, missing, support, ms, voteless }) => {
-      const look = `${form(looking, "has", "have")} looked for a leader for ${duration(ms)}`;
+      const look = `${pluralForm(looking, "has", "have")} looked for a leader for ${duration(ms)}`;
       const away = missing.length === 0 ? "" : `; missing: ${missingText(missing)}`;
       if (support.of === 1 && away === "") return `${first(looking)} ${look}, and hears no other server.`;
       if (support.guessed) return `${Servers(looking)} ${look} in vain${away}.`;
       if (support.have >= support.need) {
         const mute = missing.flatMap(({ sid, why }) => (why === "timeout" ? [sid] : []));
         const held =
-          mute.length === 0 ? "" : `: they wait for ${servers(mute)}, which ${form(mute, "does", "do")} not answer`;
+          mute.length === 0
+            ? ""
+            : `: they wait for ${servers(mute)}, which ${pluralForm(mute, "does", "do")} not answer`;
         return `${Servers(looking)} ${look} in vain, though they would be a quorum${held}.`;
       }
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more =
         others.length === 0
           ? ""
-          : ` ${servers(others)} ${form(others, "runs, too, but is no member and has", "run, too, but are no members and have")} no vote.`;
+          : ` ${servers(others)} ${pluralForm(others, "runs, too, but is no member and has", "run, too, but are no members and have")} no vote.`;
       if (voteless && support.have === 0)
-        return `No quorum: ${servers(looking)} ${look}, but ${form(looking, "is no member and has", "are no members and have")} no vote${away}.`;
+        return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is no member and has", "are no members and have")} no vote${away}.`;
       // Who votes counts for one at least.
       if (support.have === 0 && support.unit === "votes")
-        return `No quorum: ${servers(looking)} ${look}, but only ${form(looking, "observes", "observe")}, and ${support.need} of ${support.of} voting servers are needed${away}.`;
-      const only = `${form(looking, "it is", "they are")} only ${amount(support)}`;
+        return `No quorum: ${servers(looking)} ${look}, but only ${pluralForm(looking, "observes", "observe")}, and ${support.need} of ${support.of} voting servers are needed${away}.`;
+      const only = `${pluralForm(looking, "it is", "they are")} only ${formatSupport(support)}`;
       return `No quorum: ${servers(looking)} ${look}, but ${only}, and ${support.need} are needed${away}.${more}`;
     },
     effect: ({ looking, perhaps, support }) => {
       if (support.guessed)
-        return `${servers(looking)} ${form(looking, "serves", "serve")} nobody; whether others have a leader only their logs tell.`;
+        return `${servers(looking)} ${pluralForm(looking, "serves", "serve")} nobody; whether others have a leader only their logs tell.`;
       return perhaps.length === 0
         ? "There is no leader: the ensemble serves nobody."
-        : `${servers(looking)} ${form(looking, "serves", "serve")} nobody; unless ${servers(perhaps)} serve without ${form(looking, "it", "them")}, there is no leader.`;
+        : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} nobody; unless ${servers(perhaps)} serve without ${pluralForm(looking, "it", "them")}, there is no leader.`;
     },
     cure: ({ looking, missing, support, voteless, unwalled, pinged, open }) => {
       const short = support.need - support.have;
@@ -737,7 +747,7 @@ const findings: Sentences = {
       const mute = missing.flatMap(({ sid, why }) => (why === "mute" ? [sid] : []));
       if (mute.length > 0) {
         const others = sids.filter((sid) => !mute.includes(sid));
-        return `${others.length === 0 ? "" : `Bring up ${servers(others)}. `}${servers(mute)} ${form(mute, "takes a connection", "take connections")}, and must call back: make the server lines equal on all servers, then restart ${servers(mute)}${mute.length === 1 ? ": it" : " one by one: they"} may still have an older list. If they are equal, see that the election port of ${servers(looking)} can be reached from there.`;
+        return `${others.length === 0 ? "" : `Bring up ${servers(others)}. `}${servers(mute)} ${pluralForm(mute, "takes a connection", "take connections")}, and must call back: make the server lines equal on all servers, then restart ${servers(mute)}${mute.length === 1 ? ": it" : " one by one: they"} may still have an older list. If they are equal, see that the election port of ${servers(looking)} can be reached from there.`;
       }
       const unheard = missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
       if (unheard.length > 0) {
@@ -748,10 +758,10 @@ const findings: Sentences = {
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? behindNoWall(sids)
-          : `Check that ${servers(sids)} ${form(sids, "is", "are")} up, and that nothing stands between: firewall, security group, route, for the election and the quorum port.`;
+          : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up, and that nothing stands between: firewall, security group, route, for the election and the quorum port.`;
       const some = support.unit === "votes" && short < sids.length ? `${plural(short, "more server")} of ` : "";
       const isLocal = missing.every(({ why }) => why === "local");
-      const elsewhere = ` ${first(looking)} calls ${form(sids, "it", "them")} on its own machine: if ${form(sids, "it runs", "they run")} elsewhere, start what forwards these ports (a sidecar, stunnel), or write real addresses into the server lines.`;
+      const elsewhere = ` ${first(looking)} calls ${pluralForm(sids, "it", "them")} on its own machine: if ${pluralForm(sids, "it runs", "they run")} elsewhere, start what forwards these ports (a sidecar, stunnel), or write real addresses into the server lines.`;
       return `Bring up ${some}${servers(sids)}.${isLocal ? elsewhere : ""}${voteless ? ` ${joining(voteless)}` : ""}`;
     },
   },
@@ -789,16 +799,16 @@ const findings: Sentences = {
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
       elected
-        ? `Nobody can follow whoever is elected: ${servers(elected)} ${verb(elected, "was", "were")}, and ${form(elected, "its quorum port", "their quorum ports")}${among(ports)} cannot be reached.`
+        ? `Nobody can follow whoever is elected: ${servers(elected)} ${verb(elected, "was", "were")}, and ${pluralForm(elected, "its quorum port", "their quorum ports")}${among(ports)} cannot be reached.`
         : elsewhere
-          ? `${Servers(sids)} cannot follow ${leaderName(leader)}: ${form(sids, "it calls", "they call")} ${address}, but elsewhere ${elsewhere.name} is ${elsewhere.address}.`
+          ? `${Servers(sids)} cannot follow ${leaderName(leader)}: ${pluralForm(sids, "it calls", "they call")} ${address}, but elsewhere ${elsewhere.name} is ${elsewhere.address}.`
           : `${Servers(sids)} cannot follow ${leaderName(leader)}: ${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}.`,
     effect: ({ sids, observes, elected }) =>
       elected
         ? "No leader has a quorum of followers: one election comes after the other, and nobody is served."
         : observes
-          ? `${form(sids, "It serves", "They serve")} nobody. Observers have no vote: the others can do without.`
-          : `${form(sids, "It goes", "They go")} back to LOOKING, and without a quorum of followers the leader does, too.`,
+          ? `${pluralForm(sids, "It serves", "They serve")} nobody. Observers have no vote: the others can do without.`
+          : `${pluralForm(sids, "It goes", "They go")} back to LOOKING, and without a quorum of followers the leader does, too.`,
     cure: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
         return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers, as the port for elections is (firewall, security group, network policy), and see that each listens there on the address in its server line.`;
@@ -823,7 +833,7 @@ const findings: Sentences = {
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than that of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
-        return `${address} is ${servers(sids)} ${form(sids, "itself", "themselves")}: write the real address into server.${leader ?? "N"} in zoo.cfg on all servers. From 3.5.0 to 3.5.7, and in 3.6.0, a server passes 0.0.0.0 on to the others where its own line has that: run a later version, or write the real address there, too.`;
+        return `${address} is ${servers(sids)} ${pluralForm(sids, "itself", "themselves")}: write the real address into server.${leader ?? "N"} in zoo.cfg on all servers. From 3.5.0 to 3.5.7, and in 3.6.0, a server passes 0.0.0.0 on to the others where its own line has that: run a later version, or write the real address there, too.`;
       if (cause === "unreachable")
         return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}, and compare the leader's server line, and the address that its name has, on both.`;
       if (cause === "leader-older") return chooseSide(sids);
@@ -848,7 +858,7 @@ const findings: Sentences = {
     effect: ({ sids, observed }) =>
       observed
         ? "Observers serve nobody until they find it again; the others go on."
-        : `${form(Math.max(1, sids.length), "It leaves that one, and looks", "They leave it, and look")} for a leader anew.`,
+        : `${pluralForm(Math.max(1, sids.length), "It leaves that one, and looks", "They leave it, and look")} for a leader anew.`,
     cure: ({ leader, ticks }) =>
       `Look for long pauses (GC, a stopped process), a slow disk or a broken network on ${leaderName(leader)}; or raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}: 5 is usual, and more between distant sites`}.`,
   },
@@ -915,7 +925,7 @@ const findings: Sentences = {
   },
   "slow-disk": {
     what: ({ sids, longestMs, count, lost }) =>
-      `The ${form(sids, "disk", "disks")} of ${servers(sids)} ${form(sids, "is", "are")} slow: writing the transaction log took ${form(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
+      `The ${pluralForm(sids, "disk", "disks")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} slow: writing the transaction log took ${pluralForm(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
     effect: () => "Every write waits for it, and beyond syncLimit ticks leader and followers part.",
     cure: () => "Put dataLogDir on a disk of its own, and see what else writes there.",
   },
@@ -974,7 +984,7 @@ const findings: Sentences = {
     effect: () => "During each, nobody is served, and sessions may expire.",
     cure: ({ slowDisks }) =>
       slowDisks.length > 0
-        ? `Begin with the slow ${form(slowDisks, "disk", "disks")} of ${servers(slowDisks)}.`
+        ? `Begin with the slow ${pluralForm(slowDisks, "disk", "disks")} of ${servers(slowDisks)}.`
         : "Look for long pauses (GC), network losses and slow disks at those times.",
   },
   "zxid-rollover": {
@@ -990,7 +1000,7 @@ const findings: Sentences = {
   },
   "command-blocked": {
     what: ({ sids, commands }) =>
-      `${sids.length === 0 ? "The servers refuse" : `${Servers(sids)} ${verb(sids, "refuses", "refuse")}`} the four-letter ${form(commands, "word", "words")} ${list(commands)}.`,
+      `${sids.length === 0 ? "The servers refuse" : `${Servers(sids)} ${verb(sids, "refuses", "refuse")}`} the four-letter ${pluralForm(commands, "word", "words")} ${list(commands)}.`,
     effect: ({ probed }) =>
       probed
         ? "A liveness probe that asks so fails though all is well, and the server is restarted each time."
@@ -1044,17 +1054,17 @@ const findings: Sentences = {
         : `ZooKeeper reads ${key} as "${read}", a setting that it does not know.`,
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
-        ? `To the server ${list(keys)} ${form(keys, "does", "do")} not exist: it counts quorums of another ensemble.`
-        : `${list(keys)} ${form(keys, "is", "are")} not set.`,
+        ? `To the server ${list(keys)} ${pluralForm(keys, "does", "do")} not exist: it counts quorums of another ensemble.`
+        : `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,
     cure: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
         ? `Write ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ", with just these capitals" : ""}.`
-        : `Type the ${form(keys, "line", "lines")} of ${list(keys)} anew: ${form(keys, "a character stands", "characters stand")} there that cannot be seen. Save the file as UTF-8 without a byte-order mark (BOM).`,
+        : `Type the ${pluralForm(keys, "line", "lines")} of ${list(keys)} anew: ${pluralForm(keys, "a character stands", "characters stand")} there that cannot be seen. Save the file as UTF-8 without a byte-order mark (BOM).`,
   },
   "misread-value": {
     what: ({ key, keys, read, want, comment }) => {
       if (want === "port")
-        return `${form(keys, "A blank stands", "Blanks stand")} beside a port in the ${form(keys, "line", "lines")} of ${list(keys)}.`;
+        return `${pluralForm(keys, "A blank stands", "Blanks stand")} beside a port in the ${pluralForm(keys, "line", "lines")} of ${list(keys)}.`;
       if (keys.length > 1)
         return comment
           ? `ZooKeeper takes the comments behind ${list(keys)} for a part of their values.`
@@ -1075,8 +1085,8 @@ const findings: Sentences = {
           ? "Delete each blank there, also at the end of the line, where nobody sees it (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
           : want === "path"
             ? "Write the path alone: no quotes, and / or \\\\ in place of a single backslash."
-            : writtenOut(read)
-              ? `Write it out, ${writtenOut(read)}; Helm shortens large numbers unless they stand in quotes in its values.`
+            : expandExponent(read)
+              ? `Write it out, ${expandExponent(read)}; Helm shortens large numbers unless they stand in quotes in its values.`
               : "Write the value alone: no unit, no quotes.",
   },
   "line-ends": {
@@ -1087,13 +1097,13 @@ const findings: Sentences = {
       `Take them away (sed -i 's/\\r$//' zoo.cfg), then ${restart(sids)}, and ask for the status once more.`,
   },
   "misplaced-line": {
-    what: ({ keys }) => `${list(keys)} ${form(keys, "stands", "stand")} beside dynamicConfigFile.`,
+    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "stands", "stand")} beside dynamicConfigFile.`,
     effect: () => "The server does not start: its members may stand in the dynamic file alone.",
     cure: ({ keys }) => `Move ${list(keys)} to the dynamic file, or remove dynamicConfigFile.`,
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known }) => {
-      const lines = `The server ${form(ids, "line", "lines")} of ${servers(ids)} ${form(ids, "names", "name")} ${list(hosts)}`;
+      const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "names", "name")} ${list(hosts)}`;
       return self
         ? `${lines}, which ${contained ? "in a container is that container itself" : "is the very machine that reads it"}.`
         : known.length === 0
@@ -1127,7 +1137,7 @@ const findings: Sentences = {
           : `Set clusterIP: None in it; for that it must be deleted and created anew (its pods stay).`,
   },
   "id-twice": {
-    what: ({ id, times }) => `server.${id} is written ${times === 2 ? "twice" : `${inWords(times)} times`}.`,
+    what: ({ id, times }) => `server.${id} is written ${times === 2 ? "twice" : `${spellOutCount(times)} times`}.`,
     effect: ({ times, alone }) =>
       alone
         ? "Only the last one counts, and a list of one is no ensemble: each server runs alone, with data of its own."
@@ -1160,7 +1170,7 @@ const findings: Sentences = {
   },
   "host-port": {
     what: ({ addresses, port }) =>
-      `${list(addresses)} ${form(addresses, "is a port", "are ports")} of the host: between containers it is ${port}.`,
+      `${list(addresses)} ${pluralForm(addresses, "is a port", "are ports")} of the host: between containers it is ${port}.`,
     effect: () => "Clients in other containers are refused there.",
     cure: ({ addresses, port }) =>
       `Write ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}; ports of the host are for clients outside.`,
@@ -1189,19 +1199,19 @@ const findings: Sentences = {
       if (how === "id")
         return `${list(renamed.map(({ host }) => host))} have other ids in ${list(files)} than elsewhere: ${list(renamed.map(({ id }) => String(id)))}, not ${list(renamed.map(({ other }) => String(other)))}.`;
       const lines = ids.length > 2 ? `The server lines of ${servers(ids)}` : list(ids.map((id) => `server.${id}`));
-      if (how === "missing") return `${lines} ${form(ids, "is", "are")} missing in ${list(files)}.`;
+      if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing in ${list(files)}.`;
       const other =
         how === "role"
-          ? form(ids, "another role", "other roles")
+          ? pluralForm(ids, "another role", "other roles")
           : ports
             ? "other ports"
-            : form(ids, "another address", "other addresses");
-      return `${lines} ${form(ids, "has", "have")} ${other} in ${list(files)}.`;
+            : pluralForm(ids, "another address", "other addresses");
+      return `${lines} ${pluralForm(ids, "has", "have")} ${other} in ${list(files)}.`;
     },
     effect: ({ ids, how, standing }) => {
       if (standing)
         return withStanding(
-          `The others call ${servers(standing.without)} where nobody listens, and hear nothing from ${form(standing.without, "it", "them")}`,
+          `The others call ${servers(standing.without)} where nobody listens, and hear nothing from ${pluralForm(standing.without, "it", "them")}`,
           standing,
         );
       if (how === "missing")
@@ -1234,12 +1244,12 @@ const findings: Sentences = {
   "old-list": {
     what: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `${servers(sids)} still ${form(sids, "runs", "run")} with an old list of members: ${form(sids, "it calls", "they call")} ${servers(strangers)}, which ${form(strangers, "is", "are")} in no zoo.cfg any more.`
-        : `${servers(sids)} ${form(sids, "calls", "call")} ${servers(strangers)}, which ${form(strangers, "is", "are")} in no zoo.cfg: the others have handed on an old list of members.`,
+        ? `${servers(sids)} still ${pluralForm(sids, "runs", "run")} with an old list of members: ${pluralForm(sids, "it calls", "they call")} ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} in no zoo.cfg any more.`
+        : `${servers(sids)} ${pluralForm(sids, "calls", "call")} ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} in no zoo.cfg: the others have handed on an old list of members.`,
     effect: ({ sids, strangers, isLed }) =>
       isLed
-        ? `${servers(strangers)} still ${form(strangers, "counts", "count")} as down, so that fewer others may fail.`
-        : `${form(sids, "It counts", "They count")} ${servers(strangers)} as down, so that a quorum takes more of the others, and ${form(sids, "hears", "hear")} nobody who is new.`,
+        ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as down, so that fewer others may fail.`
+        : `${pluralForm(sids, "It counts", "They count")} ${servers(strangers)} as down, so that a quorum takes more of the others, and ${pluralForm(sids, "hears", "hear")} nobody who is new.`,
     cure: ({ sids, strangers, how }) =>
       how === "unread"
         ? `To load the new zoo.cfg, ${restart(sids)}. The data stay as they are.`
@@ -1254,7 +1264,7 @@ const findings: Sentences = {
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) =>
-      `${list(keys)} ${form(keys, "is", "are")} given in ticks, not in ms: ${key}=${ticks} is ${duration(ms)}.`,
+      `${list(keys)} ${pluralForm(keys, "is", "are")} given in ticks, not in ms: ${key}=${ticks} is ${duration(ms)}.`,
     effect: () => "For so long servers wait for one that is gone, or hangs, before they elect another leader.",
     cure: ({ keys }) =>
       `Set ${list(keys.map((key) => `${key}=${key === "initLimit" ? 10 : 5}`))}, alike on all servers; large data need a larger initLimit.`,
@@ -1300,7 +1310,7 @@ const findings: Sentences = {
     cure: () => "Set peerType=observer in its zoo.cfg.",
   },
   groupless: {
-    what: ({ ids }) => `${Servers(ids)} ${form(ids, "belongs", "belong")} to no group, though there are groups.`,
+    what: ({ ids }) => `${Servers(ids)} ${pluralForm(ids, "belongs", "belong")} to no group, though there are groups.`,
     effect: () => "ZooKeeper does not start with such a file: every server must be in exactly one group.",
     cure: () => "Add them to a group.N line.",
   },
@@ -1310,8 +1320,8 @@ const findings: Sentences = {
     cure: () => "Give at least one of them a weight, or make them observers.",
   },
   "setting-missing": {
-    what: ({ keys }) => `${list(keys)} ${form(keys, "is", "are")} not set.`,
-    effect: ({ keys }) => `ZooKeeper does not start as part of an ensemble without ${form(keys, "it", "them")}.`,
+    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,
+    effect: ({ keys }) => `ZooKeeper does not start as part of an ensemble without ${pluralForm(keys, "it", "them")}.`,
     cure: ({ keys }) => `Write ${list(keys.map((key) => `${key}=${key === "initLimit" ? 10 : 5}`))}.`,
   },
   "commands-closed": {
@@ -1338,7 +1348,7 @@ export const en = {
   /** Of what passed by itself. */
   over: {
     effect: (sids: readonly number[]) =>
-      `That is over: in the end ${sids.length === 0 ? "all" : servers(sids)} ${form(sids, "serves", "serve")}.`,
+      `That is over: in the end ${sids.length === 0 ? "all" : servers(sids)} ${pluralForm(sids, "serves", "serve")}.`,
     cure: (text: string) => `If it comes again: ${text}`,
   },
   effect: (text: string) => `Effect: ${text}`,
@@ -1348,7 +1358,9 @@ export const en = {
   /** How bad it is, when it was seen, and who else has the same. */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {
     const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
-    return others.length === 0 ? weight : `${weight}; ${servers(others)} ${form(others, "reports", "report")} the same`;
+    return others.length === 0
+      ? weight
+      : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same`;
   },
   /** When a line came first and last, and how often. */
   seen: (from: string, to: string, count: number) =>
@@ -1377,11 +1389,12 @@ export const en = {
   space: " ",
   /** Who serves, and of whom nothing is known. */
   service: ({ leader, elected, isSeen, following, missing, missingSince, unlogged }: Leadership) => {
-    const follow = following.length === 0 ? "" : `, ${servers(following)} ${form(following, "follows", "follow")}`;
+    const follow =
+      following.length === 0 ? "" : `, ${servers(following)} ${pluralForm(following, "follows", "follow")}`;
     const gone =
       missingSince === null
-        ? `${form(missing, "is", "are")} missing`
-        : `${form(missing, "has", "have")} been gone since ${timeOf(missingSince)}`;
+        ? `${pluralForm(missing, "is", "are")} missing`
+        : `${pluralForm(missing, "has", "have")} been gone since ${timeOf(missingSince)}`;
     const away = missing.length === 0 ? "" : `; ${servers(missing)} ${gone}`;
     const led =
       leader === null

@@ -1,6 +1,6 @@
 /** Sentences about servers that have no part in an ensemble which has a leader. */
 
-import { form, list, servers } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { duration, first, leaderName, type Sentences } from "./common.ts";
 
 export const leftOutFinding: Pick<Sentences, "left-out"> = {
@@ -14,7 +14,7 @@ export const leftOutFinding: Pick<Sentences, "left-out"> = {
         case "leads":
           return `${first(sids)} has taken itself for the leader for ${duration(ms)}, and nobody follows it: ${led}, with a quorum.`;
         case "old-list":
-          return `${looks}, though ${led}: it calls ${servers(why.removed)}, which ${form(why.removed, "was", "were")} removed.`;
+          return `${looks}, though ${led}: it calls ${servers(why.removed)}, which ${pluralForm(why.removed, "was", "were")} removed.`;
         case "rounds":
           return `${looks}, though ${led}; the others answer with different rounds (${list(why.rounds.map(({ sid, round }) => `S${sid} ${round}`))}), which it does not count together.`;
         default:
@@ -33,7 +33,7 @@ export const leftOutFinding: Pick<Sentences, "left-out"> = {
         case "old-list":
           return `The member list of S${sids[0]} is old. Keep a copy of its dynamic file. Then copy the server lines of a server that serves (its newest dynamic file) into the dynamic file of S${sids[0]}, and restart S${sids[0]}.`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or see why ${form(why.unheard, "it is", "they are")} not heard. `}The next election mends the rest; a long initLimit delays it: 10 will do as a rule.`;
+          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or see why ${pluralForm(why.unheard, "it is", "they are")} not heard. `}The next election mends the rest; a long initLimit delays it: 10 will do as a rule.`;
         case "leads":
           return `Wait for initLimit ticks: it gives up then, and follows ${leader === null ? "the other" : `S${leader}`}. If it does not, restart S${sids[0]}.`;
         case "rounds":

@@ -1,6 +1,6 @@
 /** Sentences about the machines on which servers run: firewalls, ports, processes. */
 
-import { form, list, servers } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { opened, type Sentences, withStanding } from "./common.ts";
 import { freeDiskSpace, joinIfUsed, oneAtATime } from "./procedures.ts";
 import { ownLog } from "./undecided.ts";
@@ -25,7 +25,7 @@ export const machineFindings: Pick<Sentences, Kinds> = {
   firewalled: {
     what: ({ sids, hosts, ports, callers }) => {
       const closed =
-        ports.length === 0 ? "" : ` and does not open ${form(ports, "port", "ports")} ${list(ports.map(String))}`;
+        ports.length === 0 ? "" : ` and does not open ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
       const cut = callers.length === 0 ? "" : `: ${servers(callers)} cannot connect there`;
       return `The firewall of ${places(sids, hosts)} is on${closed}${cut}.`;
     },
@@ -39,7 +39,7 @@ export const machineFindings: Pick<Sentences, Kinds> = {
   },
   "not-listening": {
     what: ({ sids, hosts, ports, isUp }) => {
-      const where = `${form(ports, "port", "ports")} ${list(ports.map(String))}`;
+      const where = `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
       return isUp
         ? `On ${places(sids, hosts)} a server listens for clients, and none on ${where}, for elections.`
         : `Nobody listens on ${where} of ${places(sids, hosts)}.`;
@@ -53,7 +53,7 @@ export const machineFindings: Pick<Sentences, Kinds> = {
   },
   unpublished: {
     what: ({ sids, hosts, ports }) =>
-      `The ${form(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${places(sids, hosts)} ${form(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${form(ports, "port", "ports")} ${list(ports.map(String))}.`,
+      `The ${pluralForm(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${places(sids, hosts)} ${pluralForm(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}.`,
     effect: () => "Servers on other hosts cannot connect there, so no votes come in.",
     cure: ({ ports }) =>
       `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a docker-compose file: ports), or all with --network host.`,
@@ -66,7 +66,7 @@ export const machineFindings: Pick<Sentences, Kinds> = {
   },
   "disk-full": {
     what: ({ sids, hosts, mounts }) =>
-      `Nothing is left on the ${form(mounts, "disk", "disks")} ${list(mounts)} of ${places(sids, hosts)}.`,
+      `Nothing is left on the ${pluralForm(mounts, "disk", "disks")} ${list(mounts)} of ${places(sids, hosts)}.`,
     effect: () => "A server that has its data or its log there ends, and does not start again.",
     cure: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
   },
@@ -105,7 +105,8 @@ export const machineFindings: Pick<Sentences, Kinds> = {
   "not-running": {
     what: ({ sids, hosts }) =>
       `No ZooKeeper server runs on ${places(sids, hosts)}: there is no QuorumPeerMain among the processes.`,
-    effect: ({ sids, hosts }) => `${form(Math.max(1, sids.length + hosts.length), "It does", "They do")} not vote.`,
+    effect: ({ sids, hosts }) =>
+      `${pluralForm(Math.max(1, sids.length + hosts.length), "It does", "They do")} not vote.`,
     cure: () =>
       "Start it (zkServer.sh start). If it ends at once, the end of its log (logs/zookeeper-*.out) says why: give that log, too. jps shows the processes of its own user alone, unless root calls it.",
   },

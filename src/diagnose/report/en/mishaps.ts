@@ -1,5 +1,5 @@
 /** Sentences about errors after which a server goes on. */
-import type { Mishap } from "../../model/findings/processes.ts";
+import type { RecoverableError } from "../../model/findings/processes.ts";
 import { first, type Sentences } from "./common.ts";
 import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
 
@@ -13,7 +13,7 @@ interface Told {
 const repair = (sids: readonly number[]) =>
   `Files are cut short when a disk is full. Nothing is needed if ${nameServers(sids)} serves. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
 
-const mishaps: Readonly<Record<Mishap, Told>> = {
+const mishaps: Readonly<Record<RecoverableError, Told>> = {
   "members-unwritten": {
     what: (who) => `${who} cannot write its list of members (the file zoo.cfg.dynamic.VERSION)`,
     effect: "It goes on with the new members, and has the old ones again after its next start.",

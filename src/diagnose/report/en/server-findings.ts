@@ -1,8 +1,8 @@
 /** Sentences about processes, leaders, where servers listen, and what they answer. */
 
-import { form, list, plural, servers } from "../../../locales/en/grammar.ts";
-import type { Speech } from "../../model/findings/connections.ts";
-import type { ExitCode, Killer, PodEnsemble, Unstarted } from "../../model/findings/processes.ts";
+import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { ForeignProtocol } from "../../model/findings/connections.ts";
+import type { ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";
 import { duration, first, leaderName, type Sentences, Servers, timeOf, turnedAway, verb } from "./common.ts";
 import {
   folders,
@@ -78,7 +78,7 @@ function saslCure(sids: readonly number[], peer: number | null, reason: string):
 
 const clocks = "Set the clocks of all machines right (NTP), that of the Kerberos server among them.";
 
-export const speech: Readonly<Record<Speech, string>> = {
+export const speech: Readonly<Record<ForeignProtocol, string>> = {
   http: "HTTP",
   tls: "TLS",
   ssh: "SSH",
@@ -93,8 +93,8 @@ const roles: Readonly<Record<string, string>> = {
   "read-only": "is read-only: it has no leader",
 };
 
-const isUnstarted = (by: Killer): by is Unstarted => Object.hasOwn(unstarted, by);
-const unstarted: Readonly<Record<Unstarted, (its: string, areMany: boolean) => string>> = {
+const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(unstarted, by);
+const unstarted: Readonly<Record<NotStartedCause, (its: string, areMany: boolean) => string>> = {
   pending: (its, areMany) => `no node takes ${its} ${areMany ? "pods" : "pod"}`,
   forbidden: (its, areMany) => `${its} ${areMany ? "pods" : "pod"} may not be created`,
   image: (its) => `${its} image cannot be pulled`,
@@ -190,7 +190,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   },
   "stopped-outside": {
     what: ({ sids, starts, withinMs, led }) =>
-      `${servers(sids)} started ${starts} times within ${duration(withinMs)}, and no error goes before: ${led ? "each leader is" : form(sids, "it is", "they are")} stopped from outside.`,
+      `${servers(sids)} started ${starts} times within ${duration(withinMs)}, and no error goes before: ${led ? "each leader is" : pluralForm(sids, "it is", "they are")} stopped from outside.`,
     effect: ({ led }) =>
       led ? "Each time a new election follows, and nobody is served." : "Each time it has to be synchronised anew.",
     cure: ({ mute }) =>
@@ -312,7 +312,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   "stand-alone": standAlone,
   "no-database": {
     what: ({ sids }) =>
-      `${Servers(sids)} may not vote: ${form(sids, "its database is", "their databases are")} empty, and db.autocreate=false lets no server begin like that.`,
+      `${Servers(sids)} may not vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false lets no server begin like that.`,
     effect: () => "Without their votes nobody is elected, though the servers hear each other.",
     cure: () =>
       `If there should be data, initialize nothing: see that dataDir is the right folder, and its disk mounted. Only for a new ensemble: stop all servers, and copy their ${folders} to a safe place. Run zkServer-initialize.sh --force --myid=N on each server, with its own id: this empties those folders, and allows an empty database once. Then start all servers.`,
@@ -321,7 +321,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
     what: ({ sids }) =>
       sids.length === 0
         ? "No port for clients is set."
-        : `${servers(sids)} ${form(sids, "has", "have")} no port for clients.`,
+        : `${servers(sids)} ${pluralForm(sids, "has", "have")} no port for clients.`,
     effect: () => "It runs, and no client can connect.",
     cure: () =>
       "Set clientPort=2181 in zoo.cfg, or write ;2181 at the end of every server line (in Docker, of each server in ZOO_SERVERS).",
@@ -340,9 +340,9 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
       const why = lists
-        ? `, since ${list(lists.files)} ${form(lists.files, "has", "have")} other ${lists.ports ? "ports in the server lines" : "server lines"} than the rest`
+        ? `, since ${list(lists.files)} ${pluralForm(lists.files, "has", "have")} other ${lists.ports ? "ports in the server lines" : "server lines"} than the rest`
         : "";
-      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} lead at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${form(both, "follows", "follow")} both`}: there are two ensembles${why}.`;
+      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} lead at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${pluralForm(both, "follows", "follow")} both`}: there are two ensembles${why}.`;
     },
     effect: () => "What clients write to one is missing in the other.",
     cure: ({ leaders, lists }) => {
@@ -367,7 +367,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
         : `A change of members was refused: ${refusals[why]}.`,
     effect: ({ why, joins, waiting = [] }) =>
       joins
-        ? `It ends again and again.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${form(waiting, "looks", "look")} for a leader meanwhile and ${form(waiting, "is", "are")} no quorum: nobody is served, and it does not mend itself.`}`
+        ? `It ends again and again.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "looks", "look")} for a leader meanwhile and ${pluralForm(waiting, "is", "are")} no quorum: nobody is served, and it does not mend itself.`}`
         : `The members stay as they were${why === "few" ? "" : ": a server that was to join does not vote"}.`,
     cure: ({ why, joins }) =>
       joins && why === "quorum"
@@ -408,7 +408,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   },
   paused: {
     what: ({ sids, longestMs, count }) =>
-      `${first(sids)} stood still for ${form(count, "", "up to ")}${duration(longestMs)}: its JVM, or its machine.`,
+      `${first(sids)} stood still for ${pluralForm(count, "", "up to ")}${duration(longestMs)}: its JVM, or its machine.`,
     effect: () => "Beyond syncLimit ticks leader and followers part, and sessions expire.",
     cure: () =>
       "See the garbage collector's log (heap too small, swapping), and whether the machine was paused or overloaded.",
@@ -431,7 +431,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   },
   "sasl-refused": {
     what: ({ sids, peer, addresses, principal, reason }) =>
-      `${servers(sids)} ${form(sids, "turns", "turn")} away ${peer === null ? (addresses.length === 0 ? "a server" : list(addresses)) : `S${peer}`}: ${principal === null ? (reason === null ? "SASL is required, and it does not authenticate" : `it cannot be authenticated (${reason})`) : `it authenticates as ${principal}, and no server line has that host`}.`,
+      `${servers(sids)} ${pluralForm(sids, "turns", "turn")} away ${peer === null ? (addresses.length === 0 ? "a server" : list(addresses)) : `S${peer}`}: ${principal === null ? (reason === null ? "SASL is required, and it does not authenticate" : `it cannot be authenticated (${reason})`) : `it authenticates as ${principal}, and no server line has that host`}.`,
     effect: ({ peer }) => `${peer === null ? "It" : `S${peer}`} hears no votes, and is left out.`,
     cure: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
@@ -469,7 +469,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
     what: ({ with: secure, without }) =>
       secure.length === 0 || without.length === 0
         ? "sslQuorum=true is set on some servers, and not on others."
-        : `${servers(secure)} ${form(secure, "wants", "want")} TLS between servers (sslQuorum=true), ${servers(without)} ${form(without, "does", "do")} not.`,
+        : `${servers(secure)} ${pluralForm(secure, "wants", "want")} TLS between servers (sslQuorum=true), ${servers(without)} ${pluralForm(without, "does", "do")} not.`,
     effect: () => "They cannot talk to each other.",
     cure: () => "Set sslQuorum alike on all; to change it without a stop, set portUnification=true on all first.",
   },
@@ -505,7 +505,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
     what: ({ sids, ports }) =>
       ports.includes("client")
         ? `${Servers(sids)} ${verb(sids, "logs", "log")} a NullPointerException for each connection of a client while there is no leader.`
-        : `Something connects to the ${list(ports)} ${form(ports, "port", "ports")} of ${servers(sids)} and hangs up without a word: a health check, a load balancer, monitoring or a port scanner.`,
+        : `Something connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and hangs up without a word: a health check, a load balancer, monitoring or a port scanner.`,
     effect: ({ sids, ports }) =>
       ports.includes("client")
         ? "Such a connection hangs: a health check there fails until there is a leader."
@@ -586,7 +586,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   "znodes-differ": {
     what: ({ sids, hosts, nodes, usual, zxid }) => {
       const who = [...sids.map((sid) => `S${sid}`), ...hosts];
-      return `${who.length === 0 ? "A server" : list(who)} ${form(who, "holds", "hold")} ${plural(nodes, "znode")} and the others ${usual}, after the same last write (zxid ${zxid}).`;
+      return `${who.length === 0 ? "A server" : list(who)} ${pluralForm(who, "holds", "hold")} ${plural(nodes, "znode")} and the others ${usual}, after the same last write (zxid ${zxid}).`;
     },
     effect: () =>
       "Their data are not the same: clients read other data there, and if such a server comes to lead, all do.",
@@ -595,10 +595,10 @@ export const serverFindings: Pick<Sentences, Kinds> = {
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
-      `${left ? `No quorum: only ${left.sids.length} of ${left.of} servers ${form(left.sids, "runs", "run")}, and ${left.need} are needed. ` : ""}Nobody answers at ${ports.length === 0 ? "the client port" : `${form(ports, "port", "ports")} ${list(ports.map(String))}`} of ${sids.length > 0 ? servers(sids) : hosts.length > 0 ? list(hosts) : "a server"}.`,
+      `${left ? `No quorum: only ${left.sids.length} of ${left.of} servers ${pluralForm(left.sids, "runs", "run")}, and ${left.need} are needed. ` : ""}Nobody answers at ${ports.length === 0 ? "the client port" : `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`} of ${sids.length > 0 ? servers(sids) : hosts.length > 0 ? list(hosts) : "a server"}.`,
     effect: ({ sids, left }) =>
       left
-        ? `There is no leader, and ${servers(left.sids)} ${form(left.sids, "serves", "serve")} nobody.`
+        ? `There is no leader, and ${servers(left.sids)} ${pluralForm(left.sids, "serves", "serve")} nobody.`
         : `Either ${sids.length > 1 ? "they do" : "it does"} not run, or the port is another one, or blocked.`,
     cure: ({ sids, blocked, left }) =>
       blocked && sids.length > 0
@@ -689,7 +689,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
         return `A client cannot connect to ${at}: nobody answers there in time, though the server runs.`;
       const how = trouble === "refused" ? `is refused at ${at}` : `hears nothing from ${at}`;
       return listens.length > 0
-        ? `A client ${how}: ${form(listens, "the server listens", "the servers listen")} on ${list(listens.map(String))}.`
+        ? `A client ${how}: ${pluralForm(listens, "the server listens", "the servers listen")} on ${list(listens.map(String))}.`
         : `A client ${how}, though the server runs and listens on its port.`;
     },
     effect: () => "It has no session, and can neither read nor write.",
@@ -713,7 +713,7 @@ export const serverFindings: Pick<Sentences, Kinds> = {
       fresh
         ? "It runs, and serves others; those clients it turns away each time they come."
         : begun
-          ? `${servers(sids)} ${form(sids, "has", "have")} nothing of that epoch yet: ${form(sids, "it does", "they do")} not follow that leader, or nothing is written through it.`
+          ? `${servers(sids)} ${pluralForm(sids, "has", "have")} nothing of that epoch yet: ${pluralForm(sids, "it does", "they do")} not follow that leader, or nothing is written through it.`
           : alone
             ? "It turns them away, and gets nothing of what other servers write."
             : "They are turned away until the server has that zxid.",
@@ -738,9 +738,9 @@ export const serverFindings: Pick<Sentences, Kinds> = {
           if (mute) return `${who} is the leader, which serves no clients (leaderServes=no)`;
           return `${who} ${mode === "follower" && leader !== null ? `follows S${leader}` : (roles[mode] ?? mode)}${zxid === null ? "" : ` (zxid ${zxid})`}`;
         });
-      const run = `${list(alive)} ${form(alive, "runs", "run")} (imok), which is no word of a leader`;
+      const run = `${list(alive)} ${pluralForm(alive, "runs", "run")} (imok), which is no word of a leader`;
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
-      return `By ${form(answers, "its own answer", "their own answers")} ${parts.join("; ")}.`;
+      return `By ${pluralForm(answers, "its own answer", "their own answers")} ${parts.join("; ")}.`;
     },
     effect: () => "That holds for the moment of the answer.",
     cure: () => "To see what happened before, give the logs of all servers.",

@@ -1,5 +1,5 @@
 /** What to do about a process that does not start. */
-import type { Flaw } from "../../model/findings/processes.ts";
+import type { ExitCause } from "../../model/findings/processes.ts";
 import type { AbortProblem, SettingProblem } from "../../model/findings/startup.ts";
 import { nameServers, resyncFromLeader } from "./procedures.ts";
 
@@ -83,7 +83,7 @@ export const abortCures: Readonly<Record<AbortProblem, string>> = {
   other: "Mend what that line names, then start it again.",
 };
 
-export const flawCures: Readonly<Record<Flaw, (sids: readonly number[]) => string>> = {
+export const flawCures: Readonly<Record<ExitCause, (sids: readonly number[]) => string>> = {
   jars: () => abortCures.jars,
   "old-java": () => abortCures["old-java"],
   "out-of-step": (sids) =>

@@ -1,6 +1,6 @@
 /** Why it cannot be said whether all is well, and how to get what is missing. */
 
-import { form, list, servers } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
 import { verb } from "./common.ts";
@@ -40,7 +40,7 @@ export function doubtText(
         };
       }
       return {
-        why: `${servers(following)} ${doubt.leader === null ? `${form(following, "has", "have")} a leader` : `${form(following, "follows", "follow")} S${doubt.leader}`}; whether a quorum does is not shown.`,
+        why: `${servers(following)} ${doubt.leader === null ? `${pluralForm(following, "has", "have")} a leader` : `${pluralForm(following, "follows", "follow")} S${doubt.leader}`}; whether a quorum does is not shown.`,
         get: `Give the logs of ${others}, too: ${whole}.`,
       };
     case "election":

@@ -1,7 +1,7 @@
 /** What all sentences about findings are made of. */
 
 import { servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Wall } from "../../model/findings/hosts.ts";
+import type { FirewallTool } from "../../model/findings/hosts.ts";
 import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import { opening, usualPorts } from "../en/common.ts";
 
@@ -61,7 +61,7 @@ export const withStanding = (text: string, standing: QuorumState) => {
 /** Commands for those that are `closed`, or all for other servers; logs may name but that for elections. */
 export const opened = (
   open: readonly number[] = usualPorts,
-  by: Wall = "firewalld",
+  by: FirewallTool = "firewalld",
   closed: readonly number[] = [],
 ) => {
   const commands = opening[by](closed.length > 0 ? closed : open)

@@ -1,5 +1,5 @@
-import { valueIn, writtenOut } from "../../../locales/shared/numbers.ts";
-import { after, before, list, servers } from "../../../locales/zh-CN/grammar.ts";
+import { expandExponent, extractInvalidNumber } from "../../../locales/shared/numbers.ts";
+import { list, padAfterChinese, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { PortUse } from "../../model/findings/configs.ts";
@@ -156,7 +156,7 @@ const disks: Record<Exclude<DiskProblem, "broken">, string> = {
   sealed: "这些文件是只读的",
   relative: "目录写的是相对路径",
 };
-const useText = ({ id, what }: PortUse) => (id === null ? uses[what] : `S${id} 的${after(uses[what])}`);
+const useText = ({ id, what }: PortUse) => (id === null ? uses[what] : `S${id} 的${padAfterChinese(uses[what])}`);
 const amount = ({ have, of: all, unit }: Support) => (unit === "votes" ? `${have}/${all} 票` : `${have}/${all} 组`);
 const syncedText = (synced: readonly number[] | null) => {
   if (synced === null) return "";
@@ -370,7 +370,7 @@ const findings: Sentences = {
   },
   "one-way": {
     what: ({ sids, peers, mutual, silentMs, isHeard }) => {
-      const time = silentMs === null ? "始终" : `有 ${before(duration(silentMs))}`;
+      const time = silentMs === null ? "始终" : `有 ${padBeforeChinese(duration(silentMs))}`;
       if (mutual && peers.length > 1) return `S${sids[0]} 与 ${servers(peers)} 都在运行，却${time}收不到对方的消息。`;
       if (mutual) return `${servers(sids)} 都在运行，却${time}收不到对方的消息。`;
       return `${of(sids)}${time}收不到 ${servers(peers)} 的消息，而 ${servers(peers)} 正在运行${isHeard ? `，并且收得到 S${sids[0]} 的消息` : ""}。`;
@@ -545,7 +545,7 @@ const findings: Sentences = {
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
-      `${of(sids)}的配置有误：${problem === "port" ? `其中有一个端口不是数字（${reason}）` : problem === "number" ? `应该写数字的地方写着 "${valueIn(reason)}"` : reason}。`,
+      `${of(sids)}的配置有误：${problem === "port" ? `其中有一个端口不是数字（${reason}）` : problem === "number" ? `应该写数字的地方写着 "${extractInvalidNumber(reason)}"` : reason}。`,
     effect: () => "它无法启动。",
     cure: ({ problem }) => settingCures[problem],
   },
@@ -565,9 +565,9 @@ const findings: Sentences = {
       if (loner) return `${of(sids)}无法监听自己的客户端端口：那里运行着一台没有 server 行的服务器，占用了它。`;
       if (swapped) return `${servers(sids)} 用了别的服务器的 ID：无法监听 server 行中的地址，因为它不是本机的。`;
       if (why === "foreign" && sids.length > 1)
-        return `${servers(sids)} 无法监听自己的${after(uses[port])}：server 行中的地址${address === "" ? "" : `（例如 ${address}）`}不是本机的。`;
+        return `${servers(sids)} 无法监听自己的${padAfterChinese(uses[port])}：server 行中的地址${address === "" ? "" : `（例如 ${address}）`}不是本机的。`;
       if (why === "unresolved")
-        return `${sids.length === 0 ? of(sids) : `${servers(sids)} `}打不开自己的${after(uses[port])}：启动时自己的主机名无法解析。`;
+        return `${sids.length === 0 ? of(sids) : `${servers(sids)} `}打不开自己的${padAfterChinese(uses[port])}：启动时自己的主机名无法解析。`;
       const where = address === "" ? "" : ` ${address}`;
       const told = {
         "in-use": holder === undefined ? "：端口已被占用" : `：端口已被 ${holder} 占用`,
@@ -577,8 +577,8 @@ const findings: Sentences = {
         other: "",
       }[why];
       return why === "other" && port === "election" && sids.length > 1
-        ? `${servers(sids)} 不再监听自己的${after(uses[port])}，日志没有说明原因。`
-        : `${of(sids)}无法监听自己的${after(uses[port])}${where}${told}。`;
+        ? `${servers(sids)} 不再监听自己的${padAfterChinese(uses[port])}，日志没有说明原因。`
+        : `${of(sids)}无法监听自己的${padAfterChinese(uses[port])}${where}${told}。`;
     },
     effect: ({ port, serves }) => {
       if (serves) return "第二个进程退出，原来的进程不受影响。";
@@ -908,7 +908,7 @@ const findings: Sentences = {
   "repeated-elections": {
     what: ({ elections, withinMs, triggers: why }) => {
       const reasons = why.map(({ reason, times }) => `${triggers[reason] ?? reason}（${times} 次）`);
-      return `${before(duration(withinMs))}内有 ${elections} 次选举${behind(list(reasons))}。`;
+      return `${padBeforeChinese(duration(withinMs))}内有 ${elections} 次选举${behind(list(reasons))}。`;
     },
     effect: () => "每次选举期间都没有服务，会话可能过期。",
     cure: ({ slowDisks }) =>
@@ -1011,8 +1011,8 @@ const findings: Sentences = {
           ? "删掉空格，尤其是看不见的行尾空格（sed -i 's/[[:blank:]]*$//' zoo.cfg）。"
           : want === "path"
             ? "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。"
-            : writtenOut(read)
-              ? `写成完整的数字 ${writtenOut(read)}；Helm 的 values 中，大数字不加引号就会被缩写。`
+            : expandExponent(read)
+              ? `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字不加引号就会被缩写。`
               : "只写值：不加单位，不加引号。",
   },
   "line-ends": {
@@ -1297,5 +1297,5 @@ export const zhCN: DiagnoseMessages = {
   changes: (count, from, to, longestMs) =>
     `从 ${from} 到 ${to}，Leader 换了 ${count} 次${longestMs === 0 ? "" : `；服务最长中断 ${duration(longestMs)}`}。--json 列出全部。`,
   change: (at, { leader, before: was, recoveryMs }) =>
-    `${at}  ${was === null ? `S${leader} 当选` : was === leader ? `S${leader} 再次当选` : `Leader 变为 S${leader}`}${recoveryMs === null ? "" : `；${before(recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs))}后恢复服务`}。`,
+    `${at}  ${was === null ? `S${leader} 当选` : was === leader ? `S${leader} 再次当选` : `Leader 变为 S${leader}`}${recoveryMs === null ? "" : `；${padBeforeChinese(recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs))}后恢复服务`}。`,
 };

@@ -1,5 +1,5 @@
 /** 出错之后服务器仍在运行的情况。 */
-import type { Mishap } from "../../model/findings/processes.ts";
+import type { RecoverableError } from "../../model/findings/processes.ts";
 import type { mishapFindings as english } from "../en/mishaps.ts";
 import { of } from "./common.ts";
 import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
@@ -14,7 +14,7 @@ const repair = (sids: readonly number[]) =>
   `磁盘写满时，文件会不完整。如果${nameServers(sids)}在正常服务，就不用处理；无法启动时才需要${resyncFromLeader(sids)}`;
 const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 
-const mishaps: Readonly<Record<Mishap, Told>> = {
+const mishaps: Readonly<Record<RecoverableError, Told>> = {
   "members-unwritten": {
     what: (who) => `${who}无法写入成员名单（文件 zoo.cfg.dynamic.VERSION）`,
     effect: "它现在使用新的成员名单，但下次启动后又会用旧的。",

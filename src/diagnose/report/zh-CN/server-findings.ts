@@ -1,7 +1,7 @@
 /** Sentences about processes, leaders, where servers listen, and what they answer. */
 
-import { after, amid, before, list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { ExitCode, Killer, PodEnsemble, Unstarted } from "../../model/findings/processes.ts";
+import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";
 import type { serverFindings as english, speech as englishSpeech } from "../en/server-findings.ts";
 import { duration, leaderName, of, timeOf, turnedAway } from "./common.ts";
 import {
@@ -28,7 +28,7 @@ export const serves = "在它重新启动之前少一台服务器；此后它又
 /** 「S1 」, 「S1、S2 」, before Chinese text. */
 const all = (sids: readonly number[]) => (sids.length === 0 ? of(sids) : `${servers(sids)} `);
 
-const unstarted: Readonly<Record<Unstarted, string>> = {
+const unstarted: Readonly<Record<NotStartedCause, string>> = {
   pending: "没有节点可以运行它的 Pod",
   forbidden: "不允许创建它的 Pod",
   image: "无法拉取它的镜像",
@@ -49,7 +49,7 @@ const clocks = "校准所有机器的时钟（NTP），包括 Kerberos 服务器
 const reachedCure =
   "检查客户端所在机器与该地址之间的防火墙、安全组；在 Kubernetes 中检查该节点的 kube-proxy、NetworkPolicy，以及 Service 的 endpoints（kubectl get endpoints）。";
 const longer = "客户端的会话超时设为 15 秒或更长（不超过 maxSessionTimeout），就能撑过一次选举。";
-const isUnstarted = (by: Killer): by is Unstarted => Object.hasOwn(unstarted, by);
+const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(unstarted, by);
 
 export const speech: typeof englishSpeech = { http: "HTTP", tls: "TLS", ssh: "SSH", text: "别的协议" };
 
@@ -123,7 +123,7 @@ export const serverFindings: typeof english = {
   },
   "stopped-outside": {
     what: ({ sids, starts, withinMs, led }) =>
-      `${servers(sids)} 在 ${before(duration(withinMs))}内启动了 ${starts} 次，之前都没有错误：${led ? "每个 Leader 都" : ""}是被外部停掉的。`,
+      `${servers(sids)} 在 ${padBeforeChinese(duration(withinMs))}内启动了 ${starts} 次，之前都没有错误：${led ? "每个 Leader 都" : ""}是被外部停掉的。`,
     effect: ({ led }) => (led ? "每次都要重新选举，其间没有服务。" : "每次都要重新同步。"),
     cure: ({ mute }) =>
       mute
@@ -243,7 +243,7 @@ export const serverFindings: typeof english = {
       "调大它的限制（ulimit -n，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：echo cons | nc HOST 2181。",
   },
   "empty-dynamic": {
-    what: ({ sids, file }) => `${file} 是空的，而${after(of(sids))}的 server 行要从那里读取。`,
+    what: ({ sids, file }) => `${file} 是空的，而${padAfterChinese(of(sids))}的 server 行要从那里读取。`,
     effect: () => "服务器不知道有哪些成员，无法启动。",
     cure: ({ sids }) => `从正在提供服务的服务器复制动态配置文件，再启动${nameServers(sids).trimEnd()}。`,
   },
@@ -393,7 +393,7 @@ export const serverFindings: typeof english = {
   },
   "other-protocol": {
     what: ({ sids, speaks, port, clients }) =>
-      `有程序用${amid(speech[speaks])}访问 ${servers(sids)} 的${port === "client" ? "客户端" : " quorum "}端口${clients.length === 0 ? "" : `：${list(clients)}`}。`,
+      `有程序用${padWithinChinese(speech[speaks])}访问 ${servers(sids)} 的${port === "client" ? "客户端" : " quorum "}端口${clients.length === 0 ? "" : `：${list(clients)}`}。`,
     effect: ({ port }) =>
       port === "client"
         ? "它得不到答复，每次尝试都会留下一行日志；其他客户端不受影响。"
@@ -508,7 +508,7 @@ export const serverFindings: typeof english = {
         "too-new": `客户端向${at}请求的操作，这个版本的 ZooKeeper 不支持（Unimplemented）：它需要更新的服务器。`,
         forbidden: `客户端对${at}的请求没有权限：znode 的 ACL 不允许。`,
         paused: `客户端停顿了 ${duration(pausedMs)}，比会话的有效时间还长：停顿的是它的进程，或它所在的机器。`,
-        foreign: `客户端连接${at.trimEnd()}，而那里使用的是${amid(speech[speaks ?? "text"]).trimEnd()}：这不是供它使用的 ZooKeeper 端口。`,
+        foreign: `客户端连接${at.trimEnd()}，而那里使用的是${padWithinChinese(speech[speaks ?? "text"]).trimEnd()}：这不是供它使用的 ZooKeeper 端口。`,
         leaderless: "operator 询问了所有服务器，没有一台是 Leader。",
         refused: `客户端连接${at}时被拒绝：那里没有进程在监听。`,
         closed: hadSession ? `客户端断开了与${at}的连接。` : `客户端连上${at}之后，还没有建立会话就被断开。`,
@@ -617,10 +617,10 @@ export const serverFindings: typeof english = {
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
           const who = whoOf(answer);
-          if (mute) return `${before(who)}是 leader，按 leaderServes=no 不接待客户端`;
-          return `${before(who)}${mode === "follower" && leader !== null ? `跟随 S${leader}` : `是 ${mode}`}${zxid === null ? "" : `（zxid ${zxid}）`}`;
+          if (mute) return `${padBeforeChinese(who)}是 leader，按 leaderServes=no 不接待客户端`;
+          return `${padBeforeChinese(who)}${mode === "follower" && leader !== null ? `跟随 S${leader}` : `是 ${mode}`}${zxid === null ? "" : `（zxid ${zxid}）`}`;
         });
-      const run = `${before(list(alive))}在运行（imok），但看不出有没有 Leader`;
+      const run = `${padBeforeChinese(list(alive))}在运行（imok），但看不出有没有 Leader`;
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
       return `据服务器自己的应答：${parts.join("；")}。`;
     },

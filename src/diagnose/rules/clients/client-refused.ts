@@ -2,12 +2,12 @@
 
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { isPiece } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/fragments.ts";
 import type { Handshake } from "../../evidence/server-log/tls-tracker.ts";
-import { type Case, found } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";
-import { isOfStore, tlsProblem, validity } from "../../parse/tls-errors.ts";
+import { classifyTlsError, isKeyStoreError, parseValidityDate } from "../../parse/tls-errors.ts";
 
 /** Fewer may be a scanner, or somebody who tries; in a piece of a log they were chosen. */
 const manyFailed = 3;
@@ -15,21 +15,21 @@ const manyFailed = 3;
 /** Who hangs up, or speaks no TLS at all, has no trouble with certificates. */
 const ofOthers = /NotSslRecord|ClosedChannel|Connection (?:closed|reset)|handshake timed out/;
 
-export function clientTlsFindings(about: Case): Finding[] {
+export function clientTlsFindings(about: Facts): Finding[] {
   const { logs, tallies } = about;
   const all = logs.flatMap((log) => log.tls.clients.map((one) => ({ log, ...one, tls: tlsOf(one) })));
-  const failed = all.filter(({ said, seen }) => !ofOthers.test(said + seen.first.text) && !isOfStore(said));
+  const failed = all.filter(({ said, seen }) => !ofOthers.test(said + seen.first.text) && !isKeyStoreError(said));
   const groups = groupBy(failed, ({ tls: { problem, by } }) => `${problem} ${by}`);
   const told = groups.filter((group) => {
     const count = group.reduce((sum, { seen }) => sum + seen.count, 0);
-    return count >= manyFailed || group.some(({ log }) => isPiece(log));
+    return count >= manyFailed || group.some(({ log }) => isFragment(log));
   });
   if (told.length > 0)
     return told.map((group) => {
       const [{ tls, reason }] = group;
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
-      const finding = found("warning", sids, seen, { kind: "client-refused", plain: false, tls });
+      const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
       // The line that says why is no other failure.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
@@ -40,13 +40,13 @@ export function clientTlsFindings(about: Case): Finding[] {
   });
   if (mute.reduce((sum, { count }) => sum + count, 0) < manyFailed) return [];
   const tls: ClientTls = { problem: "other", by: "server", ends: null, begins: null, reason: null };
-  return [found("warning", sidsOf(mute), mute, { kind: "client-refused", plain: false, tls })];
+  return [findingFromLogs("warning", sidsOf(mute), mute, { kind: "client-refused", plain: false, tls })];
 }
 
 function tlsOf({ said, seen, reason }: Handshake): ClientTls {
   // An alert is what the client says, of the certificate that it got.
   const by = /fatal alert/i.test(said) ? "client" : "server";
-  return { problem: tlsProblem(said), by, ...validity(said), reason: messageIn(reason ?? seen.first) };
+  return { problem: classifyTlsError(said), by, ...parseValidityDate(said), reason: messageIn(reason ?? seen.first) };
 }
 
 /** What the last exception says that a line names. */

@@ -1,10 +1,10 @@
 /** Servers that do not run since nobody asks for them: their StatefulSet has fewer pods than the configuration has servers. */
-import { ascending } from "../../../trace/cluster/sids.ts";
-import { type Case, configured } from "../../facts/facts.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 
 /** @param found what servers say of hosts that have no address: where no configuration is given, these name the others */
-export function scaledFindings(about: Case, found: readonly Finding[]): Finding[] {
+export function scaledDownFindings(about: Facts, found: readonly Finding[]): Finding[] {
   const listed = about.configs.flatMap(({ servers }) =>
     [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
   );
@@ -24,13 +24,13 @@ export function scaledFindings(about: Case, found: readonly Finding[]): Finding[
       const [, name, ordinal] = /^(.+)-(\d{1,4})(?:\.|$)/.exec(host) ?? [];
       return name === set ? [{ id, ordinal: Number(ordinal) }] : [];
     });
-    const missing = ascending(new Set(pods.flatMap(({ id, ordinal }) => (ordinal >= count ? [id] : []))));
+    const missing = sortUnique(new Set(pods.flatMap(({ id, ordinal }) => (ordinal >= count ? [id] : []))));
     if (missing.length === 0) return [];
     const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1;
     const standing = about.members.standing(missing);
     const severity = standing.support.have < standing.support.need ? "error" : "warning";
     const detail = { kind: "scaled-down", set, namespace, count, wanted, missing, standing } as const;
-    return [configured(severity, [], [evidence], detail)];
+    return [findingFromFiles(severity, [], [evidence], detail)];
   });
 }
 
@@ -40,7 +40,7 @@ const consequences: ReadonlySet<Finding["kind"]> = new Set([
   ...(["server-down", "repeated-elections", "stopped-outside"] as const),
 ]);
 
-export function isOfScaled(one: Finding, other: Finding): boolean {
+export function isCausedByScaleDown(one: Finding, other: Finding): boolean {
   if (other.kind !== "scaled-down" || !consequences.has(one.kind)) return false;
   const isMissing = (sid: number) => other.missing.includes(sid);
   if ("peers" in one) return one.peers.every(isMissing);

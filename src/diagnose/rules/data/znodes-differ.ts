@@ -1,19 +1,19 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Answer, Mode } from "../../evidence/status/status-response.ts";
-import { type Case, configured } from "../../facts/facts.ts";
+import type { StatusMode, StatusResponse } from "../../evidence/status/status-response.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 
 /** What an answer says of how many znodes a server holds, and after which write. */
-interface Count extends Pick<Answer, "sid" | "host" | "mode"> {
+interface Count extends Pick<StatusResponse, "sid" | "host" | "mode"> {
   readonly zxid: string;
-  readonly nodes: NonNullable<Answer["nodes"]>;
+  readonly nodes: NonNullable<StatusResponse["nodes"]>;
 }
 
-const members: ReadonlySet<Mode> = new Set<Mode>(["leader", "follower", "observer"]);
+const members: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);
 
 /** Servers that hold more or fewer znodes than their leader after the same last write: their data are not the same. */
-export function nodeCountFindings({ answers }: Case): Finding[] {
+export function znodeCountFindings({ answers }: Facts): Finding[] {
   const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): Count[] =>
     nodes && zxid !== null && members.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
   );
@@ -26,7 +26,7 @@ export function nodeCountFindings({ answers }: Case): Finding[] {
       const hosts = alike.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
       const evidence = [...alike, usual].map((one) => one.nodes.evidence);
       const detail = { kind: "znodes-differ", hosts, nodes: nodes.count, usual: usual.nodes.count, zxid } as const;
-      return configured("error", sids, evidence, detail);
+      return findingFromFiles("error", sids, evidence, detail);
     });
   });
 }

@@ -1,33 +1,33 @@
 /** Servers that have no part in an ensemble which has a leader, and why. */
 
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
-import { lookedFor } from "../../evidence/server-log/looking-period.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { lookingDurationMs } from "../../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Case, found, graceMs, once } from "../../facts/facts.ts";
-import { answersOfOthers, leadershipOf } from "../../facts/leadership.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../facts/facts.ts";
+import { determineLeadership, responsesOfServingPeers } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { LeftOutCause } from "../../model/findings/replication.ts";
 import { evidenceOf } from "../../model/occurrence.ts";
 
-export function leftOut(log: ServerLog, leader: number | null, about: Case): Finding {
+export function leftOutFinding(log: ServerLog, leader: number | null, about: Facts): Finding {
   const since = log.looking?.since ?? log.first;
   const removed = about.lists.outsiders.filter(({ sid }) => log.unreachable.has(sid));
   const removals = removed.map(({ record }) => evidenceOf(record));
-  const answers = answersOfOthers(about).map(({ evidence }) => evidence);
+  const answers = responsesOfServingPeers(about).map(({ evidence }) => evidence);
   const lines = [log.looking?.timeouts?.last, since, ...removals, ...answers];
-  const seen = lines.flatMap((line) => (line ? [once(line)] : []));
+  const seen = lines.flatMap((line) => (line ? [singleOccurrence(line)] : []));
   const why: LeftOutCause | undefined =
     removed.length > 0
-      ? { is: "old-list", removed: ascending(sidsOf(removed)) }
+      ? { is: "old-list", removed: sortUnique(sidsOf(removed)) }
       : (byVotes(log, leader, about) ?? byWait(log, leader, about));
-  const ms = log.looking ? lookedFor(log.looking) : 0;
-  return found("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
+  const ms = log.looking ? lookingDurationMs(log.looking) : 0;
+  return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
 }
 
 /** Whether it was elected and has had no quorum since, while another one leads with one; a log may end before it has. */
-export function leadsAlone({ sid, service, foundMs, until, last }: ServerLog, about: Case): boolean {
-  const { leader, isSeen } = leadershipOf(about);
+export function leadsWithoutQuorum({ sid, service, foundMs, until, last }: ServerLog, about: Facts): boolean {
+  const { leader, isSeen } = determineLeadership(about);
   // That it led all along only its followers show, where its log begins later.
   if (service.isDone || !isSeen || leader === sid || !Number.isFinite(foundMs)) return false;
   const terms = about.logs.flatMap((log) => (log.sid === leader ? (log.service.terms.at(-1)?.from.ms ?? []) : []));
@@ -35,15 +35,24 @@ export function leadsAlone({ sid, service, foundMs, until, last }: ServerLog, ab
   return (about.logs.some(isOfSame) ? about.endMs : until) - Math.max(foundMs, ...terms) >= graceMs;
 }
 
-export function idleLeader({ sid, last, foundMs }: ServerLog, leader: number | null, endMs: number): Finding {
-  return found("error", [sid], [once(last)], { kind: "left-out", leader, ms: endMs - foundMs, why: { is: "leads" } });
+export function idleLeaderFinding({ sid, last, foundMs }: ServerLog, leader: number | null, endMs: number): Finding {
+  return findingFromLogs("error", [sid], [singleOccurrence(last)], {
+    kind: "left-out",
+    leader,
+    ms: endMs - foundMs,
+    why: { is: "leads" },
+  });
 }
 
 /**
  * Why a server cannot join a leader that it hears: those that have this one cannot be counted together, since each says another
  * round; or they are too few, and others look for a leader, too.
  */
-function byVotes({ sid: own, looking }: ServerLog, leader: number | null, { members }: Case): LeftOutCause | undefined {
+function byVotes(
+  { sid: own, looking }: ServerLog,
+  leader: number | null,
+  { members }: Facts,
+): LeftOutCause | undefined {
   if (!looking || leader === null) return undefined;
   const led = [...looking.found].filter(([, one]) => one.leader === leader);
   const rounds = led.map(([sid, { round }]) => ({ sid, round })).sort((a, b) => a.sid - b.sid);
@@ -57,7 +66,7 @@ function byVotes({ sid: own, looking }: ServerLog, leader: number | null, { memb
 }
 
 /** Whether it last asked the others before there was that leader, and waits. */
-function byWait({ looking }: ServerLog, leader: number | null, { logs, endMs }: Case): LeftOutCause | undefined {
+function byWait({ looking }: ServerLog, leader: number | null, { logs, endMs }: Facts): LeftOutCause | undefined {
   const ledMs = Math.max(...logs.flatMap((log) => (log.sid === leader ? log.foundMs : [])), Number.NEGATIVE_INFINITY);
   const askedMs = looking?.timeouts?.last.ms ?? ledMs;
   // Each wait is twice as long as the one before.

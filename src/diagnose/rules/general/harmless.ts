@@ -1,9 +1,9 @@
 /** Lines that look like trouble, and are none of the servers: told where a log has nothing else to say. */
 
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { fewLines } from "../../evidence/server-log/fragments.ts";
-import type { Tail } from "../../evidence/server-log/tail-summary.ts";
-import { configured } from "../../facts/facts.ts";
+import { maxFragmentLines } from "../../evidence/server-log/fragments.ts";
+import type { TailBuffer } from "../../evidence/server-log/tail-summary.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { Harmless } from "../../model/findings/clients.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
@@ -35,7 +35,7 @@ const many = 2;
  * @param told what else is told: whatever one of these shows by such a line is no mere look
  */
 export function harmlessFindings(
-  logs: readonly { readonly file: string; readonly tail: Tail; readonly sid: number | undefined }[],
+  logs: readonly { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[],
   isSeen: boolean,
   told: readonly Finding[],
 ): Finding[] {
@@ -48,11 +48,12 @@ export function harmlessFindings(
       return what ? [{ what, sid, evidence }] : [];
     });
   });
-  const isChosen = !isSeen && logs.every(({ tail }) => tail.isWhole && tail.text.split("\n").length <= fewLines);
+  const isChosen =
+    !isSeen && logs.every(({ tail }) => tail.isWhole && tail.text.split("\n").length <= maxFragmentLines);
   return groupBy(seen, ({ what }) => what).flatMap((group): Finding[] => {
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
-    const finding = configured("note", sids, [first], { kind: "harmless", what });
+    const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
     // Who is called in a longer log may have been there before, and gone.
     const isTold = isChosen || what === "admin" || (what !== "early" && group.length >= many);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));

@@ -2,9 +2,9 @@
 import { daysFromCivil } from "../../../logs/time/zone.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Case, found, once } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { isNamed } from "../../model/server-id.ts";
+import { isKnownSid } from "../../model/server-id.ts";
 
 /** A server may have nothing to log for so long, in ms; and clocks differ. */
 const quietMs = 600_000;
@@ -24,9 +24,9 @@ function stretches(logs: readonly ServerLog[]): ServerLog[][] {
 }
 
 /** The last log of each server, where those of some have no time in common with those of others; else none. */
-export function apartInTime({ logs }: Pick<Case, "logs">): ServerLog[] {
+export function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   // One that has warnings alone may have none for hours.
-  const dated = logs.filter(({ sid, first, isFull }) => isNamed(sid) && isFull && (first.ms ?? 0) > undated);
+  const dated = logs.filter(({ sid, first, isFull }) => isKnownSid(sid) && isFull && (first.ms ?? 0) > undated);
   const together = stretches(dated);
   const last = groupBy(dated, ({ sid }) => String(sid)).map((group) => group.at(-1) ?? group[0]);
   const meet = (a: number, b: number) =>
@@ -34,13 +34,13 @@ export function apartInTime({ logs }: Pick<Case, "logs">): ServerLog[] {
   return last.some((one) => last.some((other) => !meet(one.sid, other.sid))) ? last : [];
 }
 
-export function timeFindings(about: Case): Finding[] {
-  const apart = apartInTime(about).sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
+export function timeFindings(about: Facts): Finding[] {
+  const apart = findNonOverlappingLogs(about).sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   if (apart.length === 0) return [];
   const spans = apart.map(({ sid, first, last }) => ({ sid, from: first.at ?? "", to: last.at ?? "" }));
-  const seen = apart.map(({ first }) => once(first));
+  const seen = apart.map(({ first }) => singleOccurrence(first));
   return [
-    found(
+    findingFromLogs(
       "note",
       apart.map(({ sid }) => sid),
       seen,

@@ -1,13 +1,13 @@
 /** Errors that no rule knows: where nothing else is found they are told as they are, also of a server that serves. */
 import { failurePatterns } from "../../../logs/messages/index.ts";
-import { lastingError } from "../../../logs/messages/persistent-errors.ts";
+import { persistentErrorPattern } from "../../../logs/messages/persistent-errors.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { isOurs, type LastError, type Tail } from "../../evidence/server-log/tail-summary.ts";
-import { type Case, found, once } from "../../facts/facts.ts";
+import { isZooKeeperLine, type LastError, type TailBuffer } from "../../evidence/server-log/tail-summary.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { diskProblem, messageOf } from "../../parse/java-errors.ts";
+import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
 /** What concerns single clients, or comes of a server that stops: a learner says "Failed connect to" of a leader that is gone. */
 const ofOthers =
@@ -34,7 +34,7 @@ const ofClosing =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
 
 /** Of each log after which its server did not come to serve, the first of the last errors that nobody knows. */
-export function unknownErrors({ logs, tallies }: Case): Finding[] {
+export function unknownErrorFindings({ logs, tallies }: Facts): Finding[] {
   // One that runs by itself serves, and says nothing of it.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, service }) => {
@@ -43,11 +43,11 @@ export function unknownErrors({ logs, tallies }: Case): Finding[] {
   });
   return groupBy(last, ({ said, reason }) => `${said.text} ${reason}`).map((group) => {
     const [{ said, reason }] = group;
-    const seen = group.map((one) => once(one.said));
-    return found("warning", sidsOf(group), seen, {
+    const seen = group.map((one) => singleOccurrence(one.said));
+    return findingFromLogs("warning", sidsOf(group), seen, {
       kind: "unknown-error",
       said: said.text,
-      reason: reason && messageOf(reason),
+      reason: reason && exceptionMessageOf(reason),
     });
   });
 }
@@ -56,7 +56,7 @@ export function unknownErrors({ logs, tallies }: Case): Finding[] {
 const mostOfServer = 3;
 
 /** Errors of servers that had a leader by then, or led, and went on: those of a start, or an election, are over. */
-export function errorsWhileServing({ logs, tallies }: Case): Finding[] {
+export function errorsWhileServing({ logs, tallies }: Facts): Finding[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, foundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
     const late = errors.filter((one) => (one.said.ms ?? 0) >= foundMs);
@@ -77,11 +77,11 @@ export function errorsWhileServing({ logs, tallies }: Case): Finding[] {
     const detail = {
       kind: "unknown-error",
       said: said.text,
-      reason: reason && messageOf(reason),
+      reason: reason && exceptionMessageOf(reason),
       serves: true,
     } as const;
-    const lines = group.map((one) => once(one.said));
-    return found(ofRequest.test(said.text) ? "note" : "warning", sidsOf(group), lines, detail);
+    const lines = group.map((one) => singleOccurrence(one.said));
+    return findingFromLogs(ofRequest.test(said.text) ? "note" : "warning", sidsOf(group), lines, detail);
   });
 }
 
@@ -95,17 +95,19 @@ const level = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\[[^\]
 const thrown = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
 
 /** The first error of a short log in which nothing is known. */
-export function errorsOfQuiet(
-  quiet: readonly { readonly file: string; readonly tail: Tail; readonly sid: number | undefined }[],
+export function errorsInLogsWithoutElections(
+  quiet: readonly { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[],
 ): Finding[] {
   return quiet.flatMap(({ file, tail, sid }): Finding[] => {
     const lines = tail.isWhole ? tail.text.split("\n") : [];
-    const errors = lines.flatMap((line, at) => (level.test(line) && isOurs(line) ? [errorAt(at, lines, file)] : []));
+    const errors = lines.flatMap((line, at) =>
+      level.test(line) && isZooKeeperLine(line) ? [errorAt(at, lines, file)] : [],
+    );
     const first = errors.find(isUnknown);
     if (!first) return [];
     const { said, reason } = first;
-    const detail = { kind: "unknown-error", said: said.text, reason: reason && messageOf(reason) } as const;
-    return [found("warning", sid === undefined ? [] : [sid], [once(said)], detail)];
+    const detail = { kind: "unknown-error", said: said.text, reason: reason && exceptionMessageOf(reason) } as const;
+    return [findingFromLogs("warning", sid === undefined ? [] : [sid], [singleOccurrence(said)], detail)];
   });
 }
 
@@ -119,7 +121,7 @@ function errorAt(at: number, lines: readonly string[], file: string): LastError 
 
 function isUnknown({ said, reason, isOurs }: LastError): boolean {
   if (!isOurs) return false;
-  if (diskProblem(reason ?? "")) return true;
+  if (classifyDiskError(reason ?? "")) return true;
   if (ofOthers.test(said.text) || idle.test(said.text) || ofClosing.test(reason ?? "")) return false;
-  return !failurePatterns.some((one) => one !== lastingError && one.parse(said.text, "") !== undefined);
+  return !failurePatterns.some((one) => one !== persistentErrorPattern && one.parse(said.text, "") !== undefined);
 }

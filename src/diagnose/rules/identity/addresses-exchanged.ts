@@ -1,10 +1,10 @@
 /** Servers that have the addresses of others mixed up: only the logs of those tell, where each says where it listens. */
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import type { Tally } from "../../evidence/server-log/failure-counts.ts";
-import { type Case, found, once } from "../../facts/facts.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { isNamed } from "../../model/server-id.ts";
+import { isKnownSid } from "../../model/server-id.ts";
 
 interface Place {
   readonly name: string;
@@ -14,7 +14,7 @@ interface Place {
 
 interface Listener extends Place {
   readonly sid: number;
-  readonly seen: Tally;
+  readonly seen: FailureCount;
 }
 
 /** "zk1/10.0.0.1:3888", "/10.0.0.1:3888", "10.0.0.1:3888". */
@@ -40,18 +40,18 @@ const consequences: ReadonlySet<Finding["kind"]> = new Set([
 ]);
 
 /** Whether a finding is about servers that are called, or call, at each other's addresses. */
-export function isOfExchanged(one: Finding, other: Finding): boolean {
+export function isCausedBySwappedAddresses(one: Finding, other: Finding): boolean {
   if (other.kind !== "addresses-exchanged" || !consequences.has(one.kind)) return false;
   const all = [...other.sids, ...other.peers];
   return one.sids.every((sid) => all.includes(sid));
 }
 
 /** One finding for each server that calls others where, by their own logs, somebody else listens. */
-export function exchangedFindings({ logs, tallies }: Case): Finding[] {
+export function swappedAddressFindings({ logs, tallies }: Facts): Finding[] {
   const listeners = new Map<number, Listener>();
   for (const seen of tallies.of("listens")) {
     const place = placeOf(seen.args["address"] ?? "");
-    if (place && isNamed(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
+    if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
   }
   return logs.flatMap(({ sid, called }): Finding[] => {
     const wrong = [...called].flatMap(([peer, { address, evidence }]) => {
@@ -71,8 +71,8 @@ export function exchangedFindings({ logs, tallies }: Case): Finding[] {
     const halves = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isElsewhere(at));
     const [first] = halves;
     if (!first) return [];
-    const peers = ascending(new Set(halves.flatMap(({ peer, at }) => [peer, at.sid])));
-    const lines = halves.flatMap(({ evidence, at }) => [once(evidence), once(at.seen.first)]);
-    return [found("error", [sid], lines, { kind: "addresses-exchanged", peers })];
+    const peers = sortUnique(new Set(halves.flatMap(({ peer, at }) => [peer, at.sid])));
+    const lines = halves.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
+    return [findingFromLogs("error", [sid], lines, { kind: "addresses-exchanged", peers })];
   });
 }

@@ -1,16 +1,16 @@
 /** Servers that run with another id than their myid file has: who starts reads it, and nobody later. */
-import { stampsIn } from "../../../logs/time/timestamp.ts";
-import { bindCause } from "../../ending.ts";
+import { findTimestamps } from "../../../logs/time/timestamp.ts";
+import { classifyBindError } from "../../ending.ts";
 import type { MyidFile } from "../../evidence/config/myid.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Case, found, once } from "../../facts/facts.ts";
-import { leadershipOf } from "../../facts/leadership.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
 
 const halfYearMs = 183 * 86_400_000;
 
 /** One log and one file with different ids: which of both is right their times and the name of the host tell. */
-export function unreadIdFindings(about: Case): Finding[] {
+export function unreadIdFindings(about: Facts): Finding[] {
   const { myids, logs, myidTimes } = about;
   const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
   return given.flatMap((myid): Finding[] => {
@@ -22,21 +22,21 @@ export function unreadIdFindings(about: Case): Finding[] {
     const isListed = isHostOf(host, file, about);
     const [foreign] = about.tallies
       .of("cannot-listen")
-      .filter(({ stream, cause }) => stream === log.stream && bindCause(cause) === "foreign");
+      .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
     // Where the address of its id is not that of its host, the file is right.
     const isRight = isLater || isListed || foreign !== undefined;
     const how = isLater === false ? "elsewhere" : isRight ? "changed" : "unknown";
-    const { isSeen, leader, following } = leadershipOf(about);
+    const { isSeen, leader, following } = determineLeadership(about);
     const serves = isSeen && (leader === log.sid || following.includes(log.sid));
     const severity = !serves && how !== "unknown" ? "error" : "note";
     const lines = [log.start ?? log.first, evidence, ...(written && how !== "unknown" ? [written] : [])];
-    const seen = [...(foreign ? [foreign] : []), ...lines.map(once)];
-    return [found(severity, [log.sid], seen, { kind: "id-not-read", host, file, how })];
+    const seen = [...(foreign ? [foreign] : []), ...lines.map(singleOccurrence)];
+    return [findingFromLogs(severity, [log.sid], seen, { kind: "id-not-read", host, file, how })];
   });
 }
 
 /** The log of the server whose file it is: that of its host or folder, or the only one beside the only file. */
-function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Case): ServerLog | undefined {
+function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
   const folder = /^(.+)[/\\](?:data[/\\])?myid$/.exec(file)?.[1];
   const isNamed = ({ first, name = "" }: ServerLog) =>
@@ -50,7 +50,7 @@ function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed 
 }
 
 /** Whether server lines give a host that id. */
-function isHostOf(host: string, id: number, { configs }: Case): boolean {
+function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   return (
     host !== "" &&
     configs.some(({ servers }) =>
@@ -61,12 +61,12 @@ function isHostOf(host: string, id: number, { configs }: Case): boolean {
 
 /** Whether a file was written after a server started; undefined where nothing tells. */
 function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | undefined {
-  const started = stampsIn(start?.at ?? "")[0]?.stamp;
+  const started = findTimestamps(start?.at ?? "")[0]?.stamp;
   if (!started || started.yearless !== undefined) return undefined;
   const year = /(?<!\d)(?:19|20)\d\d(?!\d)/.exec(started.at)?.[0] ?? "";
   // As `ls` shows what is younger than half a year.
   const inYear = (one: number) =>
-    stampsIn(text.replace(/\b([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d)(?!:)/, `$1 $2 $3:59 ${one}`))[0]?.stamp;
+    findTimestamps(text.replace(/\b([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d)(?!:)/, `$1 $2 $3:59 ${one}`))[0]?.stamp;
   const same = inYear(Number(year));
   const isNext = same !== undefined && same.local - started.local > halfYearMs;
   const stamp = isNext ? inYear(Number(year) - 1) : same;

@@ -1,14 +1,14 @@
 /** Myid files that are on another server than the one of their number: disks or volumes that changed places, or ids given by hand. */
 
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { bindCause } from "../../ending.ts";
+import { classifyBindError } from "../../ending.ts";
 import type { MyidFile } from "../../evidence/config/myid.ts";
-import type { Tally } from "../../evidence/server-log/failure-counts.ts";
-import { type Case, found, once } from "../../facts/facts.ts";
-import { leadershipOf } from "../../facts/leadership.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
-import { isNamed } from "../../model/server-id.ts";
+import { isKnownSid } from "../../model/server-id.ts";
 
 interface Place {
   readonly host: string;
@@ -16,12 +16,12 @@ interface Place {
   readonly evidence: Evidence;
 }
 
-export function movedIdFindings(about: Case): Finding[] {
+export function movedIdFindings(about: Facts): Finding[] {
   const { myids, tallies } = about;
   const logged = loggedFindings(about);
   if (logged.length > 0) return logged;
-  if (leadershipOf(about).isSeen) return [];
-  const foreign = tallies.of("cannot-listen").filter(({ cause }) => bindCause(cause) === "foreign");
+  if (determineLeadership(about).isSeen) return [];
+  const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
   const places = [
     ...new Map(myids.flatMap((one) => placesOf(one, about).map((place) => [place.host, place]))).values(),
   ];
@@ -32,21 +32,23 @@ export function movedIdFindings(about: Case): Finding[] {
   // An id that is there twice, or that no server line has, is told as that.
   const isOwn = ({ id }: Place) => isListed(id, about) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isOwn)) return [];
-  const sids = ascending(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
-  const seen = [...foreign, ...moved.map(({ evidence }) => once(evidence))];
+  const sids = sortUnique(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
+  const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
   const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
-  return [found("error", sids, seen, { kind: "ids-moved", hosts })];
+  return [findingFromLogs("error", sids, seen, { kind: "ids-moved", hosts })];
 }
 
-function isListed(id: number, { configs }: Case): boolean {
+function isListed(id: number, { configs }: Facts): boolean {
   return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
 }
 
 /** Servers whose logs name another host than the server line of their id does, as on a copy of a machine. */
-function loggedFindings(about: Case): Finding[] {
+function loggedFindings(about: Facts): Finding[] {
   const { tallies, logs, misnamed } = about;
-  const ms = ({ last }: Tally) => last.ms ?? 0;
-  const known = tallies.of("host-name").filter(({ sid }) => isNamed(sid) && !misnamed.has(sid) && isListed(sid, about));
+  const ms = ({ last }: FailureCount) => last.ms ?? 0;
+  const known = tallies
+    .of("host-name")
+    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isListed(sid, about));
   const latest = groupBy(known, ({ args, stream }) => `${args["host"]} ${stream}`).map((group) =>
     group.reduce((one, other) => (ms(other) >= ms(one) ? other : one)),
   );
@@ -59,17 +61,17 @@ function loggedFindings(about: Case): Finding[] {
     const serves = logs.some((log) => log.stream === stream && log.service.isDone);
     const isTwice = latest.some((one) => one !== tally && one.sid === id);
     if (wanted === undefined || wanted === id || isShared || (serves && !isTwice)) return [];
-    return [{ host, id, wanted, seen: once(first) }];
+    return [{ host, id, wanted, seen: singleOccurrence(first) }];
   });
   if (moved.length === 0) return [];
   const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
-  const sids = ascending(new Set(hosts.flatMap(({ id, wanted }) => [id, wanted])));
-  const foreign = tallies.of("cannot-listen").filter(({ cause }) => bindCause(cause) === "foreign");
-  return [found("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
+  const sids = sortUnique(new Set(hosts.flatMap(({ id, wanted }) => [id, wanted])));
+  const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
+  return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
 }
 
 /** Where a myid file is: as a terminal says, or by the folders above it. */
-function placesOf({ file, host = "", id, evidence }: MyidFile, about: Case): Place[] {
+function placesOf({ file, host = "", id, evidence }: MyidFile, about: Facts): Place[] {
   if (id === undefined) return [];
   const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
   const known = hosts.filter((one) => host !== "" || idAt(one, about) !== undefined).slice(-1);
@@ -77,7 +79,7 @@ function placesOf({ file, host = "", id, evidence }: MyidFile, about: Case): Pla
 }
 
 /** The id that server lines give a host, where all have the same one; a pod has a longer name there. */
-function idAt(host: string, { configs }: Case): number | undefined {
+function idAt(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   return idAmong(
     lines.flatMap(({ id, endpoints }) => endpoints.map((one) => ({ id, host: one.host }))),
@@ -86,7 +88,7 @@ function idAt(host: string, { configs }: Case): number | undefined {
 }
 
 /** The same by the addresses at which servers call each other. */
-function idCalledAt(host: string, { logs }: Case): number | undefined {
+function idCalledAt(host: string, { logs }: Facts): number | undefined {
   return idAmong(
     logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: place.replace(/:\d+$/, "") }))),
     host,

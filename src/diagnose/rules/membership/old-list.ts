@@ -1,9 +1,9 @@
 /** Servers that call others which no configuration names any more: they go by an older list of members. */
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
-import { ownerOf } from "../../evidence/config/zoo-cfg.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Case, found, graceMs } from "../../facts/facts.ts";
-import { leadershipOf } from "../../facts/leadership.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 
 /** Settings that came with 3.5, in which servers hand their list on to each other. */
@@ -18,7 +18,7 @@ interface Calling {
   readonly strangers: readonly number[];
 }
 
-function callingIn({ answers, configs, logs }: Case): Calling[] {
+function callingIn({ answers, configs, logs }: Facts): Calling[] {
   const listed = new Set(configs.flatMap(({ servers }) => (servers.size > 1 ? [...servers.keys()] : [])));
   const isThere = (peer: number, ms: number) =>
     answers.some(({ sid }) => sid === peer) ||
@@ -32,29 +32,32 @@ function callingIn({ answers, configs, logs }: Case): Calling[] {
 }
 
 /** Whether a server of 3.5 or later has read a configuration that is here, since when the others may hand on theirs. */
-function isTold({ sid, isRecent }: ServerLog, { configs, myids }: Case): boolean {
+function isTold({ sid, isRecent }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
-  const isOwn = lists.some((config) => ownerOf(config, myids, configs) === sid || config.servers.size === lists.length);
+  const isOwn = lists.some(
+    (config) => findConfigOwner(config, myids, configs) === sid || config.servers.size === lists.length,
+  );
   return isOwn && (isRecent || configs.some(({ settings }) => [...settings.keys()].some((key) => recent.test(key))));
 }
 
-export function oldListFindings(about: Case): Finding[] {
+export function oldListFindings(about: Facts): Finding[] {
   const calling = callingIn(about);
   const isDynamic = about.configs.some(({ settings }) => settings.get("reconfigEnabled")?.value === "true");
   const isLed =
-    leadershipOf(about).isSeen || about.logs.some(({ state, service }) => state === "FOLLOWING" && service.isDone);
+    determineLeadership(about).isSeen ||
+    about.logs.some(({ state, service }) => state === "FOLLOWING" && service.isDone);
   const told = calling.filter(({ log }) => log.start !== undefined && isTold(log, about));
   return [
     { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,
     { how: isDynamic ? "dynamic" : "handed-on", group: told } as const,
   ].flatMap(({ how, group }): Finding[] => {
-    const strangers = ascending(new Set(group.flatMap((one) => one.strangers)));
+    const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
     // Whoever starts may see what is over in a moment.
     if (seen.length === 0 || Math.max(...times) - Math.min(...times) < graceMs) return [];
     const sids = sidsOf(group.map(({ log }) => log));
-    return [found(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];
+    return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];
   });
 }
 
@@ -65,7 +68,7 @@ const consequences: ReadonlySet<Finding["kind"]> = new Set([
 ]);
 
 /** Whether a finding follows from an older list of members. */
-export function isOfOldList(one: Finding, other: Finding): boolean {
+export function isCausedByOldList(one: Finding, other: Finding): boolean {
   if (other.kind !== "old-list") return false;
   if (one.kind === "unreachable" || one.kind === "unresolved")
     return one.peers.length > 0 && one.peers.every((peer) => other.strangers.includes(peer));

@@ -1,22 +1,29 @@
 /** Servers that are gone when the logs end, though the others go on without them. */
-import { type Case, found, graceMs } from "../../facts/facts.ts";
-import { leadershipOf } from "../../facts/leadership.ts";
-import { type Gone, goneFor } from "../../facts/liveness.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
+import { findServerAbsence, type ServerAbsence } from "../../facts/liveness.ts";
 import type { Finding } from "../../model/finding.ts";
 
 /** For how long it must be gone, in ms. */
 const lastingMs = 60_000;
 
 /** @param told servers of which something else says that they are away */
-export function downFindings(about: Case, told: ReadonlySet<number>): Finding[] {
+export function serverDownFindings(about: Facts, told: ReadonlySet<number>): Finding[] {
   const gone = about.members.participants.flatMap((sid) => {
-    const found = told.has(sid) ? undefined : goneFor(sid, about);
+    const found = told.has(sid) ? undefined : findServerAbsence(sid, about);
     return found ? [{ sid, ...found }] : [];
   });
   const unsure = gone.flatMap(({ sid, since, until, seen }): Finding[] => {
     if (!until) return [];
     const standing = about.members.standing([]);
-    return [found("note", [sid], seen, { kind: "server-down", since: since?.at ?? null, until: until.at, standing })];
+    return [
+      findingFromLogs("note", [sid], seen, {
+        kind: "server-down",
+        since: since?.at ?? null,
+        until: until.at,
+        standing,
+      }),
+    ];
   });
   return [
     ...unsure,
@@ -29,14 +36,14 @@ export function downFindings(about: Case, told: ReadonlySet<number>): Finding[] 
 }
 
 function goneFindings(
-  gone: readonly (Gone & { readonly sid: number })[],
-  about: Case,
+  gone: readonly (ServerAbsence & { readonly sid: number })[],
+  about: Facts,
   told: ReadonlySet<number>,
 ): Finding[] {
   if (gone.length === 0) return [];
   const standing = about.members.standing([...new Set([...gone.map(({ sid }) => sid), ...told])]);
   const { have, need } = standing.support;
-  const { leader } = leadershipOf(about);
+  const { leader } = determineLeadership(about);
   // Without a quorum that is told, and more is not known.
   if (have < need) return [];
   const never = gone.filter(({ since }) => !since);
@@ -51,14 +58,18 @@ function goneFindings(
     // Without a leader since then, whoever reads the logs asks for the one that went.
     if (isNew && (isServed || since === undefined)) return [];
     const severity = have === need && !isNew ? "warning" : "note";
-    return [found(severity, sids, seen, { kind: "server-down", since: since?.at ?? null, until: null, standing })];
+    return [
+      findingFromLogs(severity, sids, seen, { kind: "server-down", since: since?.at ?? null, until: null, standing }),
+    ];
   });
 }
 
 /** Those that went at the same time, as one. */
-function together(gone: readonly (Gone & { readonly sid: number })[]): (Gone & { readonly sids: readonly number[] })[] {
+function together(
+  gone: readonly (ServerAbsence & { readonly sid: number })[],
+): (ServerAbsence & { readonly sids: readonly number[] })[] {
   const inOrder = gone.toSorted((a, b) => (a.since?.ms ?? 0) - (b.since?.ms ?? 0));
-  const groups: (Gone & { sids: number[] })[] = [];
+  const groups: (ServerAbsence & { sids: number[] })[] = [];
   for (const { sid, ...one } of inOrder) {
     const last = groups.at(-1);
     if (!last || (one.since?.ms ?? 0) - (last.since?.ms ?? 0) >= graceMs) groups.push({ sids: [sid], ...one });

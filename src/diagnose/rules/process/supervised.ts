@@ -1,22 +1,22 @@
 /** What is wrong by the logs of the programs that start servers. */
 
-import type { Supervised } from "../../evidence/processes/supervisor-logs.ts";
-import { type Case, configured } from "../../facts/facts.ts";
+import type { SupervisorReport } from "../../evidence/processes/supervisor-logs.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { Shown } from "../../shown.ts";
+import type { LineContext } from "../../shown.ts";
 
 /** A name that no other host knows a machine by. */
 const nameless = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
 
-export function supervisedFindings({ supervised }: Case): Finding[] {
+export function supervisedFindings({ supervised }: Facts): Finding[] {
   const [first] = supervised;
   if (!first) return [];
   const { by } = first;
   const told = (
-    seen: readonly Supervised[],
+    seen: readonly SupervisorReport[],
     more: Partial<Pick<Known, "list" | "from" | "to">> & Pick<Known, "problem">,
   ) =>
-    configured(
+    findingFromFiles(
       "error",
       [],
       seen.map(({ evidence }) => evidence),
@@ -43,24 +43,24 @@ export function supervisedFindings({ supervised }: Case): Finding[] {
 type Known = Extract<Finding, { kind: "supervised" }>;
 
 /** The lines of one log from the oldest on: Exhibitor shows the newest first. */
-function inOrder(all: readonly Supervised[], log: Shown): Supervised[] {
+function inOrder(all: readonly SupervisorReport[], log: LineContext): SupervisorReport[] {
   const own = all.filter((one) => one.log === log);
   const isReverse = (own[0]?.evidence.ms ?? 0) > (own.at(-1)?.evidence.ms ?? 0);
   return isReverse ? own.toReversed() : own;
 }
 
-function inTime(all: readonly Supervised[]): Supervised[] {
+function inTime(all: readonly SupervisorReport[]): SupervisorReport[] {
   return [...all].sort((a, b) => (a.evidence.ms ?? 0) - (b.evidence.ms ?? 0));
 }
 
 interface Stop {
-  readonly stop: Supervised;
-  readonly serves: Supervised;
+  readonly stop: SupervisorReport;
+  readonly serves: SupervisorReport;
 }
 
 /** From when to when no quorum of so many servers was there. */
-function gapIn(stops: readonly Stop[], servers: number): readonly [Supervised, Supervised] | undefined {
-  const msOf = ({ evidence }: Supervised) => evidence.ms ?? 0;
+function gapIn(stops: readonly Stop[], servers: number): readonly [SupervisorReport, SupervisorReport] | undefined {
+  const msOf = ({ evidence }: SupervisorReport) => evidence.ms ?? 0;
   const isLed = (ms: number) =>
     stops.filter(({ stop, serves }) => msOf(stop) <= ms && ms < msOf(serves)).length * 2 < servers;
   const from = inTime(stops.map(({ stop }) => stop)).find((one) => !isLed(msOf(one)));
@@ -71,7 +71,7 @@ function gapIn(stops: readonly Stop[], servers: number): readonly [Supervised, S
 }
 
 /** The last time that a server was stopped, and when it served again. */
-function stopIn(log: readonly Supervised[]): Stop | undefined {
+function stopIn(log: readonly SupervisorReport[]): Stop | undefined {
   const at = log.findLastIndex(({ event }) => event === "stops");
   const serves = log.slice(at).find(({ event }) => event === "serves");
   const stop = log[at];

@@ -1,36 +1,36 @@
 /** Followers that do not get to the leader. */
 
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { isOwnWildcard, ownLine } from "../../evidence/config/zoo-cfg.ts";
-import type { Tally } from "../../evidence/server-log/failure-counts.ts";
-import { isPiece } from "../../evidence/server-log/fragments.ts";
+import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { isFragment } from "../../evidence/server-log/fragments.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Case, found, nearMs, once } from "../../facts/facts.ts";
-import { listedAt } from "../../facts/hosts.ts";
-import { leadershipOf } from "../../facts/leadership.ts";
-import { isNewer } from "../../lost-data.ts";
+import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from "../../facts/facts.ts";
+import { serversListedOnHost } from "../../facts/hosts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
+import { hasNewerDataThanLeader } from "../../lost-data.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
-import { isNamed } from "../../model/server-id.ts";
-import { otherAddress } from "../../other-address.ts";
-import { calledHost, diskProblem, followCause, messageOf } from "../../parse/java-errors.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { findAlternativeAddress } from "../../other-address.ts";
+import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 
 /** One failed attempt is a leader that was gone by then; what waits for it in vain, or comes again, is more. */
-export function followFindings(about: Case): Finding[] {
+export function cannotFollowFindings(about: Facts): Finding[] {
   const { logs, data, configs, myids, tallies } = about;
   const failed = logs.flatMap((log) => [
     ...[...log.service.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
       // Somebody chose these lines; a leader that ends closes its connections.
-      isSure: (isPiece(log) && cause !== "closed") || one.isBlocked,
+      isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...refusedIn(log),
   ]);
   const told = failed.filter(
     ({ cause, reason, seen, isSure }) =>
-      diskProblem(reason) === undefined &&
+      classifyDiskError(reason) === undefined &&
       (isSure || seen.count >= 2 || cause === "read-timeout" || cause === "leader-older"),
   );
   return groupBy(told, ({ cause }) => cause).map((group) => {
@@ -38,27 +38,29 @@ export function followFindings(about: Case): Finding[] {
     const vain = cause === "unreachable" ? unreached(failed, about) : undefined;
     if (vain) return vain;
     const sids = group.map(({ sid }) => sid);
-    const [called, ...others] = listedAt(calledHost(reason), about);
+    const [called, ...others] = serversListedOnHost(leaderHostOf(reason), about);
     // Where it calls its leader says for sure who that is.
-    const leader = called !== undefined && others.length === 0 ? called : (leaderOf(group) ?? onlyLeader(logs, sids));
+    const leader =
+      called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
     const wildcards = configs.filter((config) => isOwnWildcard(config, myids, configs));
     const tried = tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
     const address = leaderAddress(cause, reason, sought ?? addressOf(leader, tried, logs));
-    const other = cause === "unreachable" ? otherAddress(address, sids, about) : undefined;
-    const finding = found("error", sids, other ? [...seen, once(other.evidence)] : seen, {
+    const other = cause === "unreachable" ? findAlternativeAddress(address, sids, about) : undefined;
+    const finding = findingFromLogs("error", sids, other ? [...seen, singleOccurrence(other.evidence)] : seen, {
       kind: "cannot-follow",
       ...{ leader, address },
       ...(other && { elsewhere: { name: other.name, address: other.address } }),
       cause,
-      newer: sids.some((sid) => isNewer(sid, leader, data)),
+      newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
       wildcard: wildcards.length > 0,
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
       // The line above an exception says nothing by itself.
-      reason: /^Exception when /.test(reason) ? "" : messageOf(reason),
+      reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
     // An address that is none is what a server cannot use.
-    const lines = cause === "no-address" ? wildcards.flatMap((config) => ownLine(config, myids, configs) ?? []) : [];
+    const lines =
+      cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
   });
 }
@@ -72,26 +74,26 @@ interface Failed {
 }
 
 /** Where whoever is elected cannot be reached it is none of these, but the way to all of them. */
-function unreached(failed: readonly Failed[], about: Case): Finding | undefined {
+function unreached(failed: readonly Failed[], about: Facts): Finding | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
   const deserted = sidsOf(about.logs.filter(({ service }) => service.neverSynchronised !== undefined));
-  const elected = ascending(new Set([...all.flatMap(({ leaders }) => [...leaders]), ...deserted])).filter(isNamed);
-  if (elected.length < 2 || leadershipOf(about).isSeen) return undefined;
+  const elected = sortUnique(new Set([...all.flatMap(({ leaders }) => [...leaders]), ...deserted])).filter(isKnownSid);
+  if (elected.length < 2 || determineLeadership(about).isSeen) return undefined;
   const sids = all.map(({ sid }) => sid);
   const tried = about.tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
   const ports = new Set(tried.flatMap(({ args }) => /:(\d+)$/.exec(args["address"] ?? "")?.[1] ?? []));
   const detail = {
     ...({ leader: null, address: "", cause: "unreachable", newer: false, wildcard: false, observes: false } as const),
-    reason: messageOf(all[0]?.reason ?? ""),
+    reason: exceptionMessageOf(all[0]?.reason ?? ""),
     elected,
     ports: [...ports].map(Number),
   };
   const seen = all.map((one) => one.seen);
-  return found("error", sids, seen, { kind: "cannot-follow", ...detail });
+  return findingFromLogs("error", sids, seen, { kind: "cannot-follow", ...detail });
 }
 
 /** Of the addresses that were tried the one that is the leader's, by its host. */
-function addressOf(leader: number | null, tried: readonly Tally[], logs: readonly ServerLog[]): string {
+function addressOf(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
   const hostIn = (address: string) => address.replace(/[/:].*$/, "");
   const hosts = logs.flatMap(({ hosts: known }) => (leader === null ? [] : (known.get(leader) ?? []))).map(hostIn);
@@ -114,9 +116,9 @@ function refusedIn(log: ServerLog) {
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
-  if (!isPiece(log) && !(isTrying && log.until - (refused.last.ms ?? 0) < nearMs)) return [];
+  if (!isFragment(log) && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
   const { reason, address } = refused;
-  const cause = followCause(reason || "refused");
+  const cause = classifyFollowError(reason || "refused");
   const leaders = new Set<number>();
   return [{ sid: log.sid, cause, seen: refused, reason, leader, leaders, address, isSure: true }];
 }
@@ -124,11 +126,11 @@ function refusedIn(log: ServerLog) {
 /** The one that leads by its own log, where those that fail to follow do not say whom. */
 function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): number | null {
   const [leader, ...others] = sidsOf(logs.filter(({ sid, state }) => state === "LEADING" && !followers.includes(sid)));
-  return leader !== undefined && isNamed(leader) && others.length === 0 ? leader : null;
+  return leader !== undefined && isKnownSid(leader) && others.length === 0 ? leader : null;
 }
 
 /** The leader of all those of which it is known; null where there are several. */
-export function leaderOf(all: readonly { readonly leader: number | null }[]): number | null {
+export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
   const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
   const [leader = null] = leaders;
   return leaders.size === 1 ? leader : null;

@@ -1,20 +1,20 @@
 /** Servers that run stand-alone, and what shows that they are to be of an ensemble. */
-import { areTogether } from "../../../deployment/compose-network.ts";
+import { looksLikeEnsemble } from "../../../deployment/compose-network.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { CallList } from "../../evidence/clients/connect-strings.ts";
-import type { ReadConfig } from "../../evidence/config/loaded-config-paths.ts";
+import type { ConnectString } from "../../evidence/clients/connect-strings.ts";
+import type { LoadedConfigPath } from "../../evidence/config/loaded-config-paths.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { isOurs } from "../../evidence/document/workload-names.ts";
-import type { Tally } from "../../evidence/server-log/failure-counts.ts";
+import { isZooKeeperWorkload } from "../../evidence/document/workload-names.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { type Case, found, once } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
-import { isNamed } from "../../model/server-id.ts";
+import { isKnownSid } from "../../model/server-id.ts";
 
 type StandAlone = Extract<Finding, { kind: "stand-alone" }>;
 
 /** Servers without server lines: with a myid file, beside others, or with clients that have a list, they are meant to be an ensemble. */
-export function aloneFindings(about: Case): Finding[] {
+export function standaloneFindings(about: Facts): Finding[] {
   const { tallies, myids, members, configs, logs, readConfigs } = about;
   const alone = tallies.of("stand-alone");
   if (alone.length === 0) return [];
@@ -33,11 +33,11 @@ export function aloneFindings(about: Case): Finding[] {
   const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
-  const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(once)];
+  const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
   // One that runs alone has no id: where the next in the same text takes part in elections, that is another.
-  const isOther = ({ sid, last }: Tally) =>
+  const isOther = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.saysState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
-  const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isNamed);
+  const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
   const sids = named.length === 0 && streams.size === 1 ? refusing(logs) : named;
   const detail = {
     kind: "stand-alone",
@@ -45,7 +45,7 @@ export function aloneFindings(about: Case): Finding[] {
     ...(!isKnown && list && { listed: list.servers }),
     ...(meant && read?.image && { image: { id: read.image.id, list: read.image.list } }),
   } as const;
-  return [found(meant ? "error" : "note", sids, seen, detail)];
+  return [findingFromLogs(meant ? "error" : "note", sids, seen, detail)];
 }
 
 /** The one that refuses the others, where there is but one: who runs alone opens no port for them, and logs no id. */
@@ -58,20 +58,20 @@ function refusing(logs: readonly ServerLog[]): number[] {
 }
 
 /** The longest list of servers that a client has. */
-function callListIn({ callLists }: Case): CallList | undefined {
+function callListIn({ callLists }: Facts): ConnectString | undefined {
   return callLists.toSorted((a, b) => b.servers.length - a.servers.length)[0];
 }
 
 /** Where a list of pods or containers has several that are numbered, or a set is to have several. */
-function numberedIn({ answers, replicas }: Case): Evidence[] {
+function numberedIn({ answers, replicas }: Facts): Evidence[] {
   const running = answers.filter(({ mode, sid }) => (mode === "running" || mode === "unready") && sid !== undefined);
-  const isSeveral = areTogether([...new Set(running.map(({ host }) => host))], []);
-  const sets = replicas.filter(({ set, count }) => count > 1 && (isOurs(set) || /zoo|zk/i.test(set)));
+  const isSeveral = looksLikeEnsemble([...new Set(running.map(({ host }) => host))], []);
+  const sets = replicas.filter(({ set, count }) => count > 1 && (isZooKeeperWorkload(set) || /zoo|zk/i.test(set)));
   return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
 }
 
 /** Why server lines that are there are not those that a server reads. */
-function unreadOf({ file, shown, origin }: ConfigFile, { path }: ReadConfig): NonNullable<StandAlone["unread"]> {
+function unreadOf({ file, shown, origin }: ConfigFile, { path }: LoadedConfigPath): NonNullable<StandAlone["unread"]> {
   if (origin !== undefined) return { read: path, file, why: "kept" };
   const given = shown?.path || file;
   const nameOf = (one: string) => one.replace(/^.*[/\\]/, "");

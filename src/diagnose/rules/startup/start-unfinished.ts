@@ -1,5 +1,5 @@
 /** Servers whose logs end while they start, though the others go on. */
-import { type Case, found, once } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 
@@ -7,7 +7,7 @@ import type { Finding } from "../../model/finding.ts";
 const goesOnMs = 5000;
 
 /** @param told servers of which something else says that they are away */
-export function unfinishedFindings(about: Case, told: ReadonlySet<number>): Finding[] {
+export function unfinishedStartFindings(about: Facts, told: ReadonlySet<number>): Finding[] {
   const current = lastLogs(about.logs);
   // Where none goes further they were all cut off there.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
@@ -17,7 +17,8 @@ export function unfinishedFindings(about: Case, told: ReadonlySet<number>): Find
   return current.flatMap(({ sid, start, state, exit, until, last, isFull, isCut }): Finding[] => {
     if (!start?.at || state !== undefined || exit || !isFull || isCut || told.has(sid)) return [];
     if (about.endMs - until < goesOnMs) return [];
-    const seen = last.line === start.line ? [once(start)] : [once(start), once(last)];
-    return [found("warning", [sid], seen, { kind: "start-unfinished", since: start.at })];
+    const seen =
+      last.line === start.line ? [singleOccurrence(start)] : [singleOccurrence(start), singleOccurrence(last)];
+    return [findingFromLogs("warning", [sid], seen, { kind: "start-unfinished", since: start.at })];
   });
 }

@@ -2,7 +2,7 @@
 
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { type Case, found } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { ProbedPort } from "../../model/findings/clients.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
@@ -15,7 +15,7 @@ interface Probed extends Occurrence {
   readonly port: ProbedPort;
 }
 
-export function probeFindings({ tallies, logs }: Case): Finding[] {
+export function probeFindings({ tallies, logs }: Facts): Finding[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
@@ -32,6 +32,6 @@ export function probeFindings({ tallies, logs }: Case): Finding[] {
   const isOfClients = ({ port }: Probed) => port === "client";
   return groupBy(many.flat(), (one) => String(isOfClients(one))).map((group) => {
     const ports = [...new Set(group.map(({ port }) => port))];
-    return found("note", sidsOf(group), group, { kind: "probed", ports });
+    return findingFromLogs("note", sidsOf(group), group, { kind: "probed", ports });
   });
 }

@@ -1,17 +1,23 @@
 import type { Summary } from "../../../compare/summary.ts";
-import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { type Step, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
-import { expirations, gapsIn, inOrder, learnings, overlapsAndGuard } from "../../znodes/explain/facts.ts";
-import { withoutZooKeeper } from "../../znodes/explain/outages.ts";
+import {
+  expiryNoticeFacts,
+  leaderlessGapFacts,
+  overlapAndFencingFacts,
+  sessionExpiryFacts,
+  sortFacts,
+} from "../../znodes/explain/facts.ts";
+import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
 import {
   type CuratorFact,
   type CuratorTrace,
+  findQueues,
   nameOf,
   optionsOf,
-  queuesIn,
+  type RequeueMode,
   type TracedCuratorEvent,
-  type Turns,
 } from "./facts.ts";
 
 type CuratorStep = Step<CuratorTrace["events"][number]>;
@@ -41,41 +47,43 @@ function wasInterrupted(trace: CuratorTrace): boolean {
 }
 
 /** Null: it is a LeaderLatch. */
-function turnsOf(trace: CuratorTrace): Turns | null {
+function turnsOf(trace: CuratorTrace): RequeueMode | null {
   const { recipe, autoRequeue } = optionsOf(trace);
   if (recipe === "LeaderLatch") return null;
   return autoRequeue ? "again" : "once";
 }
 
-function answerOf(trace: CuratorTrace, inTurns: Turns | null): Statement<CuratorFact> {
+function answerOf(trace: CuratorTrace, inTurns: RequeueMode | null): Statement<CuratorFact> {
   const { events, result } = trace;
   const settled = events.findLast(({ type }) => type === "settled") as { readonly leader?: number | null } | undefined;
   const leader = result ? result.leader : (settled?.leader ?? null);
   if (leader === null) {
     const down = (result?.servers ?? []).every(({ state }) => state === "DOWN");
-    return { fact: { kind: "nobody", down, empty: queuesIn(events).after.length === 0 }, lines: [] };
+    return { fact: { kind: "nobody", down, empty: findQueues(events).after.length === 0 }, lines: [] };
   }
   const at = events.findLastIndex(({ type }) => type === "queue");
-  const [first] = queuesIn(events).after;
+  const [first] = findQueues(events).after;
   return {
     fact: { kind: "leads", leader, znode: first?.znode ?? "", inTurns },
     lines: at < 0 ? [] : [viewOf(trace).lineOf(at)],
   };
 }
 
-function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: Turns | null): Part<CuratorFact> {
+function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | null): Part<CuratorFact> {
   const { number, start } = step;
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
   const options = optionsOf(trace);
-  const what = inOrder<CuratorFact>([
+  const what = sortFacts<CuratorFact>([
     ...stops(step, Math.floor((options.sessionTimeout * 2) / 3)),
-    ...expirations(trace, step, options.sessionTimeout),
-    ...overlapsAndGuard(trace, step),
-    ...learnings(trace, step),
+    ...sessionExpiryFacts(trace, step, options.sessionTimeout),
+    ...overlapAndFencingFacts(trace, step),
+    ...expiryNoticeFacts(trace, step),
     ...(inTurns ? turns(step, options.turnMs, inTurns) : [...wakings(step), ...leads(step), ...waits(step)]),
     // Handing on a turn takes a few ms; for longer than a turn nobody leads only where somebody has failed.
-    ...gapsIn(trace, step).filter(({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs)),
+    ...leaderlessGapFacts(trace, step).filter(
+      ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
+    ),
   ]);
   const told: Statement<CuratorFact>[] = what.length > 0 ? what : [{ fact: { kind: "nothing" }, lines: [] }];
   return { heading: { kind: "step", number, of, action }, at: start, told: [...line(step), ...told] };
@@ -83,13 +91,13 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: Turns | null): 
 
 function line({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const at = events.findIndex(({ type }) => type === "queue");
-  const sids = queuesIn(events).before.map(({ sid }) => sid);
+  const sids = findQueues(events).before.map(({ sid }) => sid);
   return sids.length === 0 ? [] : [{ fact: { kind: "line", sids }, lines: [lineOf(at)] }];
 }
 
 /** Who stopped leading by itself, or left, or came back. */
 function stops({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
-  const resumed = sidsIn(step.action["resume"]);
+  const resumed = parseSidList(step.action["resume"]);
   return (events as readonly TracedCuratorEvent[]).flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "state") return [];
     const { sid, reason } = event;
@@ -145,7 +153,7 @@ function waits({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   });
 }
 
-function turns({ events: any, lineOf }: CuratorStep, ms: number, inTurns: Turns): Statement<CuratorFact>[] {
+function turns({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   const began = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
   // Whoever had the turn when the step began comes first.
@@ -159,15 +167,20 @@ function turns({ events: any, lineOf }: CuratorStep, ms: number, inTurns: Turns)
 }
 
 /** For comparisons: watches that fired, and turns, or how often somebody looked whether it is first in line. */
-export function summary(trace: CuratorTrace): Summary {
+export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
   const count = (fits: (event: TracedCuratorEvent) => boolean) => events.filter(fits).length;
   const watches = count((event) => event.type === "watch" && event.change === "fired");
   if (optionsOf(trace).recipe === "LeaderSelector") {
     const turns = count((event) => event.type === "turn" && event.change === "begins");
-    return { watches, attempts: { count: turns, unit: "turn" }, write: "outside", ...withoutZooKeeper(trace) };
+    return { watches, attempts: { count: turns, unit: "turn" }, write: "outside", ...measureZnodeOutages(trace) };
   }
-  return { watches, attempts: { count: count(looked), unit: "attempt" }, write: "outside", ...withoutZooKeeper(trace) };
+  return {
+    watches,
+    attempts: { count: count(looked), unit: "attempt" },
+    write: "outside",
+    ...measureZnodeOutages(trace),
+  };
 }
 
 /** It looked: it leads now, or watches the one before its own, or that one is gone already. */

@@ -8,7 +8,7 @@ export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
 export type CuratorFact =
   | SessionFact
   /** `inTurns`: how a LeaderSelector goes on after a turn; null: it is a LeaderLatch. */
-  | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: Turns | null }
+  | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
   /** `empty`: nobody stands in line. */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
   /** Who stands in line when the step begins. */
@@ -28,7 +28,7 @@ export type CuratorFact =
       readonly order: readonly number[];
       readonly ms: number;
       readonly holds: number | null;
-      readonly inTurns: Turns;
+      readonly inTurns: RequeueMode;
     }
   | { readonly kind: "keeps" }
   /** When a latch stops leading by itself. */
@@ -38,10 +38,10 @@ export type CuratorFact =
   | { readonly kind: "names"; readonly znode: string }
   | { readonly kind: "timeout"; readonly ms: number }
   | { readonly kind: "container" }
-  | { readonly kind: "rounds"; readonly inTurns: Turns };
+  | { readonly kind: "rounds"; readonly inTurns: RequeueMode };
 
 /** Whether who has had its turn queues again (autoRequeue). */
-export type Turns = "again" | "once";
+export type RequeueMode = "again" | "once";
 
 export function optionsOf({ header }: CuratorTrace): CuratorOptions {
   const given = header.cluster["curator"];
@@ -56,15 +56,15 @@ export function optionsOf({ header }: CuratorTrace): CuratorOptions {
   };
 }
 
-export interface Place {
+export interface QueuePlace {
   readonly sid: number;
   readonly znode: string;
 }
 
 /** Who stands in line at the beginning and at the end of a stretch of events. */
-export function queuesIn(events: CuratorTrace["events"]): {
-  readonly before: readonly Place[];
-  readonly after: readonly Place[];
+export function findQueues(events: CuratorTrace["events"]): {
+  readonly before: readonly QueuePlace[];
+  readonly after: readonly QueuePlace[];
 } {
   const queues = (events as readonly TracedCuratorEvent[]).flatMap((event) =>
     event.type === "queue" ? [event.places] : [],

@@ -2,15 +2,25 @@ import * as v from "valibot";
 import { InputError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxServers } from "../../../scenario/model/limits.ts";
-import type { DescriptionPart } from "../../../scenario/model/protocol-extension.ts";
-import { commandsAmong, unknownSids } from "../../../scenario/normalize/steps.ts";
-import { expected, fields, integer, list, optional, sid } from "../../../scenario/schema/builders.ts";
-import { ofServersAlone } from "../../znodes/formats/ignored-settings.ts";
+import type { ProtocolExtension } from "../../../scenario/model/protocol-extension.ts";
+import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/steps.ts";
+import {
+  expectedMessage,
+  integer,
+  listSchema,
+  objectSchema,
+  optional,
+  sid,
+} from "../../../scenario/schema/builders.ts";
+import { serverOnlySettings } from "../../znodes/formats/ignored-settings.ts";
 import { type CuratorOptions, defaultSessionTimeoutMs } from "../rules/types.ts";
 
-const recipe = v.picklist(["LeaderLatch", "LeaderSelector"], expected(["either", "LeaderLatch", "LeaderSelector"]));
+const recipe = v.picklist(
+  ["LeaderLatch", "LeaderSelector"],
+  expectedMessage(["either", "LeaderLatch", "LeaderSelector"]),
+);
 
-const shape = fields(["objectSuchAs", "{ recipe: LeaderSelector }"], {
+const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
   recipe: optional(
     recipe,
     "As in Curator 5.9. LeaderLatch, the default: one leads until it closes; LeaderSelector: they lead in turns",
@@ -24,13 +34,13 @@ const shape = fields(["objectSuchAs", "{ recipe: LeaderSelector }"], {
     "LeaderSelector: how long takeLeadership lasts, in ms; default 1000",
   ),
   autoRequeue: optional(
-    v.boolean(expected(["either", "true", "false"])),
+    v.boolean(expectedMessage(["either", "true", "false"])),
     "LeaderSelector: whether it queues again after its turn; default true (in Curator false)",
   ),
 });
 
 /** What a description says to curator. Any cluster will do: whoever comes queues, whatever it has logged. */
-export const curatorPart: DescriptionPart<CuratorOptions> = {
+export const curatorExtension: ProtocolExtension<CuratorOptions> = {
   schema: shape,
   options: (data, cluster) => {
     checkClosed(cluster);
@@ -43,14 +53,14 @@ export const curatorPart: DescriptionPart<CuratorOptions> = {
       ...given,
     };
   },
-  commands: { close: { argument: list(sid, ["sidList", "[3]"], maxServers) } },
-  ignores: ofServersAlone,
+  commands: { close: { argument: listSchema(sid, ["sidList", "[3]"], maxServers) } },
+  ignores: serverOnlySettings,
 };
 
 /** @throws InputError for each sid in a `close` that no server has */
 function checkClosed({ steps, servers }: Cluster): void {
-  const faults = commandsAmong(steps, "close").flatMap(({ argument, path }) =>
-    unknownSids(path, argument as number[], servers),
+  const faults = findStepCommands(steps, "close").flatMap(({ argument, path }) =>
+    findUnknownSids(path, argument as number[], servers),
   );
   if (faults.length > 0) throw new InputError(faults);
 }

@@ -2,41 +2,44 @@
 import type { BoardCell } from "../../../render/board/board.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
-import { type Presenter, titleOfLeader } from "../../api/presenter.ts";
-import { protocolBoard } from "../../board/board.ts";
-import type { OwnRow } from "../../board/board-extension.ts";
+import { defaultLeaderTitle, type Presenter } from "../../api/presenter.ts";
+import { renderProtocolBoard } from "../../board/board.ts";
+import type { ProtocolRow } from "../../board/board-extension.ts";
 import { runningCell } from "../../znodes/presenter/board/cells.ts";
-import { sentencesBelow } from "../../znodes/presenter/board/footer.ts";
-import { atService, endRow } from "../../znodes/presenter/board/leader-znode.ts";
-import type { ZnodeBoardWords } from "../../znodes/presenter/en/board.ts";
-import { znodeTextsOf } from "../../znodes/presenter/messages.ts";
+import { renderFooterSentences } from "../../znodes/presenter/board/footer.ts";
+import { buildDeletionRow, serviceEventsOfType } from "../../znodes/presenter/board/leader-znode.ts";
+import type { ZnodeBoardMessages } from "../../znodes/presenter/en/board.ts";
+import { znodeMessagesOf } from "../../znodes/presenter/messages.ts";
 import { explain } from "../explain/explain.ts";
 import { type CuratorFact, type CuratorTrace, optionsOf, type TracedCuratorEvent } from "../explain/facts.ts";
-import { textsOf } from "./messages.ts";
-import { short } from "./short-explanation.ts";
+import { messagesOf } from "./messages.ts";
+import { shortExplanation } from "./short-explanation.ts";
 
 type View = TraceView<CuratorTrace["events"][number]>;
 
 /** Of a longer line the first ones are shown. */
 const longest = 6;
 
-export const board: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (trace, options) => {
+export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (
+  trace,
+  options,
+) => {
   const { language } = options;
-  const words = znodeTextsOf(language).board;
+  const words = znodeMessagesOf(language).board;
   const view = viewOf(trace);
   const inTurns = optionsOf(trace).recipe === "LeaderSelector";
-  return protocolBoard(trace, options, {
-    leaderTitle: titleOfLeader(language),
-    above: textsOf(language).words.above(inTurns),
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: defaultLeaderTitle(language),
+    above: messagesOf(language).words.above(inTurns),
     beside: { head: words.lineOf, cell: (index) => ({ text: words.line(lineAt(view, index), longest) }) },
     cell: (sid, { state }, index) => cellOf(view, { sid, state, index }, words),
-    step: ({ command }) => textsOf(language).short.command(command),
+    step: ({ command }) => messagesOf(language).short.command(command),
     elected: words.leadsNow,
     rows: (segment) => rowsOf(view, segment, words),
     below: (segments) =>
-      sentencesBelow(
+      renderFooterSentences(
         explain(trace),
-        short.words(language),
+        shortExplanation.words(language),
         ({ kind }) => ["expired", "stopped", "led-on", "closed", "woken", "fence"].includes(kind),
         segments.map(({ number }) => number),
       ),
@@ -53,7 +56,7 @@ function lineAt(view: View, index: number): readonly number[] {
 function cellOf(
   view: View,
   server: { readonly sid: number; readonly state: ServerState; readonly index: number },
-  words: ZnodeBoardWords,
+  words: ZnodeBoardMessages,
 ): BoardCell | undefined {
   const line = lineAt(view, server.index);
   const place = line.indexOf(server.sid);
@@ -66,9 +69,9 @@ function cellOf(
 }
 
 /** Each session that ends with a place in line. Who leaves by itself has no row: the next one leads at once. */
-function rowsOf(view: View, range: Range, words: ZnodeBoardWords): OwnRow[] {
-  const gone = atService(view, "znode", range).filter(
+function rowsOf(view: View, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
+  const gone = serviceEventsOfType(view, "znode", range).filter(
     ({ event }) => event.change === "deleted" && event.owner !== null && event.why === "session-expired",
   );
-  return gone.map((znode) => endRow(view, znode, words));
+  return gone.map((znode) => buildDeletionRow(view, znode, words));
 }

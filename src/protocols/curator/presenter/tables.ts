@@ -1,27 +1,27 @@
 import type { Language } from "../../../locales/languages.ts";
 import type { Block, Cell } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
+import type { Symbols } from "../../../render/style.ts";
 import type { Section } from "../../api/presenter.ts";
 import {
   type CuratorTrace,
+  findQueues,
   nameOf,
   optionsOf,
-  type Place,
-  queuesIn,
+  type QueuePlace,
   type TracedCuratorEvent,
 } from "../explain/facts.ts";
 import type { CuratorTraceEvent } from "./en/explain-full.ts";
-import { textsOf } from "./messages.ts";
+import { messagesOf } from "./messages.ts";
 
 /** A LeaderLatch's line before and after; a LeaderSelector's turns. */
-export function section(
+export function renderSection(
   { events }: Section<TracedCuratorEvent>,
   trace: CuratorTrace,
   language: Language,
-  signs: Signs,
+  signs: Symbols,
 ): Block[] {
   const own = events as readonly TracedCuratorEvent[];
-  const { table } = textsOf(language).words;
+  const { table } = messagesOf(language).words;
   const blocks = optionsOf(trace).recipe === "LeaderSelector" ? turns(own, language) : [];
   const fired = own.filter((event) => event.type === "watch" && event.change === "fired").length;
   const rows = rowsOf(own, language, signs);
@@ -34,10 +34,10 @@ export function section(
   return [...blocks, { kind: "line", text }];
 }
 
-function rowsOf(events: readonly TracedCuratorEvent[], language: Language, { arrow }: Signs): Cell[][] {
-  const { table } = textsOf(language).words;
-  const { before, after } = queuesIn(events);
-  const placeIn = (places: readonly Place[], znode: string) => {
+function rowsOf(events: readonly TracedCuratorEvent[], language: Language, { arrow }: Symbols): Cell[][] {
+  const { table } = messagesOf(language).words;
+  const { before, after } = findQueues(events);
+  const placeIn = (places: readonly QueuePlace[], znode: string) => {
     const place = places.findIndex((other) => other.znode === znode);
     return place < 0 ? "-" : String(place + 1);
   };
@@ -57,14 +57,14 @@ function rowsOf(events: readonly TracedCuratorEvent[], language: Language, { arr
   });
 }
 
-interface Line extends Place {
+interface Line extends QueuePlace {
   readonly happenings: { readonly t: number; readonly happening: CuratorTraceEvent }[];
 }
 
 /** A line for each znode that stood in line: what happened to it, and to its server while that was its newest. */
 function linesOf(events: readonly TracedCuratorEvent[]): Line[] {
   const lines: Line[] = [];
-  let places: readonly Place[] = [];
+  let places: readonly QueuePlace[] = [];
   const newest = (sid: number) => lines.findLast((line) => line.sid === sid);
   for (const event of events) {
     const { t } = event;
@@ -118,7 +118,7 @@ function becoming(to: string, reason: string): "crash" | "leads" | "suspended" |
 }
 
 function turns(events: readonly TracedCuratorEvent[], language: Language): Block[] {
-  const { table } = textsOf(language).words;
+  const { table } = messagesOf(language).words;
   const rows: string[][] = [];
   const start = events[0]?.t ?? 0;
   for (const event of events) {

@@ -4,7 +4,7 @@
  * (StandardConnectionStateErrorPolicy), a selector because its listener is a LeaderSelectorListenerAdapter and heeds interrupts. With a new session a znode is made at once, where Curator first looks for the old one.
  */
 import type { Input } from "../../../simulation/actors/protocol.ts";
-import { clientStep, clientWithLeader, type News } from "../../znodes/rules/client.ts";
+import { clientStep, clientWithLeader, type SessionNews } from "../../znodes/rules/client.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
 import { initialSession } from "../../znodes/rules/store.ts";
 import {
@@ -68,7 +68,7 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
   };
 }
 
-function hear(draft: Draft, news: News): void {
+function hear(draft: Draft, news: SessionNews): void {
   if (draft.contender.role === "OBSERVING") {
     // A selector that was interrupted while cut off deletes its znode only now (LockInternals.deleteOurPathQuietly).
     if (news === "reconnected") leave(draft);

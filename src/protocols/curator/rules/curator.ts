@@ -1,8 +1,8 @@
-import type { Address, Ensemble, Input, Outcome, Protocol, View } from "../../../simulation/actors/protocol.ts";
-import { keepSessions } from "../../znodes/rules/at-rest.ts";
+import type { Address, ClusterView, Ensemble, Input, Outcome, Protocol } from "../../../simulation/actors/protocol.ts";
+import { areSessionsStable } from "../../znodes/rules/at-rest.ts";
 import { newClient } from "../../znodes/rules/client.ts";
 import type { Store } from "../../znodes/rules/draft.ts";
-import { pingEveryMs } from "../../znodes/rules/sessions.ts";
+import { pingIntervalMs } from "../../znodes/rules/sessions.ts";
 import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
 import { contenderStep, initialPath, initialQueue } from "./contender.ts";
 import {
@@ -40,7 +40,7 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
     // A session that nobody keeps alive ends within its timeout, and whoever comes back learns of it at its next ping.
-    return Math.max(sessionTimeout, turnMs) + 2 * pingEveryMs(sessionTimeout);
+    return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
   // A latch waits for nothing but the service's answers and its watches; a selector's turn ends by itself.
@@ -49,7 +49,7 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     const service = states.get("zookeeper");
     if (service?.kind !== "service" || options.recipe !== "LeaderLatch") return false;
     const contenders = [...states.values()].filter((state) => state.kind === "contender");
-    return keepSessions(service.store, contenders, view, latencyMs);
+    return areSessionsStable(service.store, contenders, view, latencyMs);
   },
 };
 
@@ -115,7 +115,10 @@ function nameOf(path: string): string {
  * The leader is who believes to lead and owns the first znode, in a session that lives. Eligible is the first in line of
  * those who are there; while nobody of them stands in line yet, all of them.
  */
-function outcome({ states, running, reachable }: View<CuratorState>, { options }: Ensemble<CuratorOptions>): Outcome {
+function outcome(
+  { states, running, reachable }: ClusterView<CuratorState>,
+  { options }: Ensemble<CuratorOptions>,
+): Outcome {
   const service = states.get("zookeeper");
   if (service?.kind !== "service") return { leader: null, eligible: [] };
   const there = [...states.values()].filter(

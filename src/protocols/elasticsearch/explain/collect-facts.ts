@@ -4,7 +4,7 @@ import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
-import type { State, ZenEvent } from "../rules/events.ts";
+import type { StateEvent, ZenEvent } from "../rules/events.ts";
 import type { ZenFact } from "./facts.ts";
 
 export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
@@ -13,7 +13,7 @@ export type ZenStatement = Statement<ZenFact>;
 type Own = ZenEvent & { readonly t: number };
 
 /** The events of the protocol's own, with their places; steps, messages and crashes are others' affair. */
-export function ownEvents(
+export function listZenEvents(
   trace: ZenTrace,
   { from, to }: Range = { from: 0, to: trace.events.length },
 ): Occurrence<Own>[] {
@@ -25,12 +25,12 @@ export function ownEvents(
 }
 
 /** What happened from one event up to another, each fact where it began; alike ones are told together. */
-export function factsOf(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
+export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
   const told: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
   const unanswered = new Map<number, number>();
   let joins: Extract<Own, { type: "joins" }> | undefined;
-  for (const { event, line } of ownEvents(trace, { from, to })) {
+  for (const { event, line } of listZenEvents(trace, { from, to })) {
     if (event.type === "unanswered") unanswered.set(event.sid, event.attempt);
     if (event.type === "joins") joins = event;
     const counts = { afterMs: event.t - start, tries: unanswered.get(event.sid) ?? 0 };
@@ -70,7 +70,7 @@ function factOf(event: Own, counts: Counts, joins: Extract<Own, { type: "joins" 
 }
 
 function stateFact(
-  { sid, reason, master }: State,
+  { sid, reason, master }: StateEvent,
   counts: Counts,
   joins: { readonly sid: number; readonly have: number; readonly need: number } | undefined,
 ): ZenFact | undefined {

@@ -1,10 +1,10 @@
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../../api/presenter.ts";
 import { majority } from "../rules/options.ts";
-import { factsOf, ownEvents, type ZenStatement, type ZenTrace } from "./collect-facts.ts";
+import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./collect-facts.ts";
 import type { NotMaster, ZenFact } from "./facts.ts";
-import { overlapsOf, sidesAt } from "./masters.ts";
-import { isByVersion, versionsDecide } from "./order.ts";
+import { findMasterOverlaps, sidesAt } from "./masters.ts";
+import { isDecidedByStateVersion, ordersByStateVersion } from "./order.ts";
 
 /** Who is master and why, what happened step by step, why not the others, and what is otherwise today. */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
@@ -16,19 +16,19 @@ export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
 }
 
 /** How many nodes may become master. */
-export function eligibleIn({ header }: ZenTrace): number {
+export function countEligibleNodes({ header }: ZenTrace): number {
   return header.cluster.servers.filter(({ role }) => role !== "observer").length;
 }
 
 /** minimumMasterNodes, as the last event that names it has it; without one the default. */
-export function needIn(trace: ZenTrace): number {
-  const { event } = ownEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
-  return event?.type === "pinged" ? event.need : majority(eligibleIn(trace));
+export function minimumMasterNodesOf(trace: ZenTrace): number {
+  const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
+  return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));
 }
 
 /** The round in which a node chose itself, and its election after that. */
 function electionOf(trace: ZenTrace, master: number) {
-  const own = ownEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
+  const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
   const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");
   if (won < 0) return undefined;
   const before = own.slice(0, won);
@@ -43,8 +43,8 @@ function electionOf(trace: ZenTrace, master: number) {
 function answerOf(trace: ZenTrace): ZenStatement {
   const sides = sidesAt(trace, trace.events.length);
   const [side, other] = sides;
-  const eligible = eligibleIn(trace);
-  const need = needIn(trace);
+  const eligible = countEligibleNodes(trace);
+  const need = minimumMasterNodesOf(trace);
   if (side && other) {
     const lines = sides.flatMap(({ master }) => electionOf(trace, master)?.lines.slice(-1) ?? []);
     return { fact: { kind: "two", sides, need, majority: majority(eligible) }, lines };
@@ -53,9 +53,9 @@ function answerOf(trace: ZenTrace): ZenStatement {
     const election = electionOf(trace, side.master);
     if (!election) return { fact: { kind: "stays", sid: side.master, nodes: side.nodes }, lines: [] };
     const { sees, versions } = election.round;
-    const newest = versionsDecide(trace, versions) ? versions[0] : undefined;
+    const newest = isDecidedByStateVersion(trace, versions) ? versions[0] : undefined;
     const { have, lines } = election;
-    const alike = newest === undefined && isByVersion(trace);
+    const alike = newest === undefined && ordersByStateVersion(trace);
     return { fact: { kind: "master", sid: side.master, sees, newest, alike, have, need, eligible }, lines };
   }
   return nobody(trace, need, eligible);
@@ -63,7 +63,7 @@ function answerOf(trace: ZenTrace): ZenStatement {
 
 function nobody(trace: ZenTrace, need: number, eligible: number): ZenStatement {
   const last = new Map<number, { sees: number; line: number }>();
-  for (const { event, line } of ownEvents(trace)) {
+  for (const { event, line } of listZenEvents(trace)) {
     if (event.type === "pinged") last.set(event.sid, { sees: event.sees.length, line });
     if (event.type === "state" && event.to === "DOWN") last.delete(event.sid);
   }
@@ -75,7 +75,7 @@ function stepParts(trace: ZenTrace): Part<ZenFact>[] {
   const { steps } = viewOf(trace);
   return steps.map((step) => {
     const { action } = step.step;
-    const told = factsOf(trace, step);
+    const told = collectFacts(trace, step);
     const sides = sidesAt(trace, step.to);
     const lines = [step.lineOf(step.events.length - 1)];
     const aware = told.some(({ fact }) => fact.kind === "another-master");
@@ -94,9 +94,9 @@ function stepParts(trace: ZenTrace): Part<ZenFact>[] {
 }
 
 function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
-  const eligible = eligibleIn(trace);
-  const need = needIn(trace);
-  const told = overlapsOf(trace).map(({ lines, ...overlap }): ZenStatement => {
+  const eligible = countEligibleNodes(trace);
+  const need = minimumMasterNodesOf(trace);
+  const told = findMasterOverlaps(trace).map(({ lines, ...overlap }): ZenStatement => {
     return {
       fact: { kind: "overlap", ...overlap, cut: !trace.result, need, majority: majority(eligible), eligible },
       lines,
@@ -122,7 +122,9 @@ function othersPart(trace: ZenTrace): Part<ZenFact>[] {
       if (role === "observer") return "data-only";
       if (isPaused(sid)) return "paused";
       if (!sees.includes(sid)) return side.nodes.includes(sid) ? "late" : "unseen";
-      return versionsDecide(trace, versions) && versionOf(sid) < versionOf(side.master) ? "older-state" : "higher-id";
+      return isDecidedByStateVersion(trace, versions) && versionOf(sid) < versionOf(side.master)
+        ? "older-state"
+        : "higher-id";
     };
     const fact: ZenFact = { kind: "not", why: why(), sid, than: side.master };
     return [{ fact, lines: election.lines.slice(0, 1), label: String(sid) }];

@@ -1,5 +1,5 @@
 /** What is to be told of a trace, in no language yet. */
-import type { Again, Pinged, Removed, SteppedDown } from "../rules/events.ts";
+import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../rules/events.ts";
 
 /** A master, and who takes it for theirs, itself among them. */
 export interface Side {
@@ -8,7 +8,7 @@ export interface Side {
 }
 
 /** How a round of pings ended, for those for whom it ended alike. */
-export interface RoundFact extends Pick<Pinged, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
+export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
   readonly kind: "round";
   readonly sids: readonly number[];
   /** So often in a row. */
@@ -64,19 +64,24 @@ export type ZenFact =
       readonly kind: "removed";
       readonly master: number;
       readonly nodes: readonly number[];
-      readonly why: Removed["why"];
+      readonly why: NodeRemovedEvent["why"];
       readonly afterMs: number;
       readonly tries: number;
     }
   | {
       readonly kind: "stepped-down";
       readonly sid: number;
-      readonly why: SteppedDown["why"];
+      readonly why: SteppedDownEvent["why"];
       readonly have: number;
       readonly need: number;
     }
   | RoundFact
-  | { readonly kind: "again"; readonly sids: readonly number[]; readonly chosen: number; readonly why: Again["why"] }
+  | {
+      readonly kind: "again";
+      readonly sids: readonly number[];
+      readonly chosen: number;
+      readonly why: RetryEvent["why"];
+    }
   | {
       readonly kind: "elected";
       readonly sid: number;

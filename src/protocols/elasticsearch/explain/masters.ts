@@ -1,5 +1,5 @@
 /** Who took whom for the master, and when. */
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
 import type { ZenTrace } from "./collect-facts.ts";
 import type { Side } from "./facts.ts";
@@ -33,16 +33,16 @@ const mastersOf = oncePerTrace((trace: ZenTrace) => {
 export function sidesAt(trace: ZenTrace, to: number): Side[] {
   const masters = [...mastersOf(trace).at(to)];
   const leaders = viewOf(trace).leadersAt(to);
-  return ascending(leaders.map(({ sid }) => sid)).map((master) => ({
+  return sortUnique(leaders.map(({ sid }) => sid)).map((master) => ({
     master,
-    nodes: ascending(masters.flatMap(([sid, its]) => (its.master === master ? [sid] : []))),
+    nodes: sortUnique(masters.flatMap(([sid, its]) => (its.master === master ? [sid] : []))),
   }));
 }
 
 /** When there were several masters at once; when others are, another time begins. */
-export function overlapsOf(trace: ZenTrace): Overlap[] {
+export function findMasterOverlaps(trace: ZenTrace): Overlap[] {
   return viewOf(trace).overlaps.map(({ leaderships, began, ended }) => ({
-    masters: ascending(leaderships.map(({ sid }) => sid)),
+    masters: sortUnique(leaderships.map(({ sid }) => sid)),
     from: began?.event.t ?? 0,
     to: ended?.event.t ?? null,
     lines: [began, ended].flatMap((moment) => (moment ? [moment.line] : [])),

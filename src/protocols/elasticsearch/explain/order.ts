@@ -4,7 +4,7 @@ import { defaultOrder } from "../rules/options.ts";
 import type { ZenTrace } from "./collect-facts.ts";
 
 /** Whether the newest cluster state comes before the lowest id. */
-export function isByVersion(trace: ZenTrace): boolean {
+export function ordersByStateVersion(trace: ZenTrace): boolean {
   const given = trace.header.cluster["elasticsearch"];
   if (typeof given === "object" && given !== null && "order" in given) return given.order === "version";
   // A trace of version 0.1 has the lowest id first where its description does not say otherwise.
@@ -18,6 +18,6 @@ export function isByVersion(trace: ZenTrace): boolean {
  * Whether the version of the cluster state had a say: it counts, and not all of those seen had the same one. Else the id
  * alone decided.
  */
-export function versionsDecide(trace: ZenTrace, versions: readonly number[]): boolean {
-  return isByVersion(trace) && versions.some((version) => version !== versions[0]);
+export function isDecidedByStateVersion(trace: ZenTrace, versions: readonly number[]): boolean {
+  return ordersByStateVersion(trace) && versions.some((version) => version !== versions[0]);
 }

@@ -1,16 +1,16 @@
-import { withoutService } from "../../../compare/service-times.ts";
+import { measureTimeWithoutService } from "../../../compare/service-times.ts";
 import type { Summary } from "../../../compare/summary.ts";
-import { ownEvents, type ZenTrace } from "./collect-facts.ts";
-import { needIn } from "./explain.ts";
+import { listZenEvents, type ZenTrace } from "./collect-facts.ts";
+import { minimumMasterNodesOf } from "./explain.ts";
 
 /**
  * For comparisons. A round is one of pings: between two losses of a master, of whoever needed most of them. Who is told
  * of a master only joins it. Nothing is written through a master.
  */
-export function summary(trace: ZenTrace): Summary {
+export function summarize(trace: ZenTrace): Summary {
   let count = 0;
   let rounds = new Map<number, number>();
-  for (const { event } of ownEvents(trace)) {
+  for (const { event } of listZenEvents(trace)) {
     if (event.type === "state" && event.from === "LEADING") {
       count += Math.max(0, ...rounds.values());
       rounds = new Map();
@@ -23,9 +23,9 @@ export function summary(trace: ZenTrace): Summary {
 
 /** A master changes the cluster state only while it reaches enough master-eligible nodes. */
 function served(trace: ZenTrace) {
-  const need = needIn(trace);
+  const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));
-  return withoutService(trace, {
+  return measureTimeWithoutService(trace, {
     isServed: (master, reachability) =>
       reachability.reachedBy(master).filter((sid) => eligible.has(sid)).length >= need,
   });

@@ -3,26 +3,26 @@ import * as v from "valibot";
 import { InputError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxMs, maxServers } from "../../../scenario/model/limits.ts";
-import { type DescriptionPart, zookeepersAlone } from "../../../scenario/model/protocol-extension.ts";
-import { expected, fields, integer, optional } from "../../../scenario/schema/builders.ts";
+import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/model/protocol-extension.ts";
+import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
 import { defaultOrder, majority, type ZenOptions } from "../rules/options.ts";
 
 /** Zero would have it go on without end at one moment. */
 const ms = integer(1, maxMs, "milliseconds");
 
-const faultDetection = fields(["objectSuchAs", "{ interval: 1000, timeout: 30000, retries: 3 }"], {
+const faultDetection = objectSchema(["objectSuchAs", "{ interval: 1000, timeout: 30000, retries: 3 }"], {
   interval: optional(ms, "From the answer to a ping until the next one, in ms; default 1000"),
   timeout: optional(ms, "How long a ping may stay unanswered, in ms; default 30000"),
   retries: optional(integer(1, 1_000), "After so many unanswered pings in a row the other side is given up; default 3"),
 });
 
-const schema = fields(["objectSuchAs", "{ minimumMasterNodes: 2 }"], {
+const schema = objectSchema(["objectSuchAs", "{ minimumMasterNodes: 2 }"], {
   minimumMasterNodes: optional(
     integer(1, maxServers),
     "discovery.zen.minimum_master_nodes, gone in 7.0: how many master-eligible nodes an election needs; default: more than half, as recommended (in Elasticsearch one is enough unless it is set)",
   ),
   order: optional(
-    v.picklist(["id", "version"], expected(["either", "id", "version"])),
+    v.picklist(["id", "version"], expectedMessage(["either", "id", "version"])),
     "Who comes first: version, the default, the newest cluster state and then the lowest id, as in 5.0 to 6.8; id, the lowest id alone, as up to 1.3",
   ),
   pingTimeout: optional(ms, "How long a node collects answers to its pings before it chooses, in ms; default 3000"),
@@ -33,10 +33,10 @@ const schema = fields(["objectSuchAs", "{ minimumMasterNodes: 2 }"], {
   faultDetection: optional(faultDetection, "How a master and its nodes notice that the other side is gone"),
 });
 
-export const elasticsearchPart: DescriptionPart<ZenOptions> = {
+export const elasticsearchExtension: ProtocolExtension<ZenOptions> = {
   schema,
   options: (data, cluster) => optionsOf((data ?? {}) as v.InferOutput<typeof schema>, cluster),
-  ignores: ["epoch", "log", ...zookeepersAlone, "write", "wipe"],
+  ignores: ["epoch", "log", ...zookeeperOnlyFields, "write", "wipe"],
 };
 
 /**

@@ -1,11 +1,11 @@
 /** The shape of each event in a trace. */
 import * as v from "valibot";
-import { state } from "../../../trace/format/schema.ts";
+import { stateEventSchema } from "../../../trace/format/schema.ts";
 import { count, sid, sids, time as t } from "../../../trace/format/schema-fields.ts";
 
 export const schemas = [
   v.looseObject({
-    ...state.entries,
+    ...stateEventSchema.entries,
     master: v.optional(v.pipe(sid, v.description("Whom it has joined, or lost"))),
   }),
   v.looseObject({

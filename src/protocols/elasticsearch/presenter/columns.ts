@@ -1,6 +1,7 @@
-import { columnsOf } from "../../../render/protocol/csv.ts";
+import { buildCsvColumns } from "../../../render/protocol/csv.ts";
 
 /** Of traces as CSV. */
-export const columns = columnsOf(`sid from to reason master sees versions masters need chosen why have version nodes
+export const csvColumns =
+  buildCsvColumns(`sid from to reason master sees versions masters need chosen why have version nodes
   attempt of node other otherVersion yields kind content.round content.vain content.master content.version content.nodes
   content.attempt`);

@@ -1,26 +1,26 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Block, Cell, CellLine } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Range } from "../../../trace/view/trace-view.ts";
 import type { Section } from "../../api/presenter.ts";
-import { factsOf, ownEvents, type ZenStatement, type ZenTrace } from "../explain/collect-facts.ts";
+import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "../explain/collect-facts.ts";
 import type { RoundFact, ZenFact } from "../explain/facts.ts";
 import { sidesAt } from "../explain/masters.ts";
-import { versionsDecide } from "../explain/order.ts";
+import { isDecidedByStateVersion } from "../explain/order.ts";
 import type { ZenEvent } from "../rules/events.ts";
-import { wordsOf, type ZenWords } from "./messages.ts";
+import { fullMessagesOf, type ZenFactFormatter } from "./messages.ts";
 
 /** What came before, the rounds of pings, and who is master after them. */
-export function section(
+export function renderSection(
   part: Section<ZenEvent & { readonly t: number }>,
   trace: ZenTrace,
   language: Language,
-  signs: Signs,
+  signs: Symbols,
 ): Block[] {
-  const words = wordsOf(language);
-  const told = factsOf(trace, part);
+  const words = fullMessagesOf(language);
+  const told = collectFacts(trace, part);
   const before = told.filter(({ fact }) => asLine.has(fact.kind)).map(({ fact }) => words.say(fact));
   const rounds = told.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
   const head = words.columns;
@@ -44,7 +44,7 @@ const asLine: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "steppe
 
 /** Master-eligible nodes; with their versions, the best first, where these decide. */
 function seen({ sees, versions }: RoundFact, trace: ZenTrace): string {
-  if (!versionsDecide(trace, versions)) return serverCell(sees);
+  if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
   return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
 }
 
@@ -54,10 +54,10 @@ function outcomes(
   { sids, times }: RoundFact,
   lines: ZenStatement["lines"],
   part: Range,
-  words: ZenWords,
-  signs: Signs,
+  words: ZenFactFormatter,
+  signs: Symbols,
 ): Cell {
-  const own = ownEvents(trace, part).flatMap(({ event, line }) => ("sid" in event ? [{ event, line }] : []));
+  const own = listZenEvents(trace, part).flatMap(({ event, line }) => ("sid" in event ? [{ event, line }] : []));
   const next = (sid: number) => {
     const last = own.findLast(({ event, line }) => event.sid === sid && lines.includes(line))?.line ?? 0;
     return own.find(({ event, line }) => line > last && event.sid === sid && ends.has(event.type))?.event;

@@ -9,7 +9,7 @@ interface Candidate {
  * Candidates, the best first: the newest cluster state, then the lowest id (ElectMasterService.MasterCandidate.compare,
  * 5.0 to 6.8); or that id alone (ElectMasterService.electMaster, up to 1.3). A node that has started has no state yet.
  */
-export function inOrder(candidates: readonly Candidate[], order: "id" | "version"): Candidate[] {
+export function rankCandidates(candidates: readonly Candidate[], order: "id" | "version"): Candidate[] {
   const byId = (a: Candidate, b: Candidate) => a.sid - b.sid;
   return [...candidates].sort(order === "id" ? byId : (a, b) => b.version - a.version || byId(a, b));
 }
@@ -25,7 +25,7 @@ type Choice =
  *
  * @param masters whom others name; itself is not among them
  */
-export function choose(
+export function chooseMaster(
   masters: readonly number[],
   heard: readonly Heard[],
   candidates: readonly Candidate[],

@@ -15,7 +15,7 @@ export type Reason =
   /** A master gives up: `stepped-down` says more. */
   | "stepped-down";
 
-export interface State {
+export interface StateEvent {
   readonly type: "state";
   readonly sid: number;
   readonly from: ActorState;
@@ -26,7 +26,7 @@ export interface State {
 }
 
 /** How a round of pings ended: ZenDiscovery.findMaster. */
-export interface Pinged {
+export interface PingRoundEvent {
   readonly type: "pinged";
   readonly sid: number;
   /** The master-eligible nodes that answered, and itself if it is one, the best candidate first. */
@@ -43,7 +43,7 @@ export interface Pinged {
 }
 
 /** Who elected itself counts joins: NodeJoinController. */
-export interface Joins {
+export interface JoinsEvent {
   readonly type: "joins";
   readonly sid: number;
   readonly from: readonly number[];
@@ -53,7 +53,7 @@ export interface Joins {
 }
 
 /** An attempt failed, and it pings again. */
-export interface Again {
+export interface RetryEvent {
   readonly type: "again";
   readonly sid: number;
   /** Whom it wanted to join; itself when it was elected. */
@@ -62,7 +62,7 @@ export interface Again {
 }
 
 /** A master's cluster state is committed: these are its nodes now. */
-export interface Nodes {
+export interface NodesEvent {
   readonly type: "nodes";
   readonly sid: number;
   readonly version: number;
@@ -70,7 +70,7 @@ export interface Nodes {
 }
 
 /** Fault detection: the other side did not answer a ping in time. */
-export interface Unanswered {
+export interface UnansweredPingEvent {
   readonly type: "unanswered";
   readonly sid: number;
   readonly from: number;
@@ -79,7 +79,7 @@ export interface Unanswered {
 }
 
 /** A master takes a node out of its cluster. */
-export interface Removed {
+export interface NodeRemovedEvent {
   readonly type: "removed";
   readonly sid: number;
   readonly node: number;
@@ -87,7 +87,7 @@ export interface Removed {
 }
 
 /** A master learns that there is another one: ZenDiscovery.handleAnotherMaster. */
-export interface AnotherMaster {
+export interface AnotherMasterEvent {
   readonly type: "another-master";
   readonly sid: number;
   readonly other: number;
@@ -98,7 +98,7 @@ export interface AnotherMaster {
 }
 
 /** A master gives up. */
-export interface SteppedDown {
+export interface SteppedDownEvent {
   readonly type: "stepped-down";
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
@@ -107,4 +107,13 @@ export interface SteppedDown {
   readonly need: number;
 }
 
-export type ZenEvent = State | Pinged | Joins | Again | Nodes | Unanswered | Removed | AnotherMaster | SteppedDown;
+export type ZenEvent =
+  | StateEvent
+  | PingRoundEvent
+  | JoinsEvent
+  | RetryEvent
+  | NodesEvent
+  | UnansweredPingEvent
+  | NodeRemovedEvent
+  | AnotherMasterEvent
+  | SteppedDownEvent;

@@ -26,7 +26,7 @@ export const commitTimeoutMs = 30_000;
 export const joinAttempts = 3;
 export const joinRetryDelayMs = 100;
 /** So many pings of another master are let pass (discovery.zen.max_pings_from_another_master). */
-export const pingsFromAnotherMaster = 3;
+export const maxPingsFromAnotherMaster = 3;
 
 /** More than half of the master-eligible nodes: what Elasticsearch recommends. */
 export function majority(eligible: number): number {

@@ -1,7 +1,7 @@
-import type { Ensemble, Outcome, View } from "../../../simulation/actors/protocol.ts";
-import { inOrder } from "./choose-master.ts";
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/actors/protocol.ts";
+import { rankCandidates } from "./choose-master.ts";
 import type { ZenOptions } from "./options.ts";
-import { eligibleOf, isEligible, masterOf, type Node, stateOf } from "./state.ts";
+import { countEligible, isEligible, masterOf, type Node, stateOf } from "./state.ts";
 
 /** A node's line in the result. */
 export function status(node: Node) {
@@ -18,12 +18,12 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
  * nodes follow, of equals the lowest id. All of them are in `masters`. Eligible is of those who reach each other the one
  * in office, or else the first in order, where they are enough: sides of a partition can have one each.
  */
-export function outcome({ states, running, reachable }: View<Node>): Outcome {
+export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));
   const masters = up.filter(({ role }) => role.kind === "master").map(({ sid }) => sid);
   const nodes = (master: number) =>
     up.filter((node) => masterOf(node) === master && reachable(node.sid, master)).map(({ sid }) => sid);
-  const enough = (node: Node, sids: readonly number[]) => eligibleOf(node, sids) >= node.options.minimumMasterNodes;
+  const enough = (node: Node, sids: readonly number[]) => countEligible(node, sids) >= node.options.minimumMasterNodes;
   const leading = up
     .filter((node) => node.role.kind === "master" && enough(node, nodes(node.sid)))
     .map(({ sid }) => sid)
@@ -31,7 +31,7 @@ export function outcome({ states, running, reachable }: View<Node>): Outcome {
   const wouldBe = (node: Node): boolean => {
     const side = up.filter((other) => isEligible(other) && reachable(node.sid, other.sid));
     const taken = side.some(({ sid }) => leading.includes(sid));
-    const [first] = inOrder(side, node.options.order);
+    const [first] = rankCandidates(side, node.options.order);
     return !taken && side.length >= node.options.minimumMasterNodes && first?.sid === node.sid;
   };
   const eligible = up.filter((node) => leading.includes(node.sid) || (isEligible(node) && wouldBe(node)));

@@ -1,9 +1,9 @@
 /** A node without a master asks everybody whom they see: UnicastZenPing, ZenDiscovery.pingAndWait. */
 import { answersBySid, type Heard } from "./answers.ts";
-import { after, idle, isRedundant, masterOf, type Node, type ZenEffect, type ZenStep } from "./state.ts";
+import { chainSteps, idle, isRedundant, masterOf, type Node, type ZenEffect, type ZenStep } from "./state.ts";
 
 /** A round of pings begins: three times within pingTimeout it asks whoever has not answered yet. */
-export function ping(node: Node): ZenStep {
+export function startPingRound(node: Node): ZenStep {
   const state: Node = {
     ...node,
     role: { kind: "pinging", answers: null },
@@ -17,7 +17,7 @@ export function ping(node: Node): ZenStep {
     { kind: "timer", name: "ask 2", ms: Math.floor(pingTimeout / 3) },
     { kind: "timer", name: "ask 3", ms: Math.floor((2 * pingTimeout) / 3) },
   ];
-  return after({ state, effects }, ask);
+  return chainSteps({ state, effects }, sendPings);
 }
 
 /** Whatever a node has waited for, it no longer does. */
@@ -26,7 +26,7 @@ export const endAttempt: readonly ZenEffect[] = ["round", "ask 2", "ask 3", "joi
 );
 
 /** Asks whoever has not answered. */
-export function ask(node: Node): ZenStep {
+export function sendPings(node: Node): ZenStep {
   const { role, round } = node;
   if (role.kind !== "pinging") return idle(node);
   const heard = answersBySid(role.answers);
@@ -46,7 +46,7 @@ export function answerPing(node: Node, from: number, asked: { round: number; vai
 }
 
 /** Somebody answers; to an earlier round it comes too late. */
-export function hear(node: Node, what: Heard, round: number): ZenStep {
+export function onPingResponse(node: Node, what: Heard, round: number): ZenStep {
   if (node.role.kind !== "pinging" || round !== node.round) return idle(node);
   return idle({ ...node, role: { kind: "pinging", answers: { newest: what, earlier: node.role.answers } } });
 }

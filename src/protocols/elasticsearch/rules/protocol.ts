@@ -3,7 +3,7 @@ import type { ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";
 import { outcome, quietMs, status } from "./outcome.ts";
-import { begin, crash, type Node } from "./state.ts";
+import { crash, createInitialNodes, type Node } from "./state.ts";
 import { step } from "./step.ts";
 
 /**
@@ -12,7 +12,7 @@ import { step } from "./step.ts";
  */
 export const zen: Protocol<Node, ZenMessage, ZenEvent, ZenOptions> = {
   name: "elasticsearch",
-  begin,
+  begin: createInitialNodes,
   step,
   crash,
   status,

@@ -1,11 +1,11 @@
 /** A master's cluster state gets to its nodes: PublishClusterStateAction, and what follows when it does not. */
-import type { SteppedDown } from "./events.ts";
+import type { SteppedDownEvent } from "./events.ts";
 import { commitTimeoutMs } from "./options.ts";
-import { endAttempt, ping } from "./pinging.ts";
+import { endAttempt, startPingRound } from "./pinging.ts";
 import {
-  after,
-  become,
-  eligibleOf,
+  chainSteps,
+  changeRole,
+  countEligible,
   idle,
   isRedundant,
   masterOf,
@@ -24,11 +24,11 @@ export function publish(node: Node, nodes: readonly number[]): ZenStep {
     { kind: "timer", name: "commit", ms: commitTimeoutMs, awaited: true },
   ];
   const publication = { version, nodes, acked: [node.sid], refused: [] };
-  return after({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
+  return chainSteps({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
 }
 
 /** A node has the new cluster state. Once enough have it, it is committed; who is late commits at once. */
-export function acknowledged(node: Node, from: number, version: number): ZenStep {
+export function onPublishAck(node: Node, from: number, version: number): ZenStep {
   const { publication } = node;
   if (publication?.version === version) {
     return commitIfEnough(node, { ...publication, acked: [...publication.acked, from] });
@@ -38,37 +38,37 @@ export function acknowledged(node: Node, from: number, version: number): ZenStep
 }
 
 /** A node takes another one for its master; too many of these, and the publication has failed. */
-export function refused(node: Node, from: number, version: number): ZenStep {
+export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
   if (node.publication?.version !== version) return idle(node);
   const publication = { ...node.publication, refused: [...node.publication.refused, from] };
   const left = publication.nodes.filter((sid) => !publication.refused.includes(sid));
   const next = { ...node, publication };
-  return eligibleOf(node, left) < node.options.minimumMasterNodes ? failed(next) : idle(next);
+  return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : idle(next);
 }
 
 /** commit_timeout is over, or enough refused: it cannot be master. */
-export function failed(node: Node): ZenStep {
+export function onPublishFailed(node: Node): ZenStep {
   if (node.publication === null) return idle(node);
-  const have = eligibleOf(node, node.publication.acked);
+  const have = countEligible(node, node.publication.acked);
   if (node.role.kind === "master") return stepDown(node, "failed-to-publish", have);
-  return giveUp(node, "failed-to-publish");
+  return abandonElection(node, "failed-to-publish");
 }
 
 function commitIfEnough(node: Node, publication: Publication): ZenStep {
   const { version, nodes, acked } = publication;
-  if (eligibleOf(node, acked) < node.options.minimumMasterNodes) return idle({ ...node, publication });
+  if (countEligible(node, acked) < node.options.minimumMasterNodes) return idle({ ...node, publication });
   const effects: ZenEffect[] = [
     ...toOthers(node, acked, { kind: "commit", version }),
     { kind: "cancel", name: "commit" },
     { kind: "event", event: { type: "nodes", sid: node.sid, version, nodes } },
   ];
-  return after(becomeMaster({ ...node, version, nodes, publication: null }), (state) => ({ state, effects }));
+  return chainSteps(becomeMaster({ ...node, version, nodes, publication: null }), (state) => ({ state, effects }));
 }
 
 function becomeMaster(node: Node): ZenStep {
   if (node.role.kind === "master") return idle(node);
-  const { state, effects } = become(node, { kind: "master", unanswered: {}, pings: 0 }, "elected");
-  const watched = state.nodes.flatMap((sid) => (sid === node.sid ? [] : watch(node, sid)));
+  const { state, effects } = changeRole(node, { kind: "master", unanswered: {}, pings: 0 }, "elected");
+  const watched = state.nodes.flatMap((sid) => (sid === node.sid ? [] : startFaultDetection(node, sid)));
   return {
     state: { ...state, joins: [], last: { result: "", times: 0 } },
     effects: [...endAttempt, ...effects, ...watched],
@@ -76,7 +76,7 @@ function becomeMaster(node: Node): ZenStep {
 }
 
 /** NodesFaultDetection: a node is pinged after an interval, and may then be silent for a while. */
-export function watch({ options }: Node, sid: number): ZenEffect[] {
+export function startFaultDetection({ options }: Node, sid: number): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [
     { kind: "timer", name: `ping ${sid}`, ms: interval },
@@ -84,7 +84,7 @@ export function watch({ options }: Node, sid: number): ZenEffect[] {
   ];
 }
 
-export function unwatch(sids: readonly number[]): ZenEffect[] {
+export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
   return sids.flatMap((sid) => [`ping ${sid}`, `silent ${sid}`].map((name) => ({ kind: "cancel", name }) as const));
 }
 
@@ -92,20 +92,20 @@ export function unwatch(sids: readonly number[]): ZenEffect[] {
  * A master gives up, and looks for another (ZenDiscovery.rejoin). Its nodes learn it from the answer to their next ping
  * (MasterFaultDetection, within its interval); here it tells them, which saves these pings.
  */
-export function stepDown(node: Node, why: SteppedDown["why"], have: number): ZenStep {
+export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;
-  const { state, effects } = become(node, { kind: "pinging", answers: null }, "stepped-down");
+  const { state, effects } = changeRole(node, { kind: "pinging", answers: null }, "stepped-down");
   const event = { type: "stepped-down", sid, why, have, need: options.minimumMasterNodes } as const;
   const told = toOthers(node, members(node), { kind: "not-master" });
-  const ended = unwatch(members(node));
-  return after({ state, effects: [{ kind: "event", event }, ...effects, ...ended, ...told] }, ping);
+  const ended = stopFaultDetection(members(node));
+  return chainSteps({ state, effects: [{ kind: "event", event }, ...effects, ...ended, ...told] }, startPingRound);
 }
 
 /** It was elected, and yet will not be master: those who joined it are refused. */
-export function giveUp(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
+export function abandonElection(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
   const event = { type: "again", sid: node.sid, chosen: node.sid, why } as const;
   const told: ZenEffect = { kind: "event", event, ...(isRedundant(node) && { redundant: true as const }) };
-  return after(refuseJoins(node), (state) => after({ state, effects: [told] }, ping));
+  return chainSteps(refuseJoins(node), (state) => chainSteps({ state, effects: [told] }, startPingRound));
 }
 
 /** NodeJoinController.stopElectionContext: whoever asked to join is told that this is no master. */
@@ -117,7 +117,7 @@ export function refuseJoins(node: Node): ZenStep {
  * A new cluster state: taken from any master while it has none (ZenDiscovery.validateStateIsFromCurrentMaster), from
  * its own unless it is an older one.
  */
-export function published(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
+export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);
   const takes = master === null || (master === from && version >= node.version);
   const kind = takes ? "publish-ack" : "publish-refused";
@@ -126,11 +126,11 @@ export function published(node: Node, from: number, version: number, nodes: read
 }
 
 /** Enough have what it acknowledged: it applies that, and has a master. */
-export function committed(node: Node, from: number, version: number): ZenStep {
+export function onStateCommitted(node: Node, from: number, version: number): ZenStep {
   const { pending } = node;
   if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return idle(node);
-  const joined = become(node, { kind: "following", master: from, unanswered: 0 }, "joined", from);
-  const applied = after(joined, refuseJoins);
+  const joined = changeRole(node, { kind: "following", master: from, unanswered: 0 }, "joined", from);
+  const applied = chainSteps(joined, refuseJoins);
   return {
     state: {
       ...applied.state,
@@ -140,20 +140,20 @@ export function committed(node: Node, from: number, version: number): ZenStep {
       publication: null,
       last: { result: "", times: 0 },
     },
-    effects: [...endAttempt, ...applied.effects, ...heardOfMaster(node)],
+    effects: [...endAttempt, ...applied.effects, ...resetMasterTimeout(node)],
   };
 }
 
 /** MasterFaultDetection: for that long the master need not say anything. */
-export function heardOfMaster({ options }: Node): ZenEffect[] {
+export function resetMasterTimeout({ options }: Node): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [{ kind: "timer", name: "master", ms: interval + timeout, awaited: true }];
 }
 
 /** A node is gone; with too few left, so is the mastership (NodeRemovalClusterStateTaskExecutor). */
-export function remove(node: Node, gone: number): ZenStep {
+export function removeNode(node: Node, gone: number): ZenStep {
   const nodes = members(node).filter((sid) => sid !== gone);
-  const have = eligibleOf(node, nodes);
+  const have = countEligible(node, nodes);
   if (have >= node.options.minimumMasterNodes) return publish(node, nodes);
   return stepDown({ ...node, nodes, publication: null }, "not-enough-nodes", have);
 }

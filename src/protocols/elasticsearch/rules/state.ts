@@ -16,10 +16,10 @@ export type Role =
   | { readonly kind: "elected" }
   | { readonly kind: "following"; readonly master: number; readonly unanswered: number }
   /** `pings`: how many came from another master. */
-  | { readonly kind: "master"; readonly unanswered: Unanswered; readonly pings: number };
+  | { readonly kind: "master"; readonly unanswered: MissedPings; readonly pings: number };
 
 /** Pings in a row to which a node gave no answer; it is missing while it answers. */
-export type Unanswered = Readonly<Record<number, number>>;
+export type MissedPings = Readonly<Record<number, number>>;
 
 /** One node. It knows who is configured and who of them may become master, not who is up. */
 export interface Node {
@@ -61,7 +61,7 @@ export type ZenEffect = Effect<ZenMessage, ZenEvent>;
 export type ZenStep = Step<Node, ZenMessage, ZenEvent>;
 
 /** Everybody, down. */
-export function begin({ servers, leader, options }: Ensemble<ZenOptions>): ReadonlyMap<Address, Node> {
+export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOptions>): ReadonlyMap<Address, Node> {
   const newest = servers.find(({ sid }) => sid === leader)?.zxid;
   const sids = servers.map(({ sid }) => sid);
   const eligible = new Set(servers.filter(({ role }) => role === "participant").map(({ sid }) => sid));
@@ -102,7 +102,7 @@ export function members(node: Node): readonly number[] {
 }
 
 /** How many of these may become master. */
-export function eligibleOf(node: Node, sids: readonly number[]): number {
+export function countEligible(node: Node, sids: readonly number[]): number {
   return sids.filter((sid) => node.eligible.has(sid)).length;
 }
 
@@ -127,7 +127,7 @@ export function stateOf(node: Node): ActorState {
 }
 
 /** It becomes that, and tells when a trace has another name for it. */
-export function become(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
+export function changeRole(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
   const next = { ...node, role };
   const [from, to] = [stateOf(node), stateOf(next)];
   if (from === to) return { state: next, effects: [] };
@@ -137,7 +137,7 @@ export function become(node: Node, role: Role, reason: Reason, master?: number):
 }
 
 /** One thing after another. */
-export function after(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
+export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
   return { state, effects: [...step.effects, ...effects] };
 }

@@ -2,11 +2,20 @@ import type { Address, Input } from "../../../simulation/actors/protocol.ts";
 import { withoutAnswersOf } from "./answers.ts";
 import * as faults from "./fault-detection.ts";
 import { findMaster } from "./find-master.ts";
-import { joinAgain, joined, joinRefused, joinsMissing, pingAgain, unjoined } from "./joining.ts";
+import { onJoinerGone, onJoinRefused, onJoinRequest, onJoinTimeout, restartPinging, retryJoin } from "./joining.ts";
 import type { ZenMessage } from "./messages.ts";
-import { answerPing, ask, hear, ping } from "./pinging.ts";
-import { acknowledged, committed, failed, heardOfMaster, published, refused, stepDown, watch } from "./publishing.ts";
-import { after, become, eligibleOf, idle, members, type Node, type ZenStep } from "./state.ts";
+import { answerPing, onPingResponse, sendPings, startPingRound } from "./pinging.ts";
+import {
+  onPublishAck,
+  onPublishFailed,
+  onPublishRefused,
+  onStateCommitted,
+  onStatePublished,
+  resetMasterTimeout,
+  startFaultDetection,
+  stepDown,
+} from "./publishing.ts";
+import { chainSteps, changeRole, countEligible, idle, members, type Node, type ZenStep } from "./state.ts";
 
 /** What a node does about what it is given. Clients' writes are none of its business: they go to shards, not to masters. */
 export function step(node: Node, input: Input<ZenMessage>): ZenStep {
@@ -14,7 +23,10 @@ export function step(node: Node, input: Input<ZenMessage>): ZenStep {
     case "initial-leader":
       return withLeader(node, input.leader, input.up);
     case "start":
-      return after(become({ ...node, version: 0 }, { kind: "pinging", answers: null }, input.reason), ping);
+      return chainSteps(
+        changeRole({ ...node, version: 0 }, { kind: "pinging", answers: null }, input.reason),
+        startPingRound,
+      );
     case "message":
       return receive(node, input.from, input.message);
     case "timer":
@@ -32,16 +44,16 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
   const nodes = [...up].sort((a, b) => a - b);
   if (node.sid !== master) {
     const state: Node = { ...node, role: { kind: "following", master, unanswered: 0 }, nodes };
-    return { state, effects: heardOfMaster(node) };
+    return { state, effects: resetMasterTimeout(node) };
   }
   const state: Node = { ...node, role: { kind: "master", unanswered: {}, pings: 0 }, nodes };
-  return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : watch(node, sid))) };
+  return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
 }
 
 /** A description can put a master at the start that has too few nodes: it then is no master for long. */
 function enoughYet(node: Node): ZenStep {
   if (node.role.kind !== "master") return idle(node);
-  const have = eligibleOf(node, members(node));
+  const have = countEligible(node, members(node));
   return have < node.options.minimumMasterNodes ? stepDown(node, "not-enough-nodes", have) : idle(node);
 }
 
@@ -51,33 +63,33 @@ function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
     case "ping":
       return answerPing(node, from, message);
     case "ping-response":
-      return hear(node, { sid: from, master: message.master, version: message.version }, message.round);
+      return onPingResponse(node, { sid: from, master: message.master, version: message.version }, message.round);
     case "join":
-      return joined(node, from);
+      return onJoinRequest(node, from);
     case "join-refused":
-      return joinRefused(node, from);
+      return onJoinRefused(node, from);
     case "publish":
-      return published(node, from, message.version, message.nodes);
+      return onStatePublished(node, from, message.version, message.nodes);
     case "publish-ack":
-      return acknowledged(node, from, message.version);
+      return onPublishAck(node, from, message.version);
     case "publish-refused":
-      return refused(node, from, message.version);
+      return onPublishRefused(node, from, message.version);
     case "commit":
-      return committed(node, from, message.version);
+      return onStateCommitted(node, from, message.version);
     case "node-ping":
-      return faults.pinged(node, from, message.version, message.attempt);
+      return faults.onPingFromMaster(node, from, message.version, message.attempt);
     case "node-alive":
-      return faults.nodeAlive(node, from);
+      return faults.onNodeAlive(node, from);
     case "master-ping":
-      return faults.masterPinged(node, from);
+      return faults.onPingFromNode(node, from);
     case "master-alive":
-      return faults.masterAlive(node, from);
+      return faults.onMasterAlive(node, from);
     case "not-master":
-      return faults.masterGone(node, from, "no-longer-master");
+      return faults.onMasterGone(node, from, "no-longer-master");
     case "not-in-cluster":
-      return faults.masterGone(node, from, "not-in-cluster");
+      return faults.onMasterGone(node, from, "not-in-cluster");
     case "rejoin":
-      return faults.toldToRejoin(node);
+      return faults.onRejoinRequest(node);
   }
 }
 
@@ -88,21 +100,21 @@ function timer(node: Node, timerName: string): ZenStep {
     case "round":
       return findMaster(node);
     case "ask":
-      return ask(node);
+      return sendPings(node);
     case "join":
-      return pingAgain(node, "no-answer");
+      return restartPinging(node, "no-answer");
     case "join-again":
-      return joinAgain(node);
+      return retryJoin(node);
     case "joins":
-      return joinsMissing(node);
+      return onJoinTimeout(node);
     case "commit":
-      return failed(node);
+      return onPublishFailed(node);
     case "master":
-      return faults.masterSilent(node);
+      return faults.onMasterTimeout(node);
     case "ping":
       return faults.pingNode(node, Number(sid));
     case "silent":
-      return faults.nodeSilent(node, Number(sid));
+      return faults.onNodeTimeout(node, Number(sid));
     default:
       return idle(node);
   }
@@ -117,13 +129,13 @@ function disconnected(node: Node, gone: number): ZenStep {
       return idle({ ...node, role: { ...role, answers }, joins: node.joins.filter((sid) => sid !== gone) });
     }
     case "joining":
-      return role.master === gone ? pingAgain(node, "crashed") : idle(node);
+      return role.master === gone ? restartPinging(node, "crashed") : idle(node);
     case "elected":
-      return unjoined(node, gone);
+      return onJoinerGone(node, gone);
     case "following":
-      return faults.masterGone(node, gone, "master-crashed");
+      return faults.onMasterGone(node, gone, "master-crashed");
     case "master":
-      return faults.removed(node, gone, "crashed");
+      return faults.evictNode(node, gone, "crashed");
     default:
       return idle(node);
   }

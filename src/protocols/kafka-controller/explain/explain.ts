@@ -5,10 +5,10 @@ import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.t
 import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact, ReplicaState } from "./facts.ts";
 import { sumOf } from "./grouping.ts";
-import { chosenFacts, inSyncFacts } from "./partition-facts.ts";
+import { inSyncFacts, leaderSelectionFacts } from "./partition-facts.ts";
 import { raceFacts } from "./race-facts.ts";
 import { leaderChanges } from "./records.ts";
-import { rpcFacts, toldOnce } from "./rpc-facts.ts";
+import { dropRepeatedRpcFacts, rpcFacts } from "./rpc-facts.ts";
 import { termFacts } from "./term-facts.ts";
 import type { KafkaTrace } from "./trace.ts";
 import { writeFacts } from "./write-facts.ts";
@@ -28,14 +28,14 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
     const happened = [
       ...raceFacts(trace, from, to),
       ...termFacts(trace, step),
-      ...chosenFacts(trace, from, to),
+      ...leaderSelectionFacts(trace, from, to),
       ...rpcFacts(trace, from, to),
       ...inSyncFacts(trace, from, to),
       ...writeFacts(trace, from, to, changes),
     ].sort((a, b) => (a.lines[0] ?? 0) - (b.lines[0] ?? 0));
     const byItself: T[] =
       endsSo && number === steps.length ? [{ fact: { kind: "rebalance", asked: true }, lines: [] }] : [];
-    const told = [...(index === 0 ? beginning(trace) : []), ...toldOnce(happened), ...byItself];
+    const told = [...(index === 0 ? beginning(trace) : []), ...dropRepeatedRpcFacts(happened), ...byItself];
     return { heading, at: t, told: told.length > 0 ? told : [{ fact: { kind: "nothing" }, lines: [lineOf(from)] }] };
   });
   const rebalance: KafkaFact[] = endsSo ? [] : [{ kind: "rebalance", asked: false }];

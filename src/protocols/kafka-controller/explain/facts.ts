@@ -1,6 +1,6 @@
 /** What is told of a trace of Kafka. */
 import type { StepAction } from "../../../trace/format/events.ts";
-import type { Why, WhyKept } from "../rules/model/events.ts";
+import type { PartitionChangeReason, PartitionKeptReason } from "../rules/model/events.ts";
 import type { Selector } from "../rules/model/selectors.ts";
 
 /** Partitions to which the same happened: how many, and the first of them. */
@@ -91,7 +91,7 @@ export type KafkaFact =
       readonly isr: readonly number[];
       readonly epoch: number | null;
       readonly selector: Selector | null;
-      readonly reason: Why;
+      readonly reason: PartitionChangeReason;
       /** The new leader does not run; ZooKeeper has yet to miss it. */
       readonly leaderStill: boolean;
       /** Of the replicas that it moves to: those that do not run. */
@@ -105,7 +105,7 @@ export type KafkaFact =
       /** They have no leader that they could keep. */
       readonly offline: boolean;
       readonly selector: Selector;
-      readonly reason: WhyKept;
+      readonly reason: PartitionKeptReason;
     }
   | {
       readonly kind: "told";

@@ -2,10 +2,10 @@
 
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
-import { stateOf, statePath } from "../rules/model/znodes.ts";
+import { decodePartitionState, statePath } from "../rules/model/znodes.ts";
 import type { KafkaFact } from "./facts.ts";
-import { alike, grouped, sumOf } from "./grouping.ts";
-import type { AnyEvent, KafkaTrace, Placed } from "./trace.ts";
+import { groupByKey, sumOf, toPartitionGroup } from "./grouping.ts";
+import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
 
 type T = Statement<KafkaFact> & { readonly label?: string };
 
@@ -15,7 +15,7 @@ const maxSingle = 12;
 const maxGroups = 8;
 
 /** What controllers make of them. */
-export function chosenFacts(trace: KafkaTrace, from: number, to: number): T[] {
+export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): T[] {
   const view = viewOf(trace);
   return [
     ...changed(view.ofType("partition", { from, to }), firstsOf(trace), trace.events.slice(0, to)),
@@ -37,15 +37,19 @@ function firstsOf({ events, header }: KafkaTrace): ReadonlySet<number> {
   return firsts;
 }
 
-function changed(found: readonly Placed<"partition">[], firsts: ReadonlySet<number>, events: readonly AnyEvent[]): T[] {
+function changed(
+  found: readonly IndexedEvent<"partition">[],
+  firsts: ReadonlySet<number>,
+  events: readonly AnyEvent[],
+): T[] {
   const single = found.length <= maxSingle;
   const still = stillAt(events, new Set(found.map(({ line }) => line)));
-  const leaderStill = ({ event: { was, leader }, line }: Placed<"partition">) =>
+  const leaderStill = ({ event: { was, leader }, line }: IndexedEvent<"partition">) =>
     leader !== null && leader !== was && still.get(line)?.has(leader) === true;
-  const missing = (placed: Placed<"partition">) =>
+  const missing = (placed: IndexedEvent<"partition">) =>
     targetOf(events, placed).filter((sid) => still.get(placed.line)?.has(sid));
-  const fromBefore = ({ event, line }: Placed<"partition">) => event.was !== null && firsts.has(line);
-  const groups = grouped(found, (placed) => {
+  const fromBefore = ({ event, line }: IndexedEvent<"partition">) => event.was !== null && firsts.has(line);
+  const groups = groupByKey(found, (placed) => {
     const { partition, epoch, sid, selector, reason, was, leader } = placed.event;
     if (single) return [partition, epoch];
     return [sid, selector, reason, was, leader, fromBefore(placed), leaderStill(placed), missing(placed)];
@@ -61,11 +65,11 @@ function changed(found: readonly Placed<"partition">[], firsts: ReadonlySet<numb
 }
 
 /** The replicas that a partition begins to move to: only its znode has them. */
-function targetOf(events: readonly AnyEvent[], { event, line }: Placed<"partition">): readonly number[] {
+function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];
   const path = statePath(event.partition);
   const written = events.slice(0, line - lineOf(0)).findLast((one) => one.type === "znode" && one.path === path);
-  return written?.type === "znode" ? (stateOf(written.data).target ?? []) : [];
+  return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
 }
 
 /** The brokers that did not run on each of these lines, whatever ZooKeeper knew of that. */
@@ -98,19 +102,19 @@ function sidsOf(value: unknown): readonly number[] {
 }
 
 function changedFact(
-  group: readonly [Placed<"partition">, ...Placed<"partition">[]],
+  group: readonly [IndexedEvent<"partition">, ...IndexedEvent<"partition">[]],
   fromBefore: boolean,
   leaderStill: boolean,
   missing: readonly number[],
 ): T {
   const [{ event: first }] = group;
-  const same = <V>(value: (placed: Placed<"partition">) => V): V | null => {
+  const same = <V>(value: (placed: IndexedEvent<"partition">) => V): V | null => {
     const values = new Set(group.map((placed) => JSON.stringify(value(placed))));
     return values.size === 1 ? value(group[0]) : null;
   };
   const { sid: by, was, leader, selector, reason } = first;
   const fact: KafkaFact = {
-    ...{ kind: "changed", partitions: alike(group.map(({ event }) => event.partition)), by, was, leader },
+    ...{ kind: "changed", partitions: toPartitionGroup(group.map(({ event }) => event.partition)), by, was, leader },
     ...{ fromBefore, replicas: same(({ event }) => event.replicas), isr: same(({ event }) => event.isr) ?? [] },
     ...{ isrWas: same(({ event }) => event.isrWas) ?? [], epoch: same(({ event }) => event.epoch), selector, reason },
     ...{ leaderStill, missing },
@@ -119,19 +123,21 @@ function changedFact(
   return group.length === 1 ? { fact, lines, label: first.partition } : { fact, lines };
 }
 
-function kept(found: readonly Placed<"kept">[], events: readonly AnyEvent[]): T[] {
+function kept(found: readonly IndexedEvent<"kept">[], events: readonly AnyEvent[]): T[] {
   const each = found.flatMap(({ event, line }) => event.partitions.map((partition) => ({ event, line, partition })));
   const offline = offlineAt(events, new Set(found.map(({ line }) => line)));
   const isOffline = ({ line, partition }: (typeof each)[number]) => offline.get(line)?.has(partition) === true;
-  return grouped(each, (one) => [one.event.sid, one.event.selector, one.event.reason, isOffline(one)]).map((group) => {
-    const [first] = group;
-    const { sid: by, selector, reason } = first.event;
-    const names = [...new Set(group.map(({ partition }) => partition))];
-    return {
-      fact: { kind: "kept", partitions: alike(names), by, offline: isOffline(first), selector, reason },
-      lines: [...new Set(group.map(({ line }) => line))],
-    };
-  });
+  return groupByKey(each, (one) => [one.event.sid, one.event.selector, one.event.reason, isOffline(one)]).map(
+    (group) => {
+      const [first] = group;
+      const { sid: by, selector, reason } = first.event;
+      const names = [...new Set(group.map(({ partition }) => partition))];
+      return {
+        fact: { kind: "kept", partitions: toPartitionGroup(names), by, offline: isOffline(first), selector, reason },
+        lines: [...new Set(group.map(({ line }) => line))],
+      };
+    },
+  );
 }
 
 /** The partitions that had no leader on each of these lines. */
@@ -154,11 +160,11 @@ export function inSyncFacts(trace: KafkaTrace, from: number, to: number): T[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>
     these.filter((sid) => !those.includes(sid));
-  const groups = grouped(found, ({ event }) => [event.sid, event.isr, event.isrWas]);
+  const groups = groupByKey(found, ({ event }) => [event.sid, event.isr, event.isrWas]);
   return groups.slice(0, maxGroups).map((group) => {
     const [{ event: first }] = group;
     const { sid: by, isr, isrWas } = first;
-    const partitions = alike(group.map(({ event }) => event.partition));
+    const partitions = toPartitionGroup(group.map(({ event }) => event.partition));
     const fact: KafkaFact = {
       ...{ kind: "inSync", partitions, by, isr },
       ...{ joined: difference(isr, isrWas), fell: difference(isrWas, isr) },

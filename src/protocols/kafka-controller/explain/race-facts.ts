@@ -5,7 +5,7 @@ import type { Statement } from "../../api/presenter.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact } from "./facts.ts";
 import { sumOf } from "./grouping.ts";
-import type { KafkaTrace, KafkaView, Placed } from "./trace.ts";
+import type { IndexedEvent, KafkaTrace, KafkaView } from "./trace.ts";
 
 type T = Statement<KafkaFact>;
 
@@ -40,7 +40,7 @@ function ended(view: KafkaView, step: Range, start: number): T[] {
   });
 }
 
-function controllerWatches(view: KafkaView, step: Range, change: "deleted" | "created"): Placed<"watch">[] {
+function controllerWatches(view: KafkaView, step: Range, change: "deleted" | "created"): IndexedEvent<"watch">[] {
   return view
     .ofType("watch", step)
     .filter(({ event }) => event.change === "fired" && event.path === controllerPath && event.event === change);

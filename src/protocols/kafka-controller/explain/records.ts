@@ -1,9 +1,9 @@
 /** What becomes of records when a partition gets another leader: worked out from what leaders append and commit. */
 import { lineOf } from "../../../trace/view/trace-view.ts";
-import type { AnyEvent, Placed } from "./trace.ts";
+import type { AnyEvent, IndexedEvent } from "./trace.ts";
 
 /** A partition has another leader, whose log is not the one that was there. */
-export interface Change {
+export interface PartitionLeaderChange {
   readonly partition: string;
   /** The new leader. */
   readonly sid: number;
@@ -23,21 +23,24 @@ interface Known {
 }
 
 /** In the order of the trace. What a replaced leader still appends is lost as well. */
-export function leaderChanges(events: readonly AnyEvent[]): Change[] {
+export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
   return replayed(events).changes;
 }
 
 /** Whether a partition is left without a leader, and has records that were not committed. */
-export function isUndecided(events: readonly AnyEvent[]): boolean {
+export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
   const offline = new Map<string, boolean>();
   for (const event of events) if (event.type === "partition") offline.set(event.partition, event.leader === null);
   const { known } = replayed(events);
   return [...known].some(([partition, { end, committed }]) => offline.get(partition) === true && end > committed);
 }
 
-function replayed(events: readonly AnyEvent[]): { known: ReadonlyMap<string, Known>; changes: Change[] } {
+function replayed(events: readonly AnyEvent[]): {
+  known: ReadonlyMap<string, Known>;
+  changes: PartitionLeaderChange[];
+} {
   const known = new Map<string, Known>();
-  const changes: Change[] = [];
+  const changes: PartitionLeaderChange[] = [];
   events.forEach((event, at) => {
     if (event.type === "partitions") begin(known, event);
     else if (event.type === "records") apply(known, event, lineOf(at), changes);
@@ -62,7 +65,7 @@ function apply(
   known: Map<string, Known>,
   event: Extract<AnyEvent, { type: "records" }>,
   line: number,
-  changes: Change[],
+  changes: PartitionLeaderChange[],
 ): void {
   const { partition, sid, change, from, to } = event;
   const now = known.get(partition);
@@ -73,7 +76,11 @@ function apply(
   else changes.push({ partition, sid, was: sid, committedLost: 0, kept: 0, lost: to - from, line });
 }
 
-function changeOf(known: Map<string, Known>, event: Extract<AnyEvent, { type: "leads" }>, line: number): Change | null {
+function changeOf(
+  known: Map<string, Known>,
+  event: Extract<AnyEvent, { type: "leads" }>,
+  line: number,
+): PartitionLeaderChange | null {
   const { partition, sid, end } = event;
   const before = known.get(partition);
   known.set(partition, { leader: sid, end, committed: Math.min(end, before?.committed ?? end) });
@@ -88,21 +95,21 @@ function changeOf(known: Map<string, Known>, event: Extract<AnyEvent, { type: "l
 }
 
 /** What one step appends, and the part of it that came to be committed. */
-export interface Written {
-  readonly appended: readonly Placed<"records">[];
+export interface WrittenRecords {
+  readonly appended: readonly IndexedEvent<"records">[];
   /** Those of them that are committed, and what says so. */
-  readonly committed: readonly Placed<"records">[];
-  readonly proofs: readonly Placed<"records">[];
+  readonly committed: readonly IndexedEvent<"records">[];
+  readonly proofs: readonly IndexedEvent<"records">[];
   /** The others, as long as their leader has them. */
-  readonly waiting: readonly Placed<"records">[];
+  readonly waiting: readonly IndexedEvent<"records">[];
 }
 
 /** Of two leaders of one partition each has its own records: what one commits says nothing of those of the other. */
-export function writtenIn(records: readonly Placed<"records">[]): Written {
-  const waiting = new Map<string, Placed<"records">[]>();
-  const appended: Placed<"records">[] = [];
-  const committed: Placed<"records">[] = [];
-  const proofs: Placed<"records">[] = [];
+export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
+  const waiting = new Map<string, IndexedEvent<"records">[]>();
+  const appended: IndexedEvent<"records">[] = [];
+  const committed: IndexedEvent<"records">[] = [];
+  const proofs: IndexedEvent<"records">[] = [];
   for (const placed of records) {
     const { partition, sid, change, to } = placed.event;
     const key = `${sid} ${partition}`;
@@ -127,10 +134,10 @@ export function writtenIn(records: readonly Placed<"records">[]): Written {
 }
 
 /** Those of some waiting records that their leader commits in the steps that follow. */
-export function committedLater(
-  waiting: readonly Placed<"records">[],
-  after: readonly Placed<"records">[],
-): Placed<"records">[] {
+export function findCommittedLater(
+  waiting: readonly IndexedEvent<"records">[],
+  after: readonly IndexedEvent<"records">[],
+): IndexedEvent<"records">[] {
   return waiting.filter(({ event: { sid, partition, to } }) => {
     const next = after.find(({ event: { change, ...event } }) => {
       const isOwn = event.sid === sid && event.partition === partition;

@@ -1,11 +1,11 @@
 /** What controllers tell brokers in one step, and what those refuse. */
 
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import type { KafkaFact } from "./facts.ts";
-import { grouped } from "./grouping.ts";
-import type { AnyEvent, KafkaTrace, Placed } from "./trace.ts";
+import { groupByKey } from "./grouping.ts";
+import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
 
 type T = Statement<KafkaFact>;
 
@@ -13,11 +13,11 @@ export function rpcFacts(trace: KafkaTrace, from: number, to: number): T[] {
   return [...told(trace.events.slice(from, to), from), ...fenced(viewOf(trace).ofType("fenced", { from, to }))];
 }
 
-function fenced(refusals: readonly Placed<"fenced">[]): T[] {
-  return grouped(refusals, ({ event }) => [event.from, event.epoch, event.current]).map((group) => {
+function fenced(refusals: readonly IndexedEvent<"fenced">[]): T[] {
+  return groupByKey(refusals, ({ event }) => [event.from, event.epoch, event.current]).map((group) => {
     const [first] = group;
     const { from, epoch, current } = first.event;
-    const by = ascending(group.map(({ event }) => event.sid));
+    const by = sortUnique(group.map(({ event }) => event.sid));
     return {
       fact: { kind: "fenced", from, by, rpcs: group.length, epoch, current },
       lines: group.map(({ line }) => line),
@@ -63,9 +63,9 @@ function sentIn(part: readonly AnyEvent[], from: number): Sent[] {
 type ToldFact = Extract<KafkaFact, { kind: "told" }>;
 
 function told(part: readonly AnyEvent[], from: number): T[] {
-  return grouped(sentIn(part, from), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
+  return groupByKey(sentIn(part, from), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
     const [{ from: by, epoch }] = group;
-    const of = (rpc: Sent["rpc"]) => ascending(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
+    const of = (rpc: Sent["rpc"]) => sortUnique(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
     const fact: ToldFact = {
       ...{ kind: "told", by, epoch, underway: group.every(({ arrived }) => !arrived) },
       ...{ leaderAndIsr: of("LeaderAndIsr"), updateMetadata: of("UpdateMetadata"), stopReplica: of("StopReplica") },
@@ -75,7 +75,7 @@ function told(part: readonly AnyEvent[], from: number): T[] {
 }
 
 /** What a controller tells again and again, while nothing else is told of, is told of once. */
-export function toldOnce<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
+export function dropRepeatedRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
   const once: F[] = [];
   for (const next of facts) {
     const last = once.at(-1);
@@ -89,7 +89,7 @@ export function toldOnce<F extends Statement<KafkaFact>>(facts: readonly F[]): F
 function merged(one: KafkaFact, other: KafkaFact): ToldFact | null {
   if (one.kind !== "told" || other.kind !== "told") return null;
   if (one.by !== other.by || one.epoch !== other.epoch || one.underway !== other.underway) return null;
-  const of = (rpc: "leaderAndIsr" | "updateMetadata" | "stopReplica") => ascending([...one[rpc], ...other[rpc]]);
+  const of = (rpc: "leaderAndIsr" | "updateMetadata" | "stopReplica") => sortUnique([...one[rpc], ...other[rpc]]);
   return {
     ...one,
     ...{ leaderAndIsr: of("leaderAndIsr"), updateMetadata: of("updateMetadata"), stopReplica: of("stopReplica") },

@@ -1,15 +1,15 @@
 import type { Summary } from "../../../compare/summary.ts";
 import { viewOf } from "../../../trace/view/trace-view.ts";
-import { withoutZooKeeper } from "../../znodes/explain/outages.ts";
+import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
-import { isUndecided, leaderChanges } from "./records.ts";
+import { hasUndecidedRecords, leaderChanges } from "./records.ts";
 import type { KafkaTrace } from "./trace.ts";
 
 /**
  * For comparisons. Watches are those that fire because /controller went, as for a znode of any other recipe: that its
  * creation wakes the brokers once more is Kafka's own.
  */
-export function summary(trace: KafkaTrace): Summary {
+export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;
   const view = viewOf(trace);
   const watches = view
@@ -23,6 +23,6 @@ export function summary(trace: KafkaTrace): Summary {
   const gone = changes.some((change) => change.lost > 0);
   const broken = changes.some((change) => change.committedLost > 0);
   const fate = broken ? "committed-lost" : kept && gone ? "split" : kept ? "kept" : gone ? "lost" : undefined;
-  const write = fate ?? (isUndecided(events) ? "open" : "none");
-  return { watches, attempts: { count: attempts, unit: "attempt" }, write, ...withoutZooKeeper(trace) };
+  const write = fate ?? (hasUndecidedRecords(events) ? "open" : "none");
+  return { watches, attempts: { count: attempts, unit: "attempt" }, write, ...measureZnodeOutages(trace) };
 }

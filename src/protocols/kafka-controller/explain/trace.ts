@@ -10,4 +10,4 @@ export type AnyEvent = ProtocolEvent<TracedEvent>;
 export type KafkaTrace = ProtocolTrace<TracedEvent>;
 export type KafkaView = TraceView<AnyEvent>;
 export type EventOf<T extends KafkaEvent["type"]> = Extract<TracedEvent, { type: T }>;
-export type Placed<T extends KafkaEvent["type"]> = Occurrence<EventOf<T>>;
+export type IndexedEvent<T extends KafkaEvent["type"]> = Occurrence<EventOf<T>>;

@@ -3,35 +3,40 @@
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import type { KafkaFact } from "./facts.ts";
-import { alike, grouped, sumOf } from "./grouping.ts";
-import { type Change, committedLater, writtenIn } from "./records.ts";
-import type { KafkaTrace, Placed } from "./trace.ts";
+import { groupByKey, sumOf, toPartitionGroup } from "./grouping.ts";
+import { findCommittedLater, findWrittenRecords, type PartitionLeaderChange } from "./records.ts";
+import type { IndexedEvent, KafkaTrace } from "./trace.ts";
 
 type T = Statement<KafkaFact>;
 
-export function writeFacts(trace: KafkaTrace, from: number, to: number, changes: readonly Change[]): T[] {
+export function writeFacts(
+  trace: KafkaTrace,
+  from: number,
+  to: number,
+  changes: readonly PartitionLeaderChange[],
+): T[] {
   const records = viewOf(trace).ofType("records", { from, to });
   const here = changes.filter(({ line }) => line >= lineOf(from) && line < lineOf(to));
   const after = () => viewOf(trace).ofType("records", { from: to, to: trace.events.length });
   return [...notWritten(trace, from, records), ...written(records, after), ...fates(here), ...truncated(records)];
 }
 
-function notWritten({ events }: KafkaTrace, from: number, records: readonly Placed<"records">[]): T[] {
+function notWritten({ events }: KafkaTrace, from: number, records: readonly IndexedEvent<"records">[]): T[] {
   const begin = events[from];
   if (begin?.type !== "step" || begin.action.write === undefined) return [];
   const isTaken = records.some(({ event }) => event.change === "appended");
   return isTaken ? [] : [{ fact: { kind: "notWritten" }, lines: [lineOf(from)] }];
 }
 
-function written(records: readonly Placed<"records">[], after: () => readonly Placed<"records">[]): T[] {
-  const { appended, committed, proofs, waiting } = writtenIn(records);
+function written(records: readonly IndexedEvent<"records">[], after: () => readonly IndexedEvent<"records">[]): T[] {
+  const { appended, committed, proofs, waiting } = findWrittenRecords(records);
   if (appended.length === 0) return [];
   const leaders = new Map<string, Set<number>>();
   for (const { event } of appended) {
     leaders.set(event.partition, (leaders.get(event.partition) ?? new Set()).add(event.sid));
   }
-  const many = (placed: readonly Placed<"records">[]) => sumOf(placed, ({ event }) => event.to - event.from);
-  const later = waiting.length > 0 ? many(committedLater(waiting, after())) : 0;
+  const many = (placed: readonly IndexedEvent<"records">[]) => sumOf(placed, ({ event }) => event.to - event.from);
+  const later = waiting.length > 0 ? many(findCommittedLater(waiting, after())) : 0;
   return [
     {
       fact: {
@@ -44,11 +49,11 @@ function written(records: readonly Placed<"records">[], after: () => readonly Pl
   ];
 }
 
-function fates(changes: readonly Change[]): T[] {
+function fates(changes: readonly PartitionLeaderChange[]): T[] {
   const told = changes.filter(({ kept, lost, committedLost }) => kept + lost + committedLost > 0);
-  return grouped(told, ({ sid, kept, lost, committedLost }) => [sid, kept, lost, committedLost]).map((group) => {
+  return groupByKey(told, ({ sid, kept, lost, committedLost }) => [sid, kept, lost, committedLost]).map((group) => {
     const [{ sid, kept, lost, committedLost }] = group;
-    const partitions = alike(group.map(({ partition }) => partition));
+    const partitions = toPartitionGroup(group.map(({ partition }) => partition));
     const fact: KafkaFact =
       committedLost > 0
         ? { kind: "dataLoss", partitions, sid, committedLost, lost }
@@ -57,11 +62,11 @@ function fates(changes: readonly Change[]): T[] {
   });
 }
 
-function truncated(records: readonly Placed<"records">[]): T[] {
+function truncated(records: readonly IndexedEvent<"records">[]): T[] {
   const cut = records.filter(({ event }) => event.change === "truncated" && event.to > event.from);
-  return grouped(cut, ({ event }) => [event.sid, event.to - event.from]).map((group) => {
+  return groupByKey(cut, ({ event }) => [event.sid, event.to - event.from]).map((group) => {
     const [{ event: first }] = group;
-    const partitions = alike(group.map(({ event }) => event.partition));
+    const partitions = toPartitionGroup(group.map(({ event }) => event.partition));
     return {
       fact: { kind: "truncated", partitions, sid: first.sid, records: first.to - first.from },
       lines: group.map(({ line }) => line),

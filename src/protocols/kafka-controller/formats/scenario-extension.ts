@@ -1,45 +1,45 @@
 /** What a cluster description says to Kafka. Its brokers are the description's servers. */
 
 import * as v from "valibot";
-import type { Fault } from "../../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../../errors/input-error.ts";
-import { quote, show, summary } from "../../../errors/quote.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../../errors/input-error.ts";
+import { describeValue, quote, summarizeSids } from "../../../errors/quote.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxMs, maxServers, maxSid } from "../../../scenario/model/limits.ts";
-import type { DescriptionPart } from "../../../scenario/model/protocol-extension.ts";
+import type { ProtocolExtension } from "../../../scenario/model/protocol-extension.ts";
 import {
   either,
-  expected,
-  fields,
+  expectedMessage,
   integer,
   isMapping,
-  list,
+  listSchema,
+  objectSchema,
   optional,
   reject,
   required,
 } from "../../../scenario/schema/builders.ts";
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { counterOf } from "../../../zxid.ts";
 import type { Options, Partition } from "../rules/model/options.ts";
-import { commandFaults } from "./commands.ts";
+import { validateCommands } from "./commands.ts";
 
 /** More would take long, and tell no more. */
 export const maxPartitions = 10_000;
 export const maxName = 249;
 
 const sid = integer(0, maxSid, "sid");
-const sids = list(sid, ["sidList", "[1, 2, 3]"], maxServers);
-const maybeSids = v.pipe(v.array(sid, expected(["sidList", "[1, 2]"])), v.maxLength(maxServers));
+const sids = listSchema(sid, ["sidList", "[1, 2, 3]"], maxServers);
+const maybeSids = v.pipe(v.array(sid, expectedMessage(["sidList", "[1, 2]"])), v.maxLength(maxServers));
 const positiveMs = integer(1, maxMs, "milliseconds");
-const flag = v.boolean(expected(["either", "true", "false"]));
+const flag = v.boolean(expectedMessage(["either", "true", "false"]));
 // What Kafka takes as the name of a topic (Topic.validate).
 const legalName = new RegExp(`^[A-Za-z0-9._-]{1,${maxName}}$`);
 const name = v.pipe(
-  v.string(expected(["partitionName", "orders-0"])),
-  v.regex(legalName, expected(["partitionName", "orders-0"])),
+  v.string(expectedMessage(["partitionName", "orders-0"])),
+  v.regex(legalName, expectedMessage(["partitionName", "orders-0"])),
 );
 
-const partition = fields(
+const partition = objectSchema(
   ["objectSuchAs", "{ name: orders-0, replicas: [1, 2, 3] }"],
   {
     name: required(name, "Its name, unique"),
@@ -52,7 +52,7 @@ const partition = fields(
   { name: ["partitionName", "orders-0"], replicas: ["sidList", "[1, 2, 3]"] },
 );
 const count = integer(1, maxPartitions);
-const partitionList = list(partition, ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"], maxPartitions);
+const partitionList = listSchema(partition, ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"], maxPartitions);
 const partitions = either(v.union([count, partitionList]), (input) => {
   if (typeof input === "number") return count;
   return Array.isArray(input) ? partitionList : noPartitions;
@@ -60,10 +60,10 @@ const partitions = either(v.union([count, partitionList]), (input) => {
 const noPartitions = reject((input) => [
   "expected",
   ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"],
-  show(input),
+  describeValue(input),
 ]);
 
-const schema = fields(["objectSuchAs", "{ partitions: 3 }"], {
+const schema = objectSchema(["objectSuchAs", "{ partitions: 3 }"], {
   partitions: optional(
     partitions,
     "Partitions, or a number of them, spread over the brokers; default 1, on all brokers",
@@ -86,15 +86,17 @@ const schema = fields(["objectSuchAs", "{ partitions: 3 }"], {
 type Data = v.InferOutput<typeof schema>;
 type PartitionData = v.InferOutput<typeof partition>;
 
-const names = list(name, ["partitionNames", "[orders-0]"], maxPartitions);
-const every = v.literal(true, expected(["written", "true"]));
+const names = listSchema(name, ["partitionNames", "[orders-0]"], maxPartitions);
+const every = v.literal(true, expectedMessage(["written", "true"]));
 const preferred = either(v.union([every, names]), (input) => (Array.isArray(input) ? names : every));
-const moves = v.record(name, sids, expected(["objectSuchAs", "{ orders-0: [3, 4, 5] }"]));
+const moves = v.record(name, sids, expectedMessage(["objectSuchAs", "{ orders-0: [3, 4, 5] }"]));
 const moved = either(moves, (input) =>
-  isMapping(input) ? moves : reject(() => ["expected", ["objectSuchAs", "{ orders-0: [3, 4, 5] }"], show(input)]),
+  isMapping(input)
+    ? moves
+    : reject(() => ["expected", ["objectSuchAs", "{ orders-0: [3, 4, 5] }"], describeValue(input)]),
 );
 
-export const kafkaControllerPart: DescriptionPart<Options> = {
+export const kafkaControllerExtension: ProtocolExtension<Options> = {
   schema,
   options,
   commands: {
@@ -122,8 +124,8 @@ export const kafkaControllerPart: DescriptionPart<Options> = {
 
 function options(data: unknown, cluster: Cluster): Options {
   const { partitions: given = 1, replicationFactor, ...rest } = (data ?? {}) as Data;
-  const faults: PlacedFault[] = [];
-  const report = (path: string, fault: Fault) => faults.push({ path: `kafka-controller.${path}`, fault });
+  const faults: LocatedError[] = [];
+  const report = (path: string, fault: ErrorCode) => faults.push({ path: `kafka-controller.${path}`, fault });
   const brokers = cluster.servers.map((server) => server.sid);
   if (replicationFactor !== undefined && replicationFactor > brokers.length) {
     report("replicationFactor", ["tooFewBrokers", replicationFactor, brokers.length]);
@@ -133,7 +135,7 @@ function options(data: unknown, cluster: Cluster): Options {
   const list = typeof given === "number" ? spread(given, factor, brokers, cluster.leader) : given;
   check(list, brokers, report);
   const known = list.map(({ name }) => name);
-  faults.push(...commandFaults(cluster, known));
+  faults.push(...validateCommands(cluster, known));
   if (faults.length > 0) throw new InputError(faults);
   return {
     ...{ uncleanElection: false, sessionTimeout: 18_000, replicaLagMs: 30_000, ...rest },
@@ -153,7 +155,7 @@ function spread(count: number, factor: number, brokers: readonly number[], leade
 function check(
   list: readonly PartitionData[],
   brokers: readonly number[],
-  report: (path: string, fault: Fault) => void,
+  report: (path: string, fault: ErrorCode) => void,
 ) {
   const taken = new Map<string, number>();
   list.forEach(({ name, replicas, isr }, index) => {
@@ -162,12 +164,13 @@ function check(
     if (first !== undefined) report(`${at}.name`, ["partitionTaken", quote(name), first]);
     else taken.set(name, index);
     replicas.forEach((sid, place) => {
-      if (!brokers.includes(sid)) report(`${at}.replicas[${place}]`, ["noServer", sid, summary(brokers)]);
+      if (!brokers.includes(sid)) report(`${at}.replicas[${place}]`, ["noServer", sid, summarizeSids(brokers)]);
       else if (replicas.indexOf(sid) < place) report(`${at}.replicas[${place}]`, ["listedTwice", sid]);
     });
-    if (isr?.length === 0) report(`${at}.isr`, ["noInSync", summary(ascending(replicas))]);
+    if (isr?.length === 0) report(`${at}.isr`, ["noInSync", summarizeSids(sortUnique(replicas))]);
     isr?.forEach((sid, place) => {
-      if (!replicas.includes(sid)) report(`${at}.isr[${place}]`, ["notReplica", sid, summary(ascending(replicas))]);
+      if (!replicas.includes(sid))
+        report(`${at}.isr[${place}]`, ["notReplica", sid, summarizeSids(sortUnique(replicas))]);
       else if (isr.indexOf(sid) < place) report(`${at}.isr[${place}]`, ["listedTwice", sid]);
     });
   });

@@ -1,33 +1,33 @@
 /** The board: who has /controller, and below it whom the controller made the partitions' leaders. */
 import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Presenter } from "../../api/presenter.ts";
-import { protocolBoard } from "../../board/board.ts";
-import type { OwnRow } from "../../board/board-extension.ts";
+import { renderProtocolBoard } from "../../board/board.ts";
+import type { ProtocolRow } from "../../board/board-extension.ts";
 import { runningCell } from "../../znodes/presenter/board/cells.ts";
-import { sentencesBelow } from "../../znodes/presenter/board/footer.ts";
-import { ownerAt, znodeRows } from "../../znodes/presenter/board/leader-znode.ts";
-import type { ZnodeBoardWords } from "../../znodes/presenter/en/board.ts";
-import { znodeTextsOf } from "../../znodes/presenter/messages.ts";
+import { renderFooterSentences } from "../../znodes/presenter/board/footer.ts";
+import { buildZnodeRows, ownerAt } from "../../znodes/presenter/board/leader-znode.ts";
+import type { ZnodeBoardMessages } from "../../znodes/presenter/en/board.ts";
+import { znodeMessagesOf } from "../../znodes/presenter/messages.ts";
 import { explain } from "../explain/explain.ts";
 import type { KafkaFact } from "../explain/facts.ts";
-import { grouped } from "../explain/grouping.ts";
+import { groupByKey } from "../explain/grouping.ts";
 import type { AnyEvent, TracedEvent } from "../explain/trace.ts";
 import { initialEpoch } from "../rules/initial-leader.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
-import { textsOf } from "./messages.ts";
-import { partitionBoard } from "./partition-board.ts";
-import { short } from "./short-explanation.ts";
+import { messagesOf } from "./messages.ts";
+import { renderPartitionBoard } from "./partition-board.ts";
+import { shortExplanation } from "./short-explanation.ts";
 
-export const board: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (trace, options) => {
+export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (trace, options) => {
   const { language } = options;
-  const words = znodeTextsOf(language).board;
-  const own = textsOf(language).short;
+  const words = znodeMessagesOf(language).board;
+  const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
   // Epochs are told where two take themselves for the controller: by them one is known to be the older.
   const withEpochs = view.overlaps.length > 0;
-  return protocolBoard(trace, options, {
-    leaderTitle: textsOf(language).office,
+  return renderProtocolBoard(trace, options, {
+    leaderTitle: messagesOf(language).office,
     above: own.above(withEpochs),
     beside: {
       head: words.service,
@@ -40,12 +40,12 @@ export const board: NonNullable<Presenter<TracedEvent, KafkaFact>["board"]> = (t
       runningCell(view, { sid, state, index }, { leads: words.controls, follows: { text: words.watches } }, words),
     step: own.label,
     elected: words.controlsNow,
-    rows: (segment) => [...znodeRows(view, segment, controllerPath, words), ...fencedRows(view, segment, words)],
+    rows: (segment) => [...buildZnodeRows(view, segment, controllerPath, words), ...fencedRows(view, segment, words)],
     below: (segments) => [
-      ...partitionBoard(trace, segments, language),
-      ...sentencesBelow(
+      ...renderPartitionBoard(trace, segments, language),
+      ...renderFooterSentences(
         explain(trace),
-        short.words(language),
+        shortExplanation.words(language),
         isTold,
         segments.map(({ number }) => number),
       ),
@@ -68,8 +68,8 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
 }
 
 /** Brokers that refuse what a replaced controller has sent. */
-function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardWords): OwnRow[] {
-  return grouped(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
+function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
+  return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;
     if (!first) return [];
     const cells = new Map(group.map(({ event: { sid } }) => [sid, { text: words.refuses }]));

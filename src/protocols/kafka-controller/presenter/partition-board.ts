@@ -1,15 +1,15 @@
 /** Who leads the partitions, step by step: a column a partition, or, of many, how many each broker leads. */
 
-import { boardWordsOf } from "../../../locales/index.ts";
+import { boardMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { Board, BoardCell, BoardRow } from "../../../render/board/board.ts";
-import { clean } from "../../../text/sanitize.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { type Segment, viewOf } from "../../../trace/view/trace-view.ts";
 import type { AnyEvent, KafkaTrace } from "../explain/trace.ts";
-import type { ShortKafkaWords } from "./en/explain-short.ts";
-import { textsOf } from "./messages.ts";
+import type { KafkaShortMessages } from "./en/explain-short.ts";
+import { messagesOf } from "./messages.ts";
 
 /** More partitions than these are counted. */
 const most = 4;
@@ -21,9 +21,13 @@ interface Partition {
 
 type Partitions = ReadonlyMap<string, Partition>;
 
-export function partitionBoard(trace: KafkaTrace, segments: readonly Segment<AnyEvent>[], language: Language): Block[] {
-  const own = textsOf(language).short;
-  const words = boardWordsOf(language);
+export function renderPartitionBoard(
+  trace: KafkaTrace,
+  segments: readonly Segment<AnyEvent>[],
+  language: Language,
+): Block[] {
+  const own = messagesOf(language).short;
+  const words = boardMessagesOf(language);
   const steps = segments.filter(({ step }) => step !== undefined);
   const [first] = steps;
   if (!first) return [];
@@ -42,7 +46,7 @@ export function partitionBoard(trace: KafkaTrace, segments: readonly Segment<Any
     const label = own.label(step?.action ?? {}) ?? words.step(step?.action ?? {}, undefined);
     rows.push({ label, cells });
   }
-  const columns = names.length > most ? sids.map(words.server) : names.map(clean);
+  const columns = names.length > most ? sids.map(words.server) : names.map(sanitize);
   const board: Board = { columns, rows };
   const text = names.length > most ? own.partitionsLed(names.length) : own.partitionLeaders;
   return [
@@ -67,7 +71,7 @@ function partitionsAt({ events }: KafkaTrace, index: number): Partitions {
   return partitions;
 }
 
-function leaderCells(partitions: Partitions, names: readonly string[], own: ShortKafkaWords): BoardCell[] {
+function leaderCells(partitions: Partitions, names: readonly string[], own: KafkaShortMessages): BoardCell[] {
   return names.map((name) => {
     const { leader = null, isr = [] } = partitions.get(name) ?? {};
     const tone = leader === null ? ({ tone: "gone" } as const) : {};

@@ -1,19 +1,19 @@
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import type { Presenter } from "../../api/presenter.ts";
-import { othersBy } from "../../znodes/explain/non-leaders.ts";
+import { explainNonLeaders } from "../../znodes/explain/non-leaders.ts";
 import type { KafkaFact } from "../explain/facts.ts";
 import type { KafkaTrace, TracedEvent } from "../explain/trace.ts";
-import type { Why } from "./en/explain-short.ts";
-import { textsOf } from "./messages.ts";
+import type { LossReason } from "./en/explain-short.ts";
+import { messagesOf } from "./messages.ts";
 
 /** The short explanation: who has /controller, and whom it made the partitions' leaders. */
-export const short: NonNullable<Presenter<TracedEvent, KafkaFact>["short"]> = {
-  words: (language) => textsOf(language).short.facts,
+export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["short"]> = {
+  words: (language) => messagesOf(language).short.facts,
   others(trace, language) {
-    const { why } = textsOf(language).short;
+    const { why } = messagesOf(language).short;
     const asked = lastRace(trace);
     // Where nobody could have become it, nobody else is to be explained.
-    return asked ? othersBy(trace, (sid) => why(whyNot(trace, sid, asked)), why) : [];
+    return asked ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, asked)), why) : [];
   },
 };
 
@@ -27,7 +27,7 @@ function lastRace(trace: KafkaTrace): ReadonlySet<number> | undefined {
   return new Set(race.map(({ event }) => event.sid));
 }
 
-function whyNot(trace: KafkaTrace, sid: number, asked: ReadonlySet<number>): Why {
+function whyNot(trace: KafkaTrace, sid: number, asked: ReadonlySet<number>): LossReason {
   if (asked.has(sid)) return "late";
   const { leaderships, trace: whole } = viewOf(trace);
   const { events } = whole;

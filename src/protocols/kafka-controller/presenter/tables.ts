@@ -2,24 +2,29 @@
 
 import type { Language } from "../../../locales/languages.ts";
 import type { Block, Cell } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
-import { clean } from "../../../text/sanitize.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { lineOf, type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Section } from "../../api/presenter.ts";
-import { grouped, sumOf } from "../explain/grouping.ts";
-import { leaderChanges, writtenIn } from "../explain/records.ts";
+import { groupByKey, sumOf } from "../explain/grouping.ts";
+import { findWrittenRecords, leaderChanges } from "../explain/records.ts";
 import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/trace.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
-import type { TableWords } from "./en/table-messages.ts";
-import { textsOf } from "./messages.ts";
+import type { KafkaTableMessages } from "./en/table-messages.ts";
+import { messagesOf } from "./messages.ts";
 
 /** Up to so many partitions each has a row; of more, the first few have. */
 const maxRows = 12;
 const fewRows = 6;
 
-export function section(part: Section<TracedEvent>, trace: KafkaTrace, language: Language, signs: Signs): Block[] {
-  const { tableWords: words } = textsOf(language);
+export function renderSection(
+  part: Section<TracedEvent>,
+  trace: KafkaTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const { tableWords: words } = messagesOf(language);
   const view = viewOf(trace);
   return [
     ...endedLines(view, part, words),
@@ -37,7 +42,7 @@ function line(text: string, tone?: "bad"): Block {
 
 const cell = (text: string): Cell => [{ text }];
 
-function endedLines(view: KafkaView, part: Range, words: TableWords): Block[] {
+function endedLines(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
   return view.ofType("session", part).flatMap(({ event }) => {
     if (event.change !== "expired" && event.change !== "closed") return [];
@@ -52,7 +57,7 @@ function endedLines(view: KafkaView, part: Range, words: TableWords): Block[] {
 }
 
 /** Who asked for /controller, in that order, and what came of it. */
-function raceBlocks(view: KafkaView, part: Range, words: TableWords): Block[] {
+function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
   const told = view.ofType("controller", part).map(({ event }) => event);
   const asked = told.flatMap((event, at) => {
@@ -74,12 +79,12 @@ function raceBlocks(view: KafkaView, part: Range, words: TableWords): Block[] {
   ];
 }
 
-function outcomeText(answer: EventOf<"controller"> | undefined, words: TableWords): string {
+function outcomeText(answer: EventOf<"controller"> | undefined, words: KafkaTableMessages): string {
   if (answer?.change === "elected" && answer.epoch !== null) return words.won(answer.epoch);
   return answer?.change === "lost-race" ? words.late(answer.winner ?? null) : words.cut;
 }
 
-function watchLine(view: KafkaView, part: Range, words: TableWords): Block[] {
+function watchLine(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const watches = view.ofType("watch", part).map(({ event }) => event);
   const fired = watches.filter(({ change, path }) => change === "fired" && path === controllerPath);
   if (fired.length === 0) return [];
@@ -88,9 +93,9 @@ function watchLine(view: KafkaView, part: Range, words: TableWords): Block[] {
   return [line(words.watches(count("deleted"), count("created"), watches.at(-1)?.held ?? 0, elected))];
 }
 
-function fencedLines(view: KafkaView, part: Range, words: TableWords): Block[] {
+function fencedLines(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const refused = view.ofType("fenced", part).map(({ event }) => event);
-  return grouped(refused, ({ from, epoch, current }) => [from, epoch, current]).map((group) => {
+  return groupByKey(refused, ({ from, epoch, current }) => [from, epoch, current]).map((group) => {
     const [{ from, epoch, current }] = group;
     const by = sidsOf(group);
     return line(words.fenced(from, epoch, by, current));
@@ -108,7 +113,7 @@ interface Row {
 }
 
 /** Every partition as it was before the step, and what became of it. */
-function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: TableWords): Row[] {
+function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Row[] {
   const rows = new Map<string, Row>();
   trace.events.slice(0, part.to).forEach((event, at) => {
     const here = at >= part.from;
@@ -157,14 +162,19 @@ function changesText<V>(values: readonly V[], text: (value: V) => string, arrow:
   return shown.join(` ${arrow} `);
 }
 
-function partitionBlocks(trace: KafkaTrace, part: Section<TracedEvent>, words: TableWords, { arrow }: Signs): Block[] {
+function partitionBlocks(
+  trace: KafkaTrace,
+  part: Section<TracedEvent>,
+  words: KafkaTableMessages,
+  { arrow }: Symbols,
+): Block[] {
   const rows = rowsOf(trace, part, words);
   if (rows.every(({ why }) => why.length === 0) && part.from > 1) return [];
   const shown = rows.length <= maxRows ? rows : rows.slice(0, fewRows);
   const list = (sids: readonly number[]) => sids.map((sid) => `S${sid}`).join(",");
   const named = (sid: number | null) => (sid === null ? words.nobody : `S${sid}`);
   const cells = shown.map(({ partition, replicas, isrs, leaders, why }): Cell[] => [
-    cell(clean(partition)),
+    cell(sanitize(partition)),
     cell(list(replicas)),
     cell(changesText(isrs, list, arrow)),
     cell(changesText(leaders, named, arrow)),
@@ -177,7 +187,7 @@ function partitionBlocks(trace: KafkaTrace, part: Section<TracedEvent>, words: T
   if (rows.length > shown.length) {
     blocks.push(line(words.more(rows.length - shown.length)), countsTable(rows, words));
   }
-  const offline = rows.filter(({ leaders }) => leaders.at(-1) === null).map(({ partition }) => clean(partition));
+  const offline = rows.filter(({ leaders }) => leaders.at(-1) === null).map(({ partition }) => sanitize(partition));
   if (offline.length > 0) blocks.push(line(words.offline(fewNames(offline)), "bad"));
   return blocks;
 }
@@ -187,7 +197,7 @@ function fewNames(names: readonly string[]): string {
 }
 
 /** How many partitions each broker led, and leads. */
-function countsTable(rows: readonly Row[], words: TableWords): Block {
+function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   const led = ({ leaders }: Row) => leaders[0] ?? null;
   const leads = ({ leaders }: Row) => leaders.at(-1) ?? null;
   const all = [...new Set(rows.flatMap((row) => [led(row), leads(row)]))].sort(
@@ -202,9 +212,9 @@ function countsTable(rows: readonly Row[], words: TableWords): Block {
 }
 
 /** What was written in the step, and what its new leaders make of that. */
-function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: TableWords): Block[] {
+function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
-  const { appended, committed: done } = writtenIn(records);
+  const { appended, committed: done } = findWrittenRecords(records);
   const many = (placed: readonly (typeof records)[number][]) => sumOf(placed, ({ event }) => event.to - event.from);
   const blocks = appended.length > 0 ? [line(words.written(many(appended), many(done)))] : [];
   const here = leaderChanges(trace.events).filter((own) => own.line >= lineOf(part.from) && own.line < lineOf(part.to));

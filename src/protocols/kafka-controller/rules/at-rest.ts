@@ -1,6 +1,6 @@
-import type { Ensemble, View } from "../../../simulation/actors/protocol.ts";
-import { keepSessions } from "../../znodes/rules/at-rest.ts";
-import { fetchEveryMs } from "./follower.ts";
+import type { ClusterView, Ensemble } from "../../../simulation/actors/protocol.ts";
+import { areSessionsStable } from "../../znodes/rules/at-rest.ts";
+import { fetchIntervalMs } from "./follower.ts";
 import type { Options } from "./model/options.ts";
 import type { Broker, Replica } from "./model/state.ts";
 import type { Service } from "./service.ts";
@@ -9,12 +9,16 @@ import type { Service } from "./service.ts";
  * Whether every broker that runs is registered, the controller has nothing to do, every in-sync replica runs and fetches
  * in time, and followers have what their leaders have.
  */
-export function atRest(view: View<Broker | Service>, { options }: Ensemble<Options>, latencyMs: number): boolean {
+export function isAtRest(
+  view: ClusterView<Broker | Service>,
+  { options }: Ensemble<Options>,
+  latencyMs: number,
+): boolean {
   const { states, running } = view;
   const service = states.get("zookeeper") as Service;
   const brokers = [...states.values()].filter((state): state is Broker => state.kind === "broker");
-  if (fetchEveryMs + latencyMs >= options.replicaLagMs) return false;
-  if (!keepSessions(service.store, brokers, view, latencyMs)) return false;
+  if (fetchIntervalMs + latencyMs >= options.replicaLagMs) return false;
+  if (!areSessionsStable(service.store, brokers, view, latencyMs)) return false;
   const up = new Map(brokers.filter(({ sid }) => running(sid)).map((broker) => [broker.sid, broker]));
   return [...up.values()].every((broker) => isIdle(broker) && replicasRest(broker, up));
 }

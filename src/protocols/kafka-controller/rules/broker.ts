@@ -2,27 +2,39 @@
 import type { Address, Input, Step } from "../../../simulation/actors/protocol.ts";
 import { type Client, clientStep } from "../../znodes/rules/client.ts";
 import type { Reply } from "../../znodes/rules/messages.ts";
-import { askToLeave, leaveAgain, leaveAnswered, leaveTimer } from "./controlled-shutdown.ts";
-import { addTask, brokerRead, brokersListed, partitionRead, partitionWritten } from "./controller.ts";
 import {
-  controllerRead,
-  controllerWatchFired,
-  epochRaised,
-  epochRead,
-  raceDecided,
-  register,
-  registrationAnswered,
-  sessionLost,
+  onShutdownReply,
+  requestControlledShutdown,
+  retryControlledShutdown,
+  shutdownTimer,
+} from "./controlled-shutdown.ts";
+import { addTask, onBrokerRead, onBrokersListed, onPartitionRead, onPartitionWritten } from "./controller.ts";
+import {
+  onControllerCreateReply,
+  onControllerRead,
+  onControllerWatch,
+  onEpochRaised,
+  onEpochRead,
+  onRegistrationReply,
+  onSessionLost,
+  registerBroker,
 } from "./election.ts";
-import { fetchAgain, fetched, leaderGone } from "./follower.ts";
+import { onFetchResponse, onLeaderDisconnected, repeatFetches } from "./follower.ts";
 import { brokerWithLeader } from "./initial-leader.ts";
-import { answer, append, fetchReceived, followerLags, isrWritten, lagTimer } from "./leader.ts";
+import {
+  answerPendingFetches,
+  appendClientRecords,
+  lagTimer,
+  onFetchRequest,
+  onFollowerLag,
+  onIsrWritten,
+} from "./leader.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
 import type { BrokerMessage, KafkaMessage } from "./model/messages.ts";
 import { logOf } from "./model/replica-log.ts";
-import { type Broker, become, type Draft, downBroker, type KafkaEffect, takeWriter } from "./model/state.ts";
+import { type Broker, changeRole, type Draft, downBroker, type KafkaEffect, takeWriter } from "./model/state.ts";
 import { brokerOf, brokersPath, controllerEpochPath, controllerPath, partitionOf } from "./model/znodes.ts";
-import { rpcReceived } from "./replicas.ts";
+import { onControllerRpc } from "./replicas.ts";
 
 type BrokerStep = Step<Broker, KafkaMessage, KafkaEvent | StateEvent>;
 
@@ -37,8 +49,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
   if (answers !== null) return { state: broker, effects: answers };
   const { client, effects, news, replies } = clientStep(broker.client, input);
   const draft = draftOf(broker, client, effects);
-  if (news === "expired") sessionLost(draft);
-  if (news === "connected") register(draft);
+  if (news === "expired") onSessionLost(draft);
+  if (news === "connected") registerBroker(draft);
   for (const reply of replies) zookeeperSaid(draft, reply);
   given(draft, input);
   return stepOf(draft);
@@ -51,7 +63,7 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
 function heartbeatAnswers(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
     if (input.name === "ping") return clientStep(broker.client, input).effects;
-    return input.name === "fetch" ? fetchAgain(broker) : null;
+    return input.name === "fetch" ? repeatFetches(broker) : null;
   }
   if (input.kind === "release") return broker.reach === null ? [] : null;
   if (input.kind === "disconnected") return followsNow(broker, input.from) ? null : [];
@@ -130,7 +142,7 @@ export function wipedBroker(broker: Broker): Broker {
 function given(draft: Draft, input: Input<KafkaMessage>): void {
   switch (input.kind) {
     case "start":
-      become(draft, "LOOKING", input.reason);
+      changeRole(draft, "LOOKING", input.reason);
       break;
     case "timer":
       timer(draft, input.name);
@@ -139,10 +151,10 @@ function given(draft: Draft, input: Input<KafkaMessage>): void {
       if (input.from !== "zookeeper") brokerSaid(draft, input.from, input.message as BrokerMessage);
       break;
     case "disconnected":
-      leaderGone(draft, input.from);
+      onLeaderDisconnected(draft, input.from);
       break;
     case "write":
-      append(draft, input.count, input.reach);
+      appendClientRecords(draft, input.count, input.reach);
       break;
     case "command":
       command(draft, input.name, input.argument);
@@ -150,7 +162,7 @@ function given(draft: Draft, input: Input<KafkaMessage>): void {
     case "release":
       if (draft.reach !== null) {
         draft.reach = null;
-        answer(draft, draft.replicas.keys());
+        answerPendingFetches(draft, draft.replicas.keys());
       }
       break;
     case "initial-leader":
@@ -161,13 +173,13 @@ function given(draft: Draft, input: Input<KafkaMessage>): void {
 const lagPrefix = "lag-";
 
 function timer(draft: Draft, name: string): void {
-  if (name === leaveTimer) leaveAgain(draft);
-  else if (name.startsWith(lagPrefix)) followerLags(draft, Number(name.slice(lagPrefix.length)));
+  if (name === shutdownTimer) retryControlledShutdown(draft);
+  else if (name.startsWith(lagPrefix)) onFollowerLag(draft, Number(name.slice(lagPrefix.length)));
 }
 
 function command(draft: Draft, name: string, argument: unknown): void {
   if (name === "shut-down") {
-    if ((argument as number[]).includes(draft.sid)) askToLeave(draft);
+    if ((argument as number[]).includes(draft.sid)) requestControlledShutdown(draft);
   } else if (name === "preferred-election") {
     addTask(draft, { kind: "preferred", partitions: argument === true ? null : (argument as string[]) });
   } else if (name === "reassign") {
@@ -180,19 +192,19 @@ function brokerSaid(draft: Draft, from: number, message: BrokerMessage): void {
     case "LeaderAndIsr":
     case "UpdateMetadata":
     case "StopReplica":
-      rpcReceived(draft, from, message);
+      onControllerRpc(draft, from, message);
       break;
     case "ControlledShutdown":
       addTask(draft, { kind: "shut-down", broker: from });
       break;
     case "ControlledShutdownResponse":
-      leaveAnswered(draft, message.remaining);
+      onShutdownReply(draft, message.remaining);
       break;
     case "Fetch":
-      fetchReceived(draft, from, message.partitions);
+      onFetchRequest(draft, from, message.partitions);
       break;
     case "FetchResponse":
-      fetched(draft, from, message.partitions);
+      onFetchResponse(draft, from, message.partitions);
       break;
     // It learns of that from ZooKeeper: its session is over.
     case "StaleControllerEpoch":
@@ -203,8 +215,8 @@ function brokerSaid(draft: Draft, from: number, message: BrokerMessage): void {
 function zookeeperSaid(draft: Draft, reply: Reply): void {
   switch (reply.kind) {
     case "created":
-      if (reply.path === controllerPath) raceDecided(draft, reply);
-      else registrationAnswered(draft, reply);
+      if (reply.path === controllerPath) onControllerCreateReply(draft, reply);
+      else onRegistrationReply(draft, reply);
       break;
     case "failed":
       failed(draft, reply);
@@ -216,7 +228,7 @@ function zookeeperSaid(draft: Draft, reply: Reply): void {
       read(draft, reply);
       break;
     case "names":
-      brokersListed(draft, reply.names);
+      onBrokersListed(draft, reply.names);
       break;
     case "watch":
       watchFired(draft, reply.path, reply.change);
@@ -228,34 +240,34 @@ function zookeeperSaid(draft: Draft, reply: Reply): void {
 
 function failed(draft: Draft, reply: Extract<Reply, { kind: "failed" }>): void {
   const { path, request } = reply;
-  if (path === controllerPath && request === "create") raceDecided(draft, reply);
-  else if (path === controllerEpochPath) epochRaised(draft, reply);
+  if (path === controllerPath && request === "create") onControllerCreateReply(draft, reply);
+  else if (path === controllerEpochPath) onEpochRaised(draft, reply);
   else if (partitionOf(path) !== null) written(draft, reply);
-  else if (request === "create") registrationAnswered(draft, reply);
+  else if (request === "create") onRegistrationReply(draft, reply);
 }
 
 function done(draft: Draft, reply: Extract<Reply, { kind: "done" }>): void {
-  if (reply.path === controllerEpochPath) epochRaised(draft, reply);
+  if (reply.path === controllerEpochPath) onEpochRaised(draft, reply);
   else if (partitionOf(reply.path) !== null) written(draft, reply);
 }
 
 function written(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const writer = takeWriter(draft, reply.path);
-  if (writer === "controller") partitionWritten(draft, reply);
-  else if (writer !== undefined) isrWritten(draft, reply.path, writer, reply.kind === "done" ? reply.znode : null);
+  if (writer === "controller") onPartitionWritten(draft, reply);
+  else if (writer !== undefined) onIsrWritten(draft, reply.path, writer, reply.kind === "done" ? reply.znode : null);
 }
 
 function read(draft: Draft, { path, znode }: Extract<Reply, { kind: "znode" }>): void {
   const sid = brokerOf(path);
-  if (path === controllerPath) controllerRead(draft, znode);
-  else if (path === controllerEpochPath) epochRead(draft, znode);
-  else if (sid !== null) brokerRead(draft, sid, znode);
-  else partitionRead(draft, path, znode);
+  if (path === controllerPath) onControllerRead(draft, znode);
+  else if (path === controllerEpochPath) onEpochRead(draft, znode);
+  else if (sid !== null) onBrokerRead(draft, sid, znode);
+  else onPartitionRead(draft, path, znode);
 }
 
 function watchFired(draft: Draft, path: string, change: string): void {
   const partition = partitionOf(path);
-  if (path === controllerPath) controllerWatchFired(draft, change);
+  if (path === controllerPath) onControllerWatch(draft, change);
   else if (path === brokersPath) addTask(draft, { kind: "brokers" });
   else if (partition !== null) addTask(draft, { kind: "moving", partition });
 }

@@ -6,13 +6,28 @@
  * Kafka, which goes on in a new session, needs a check of /controller_epoch with every write for that (2.1 and later).
  */
 import type { Reply, Znode } from "../../znodes/rules/messages.ts";
-import { SpreadMap } from "../../znodes/rules/sharded-map.ts";
-import { decide } from "./decide-partition-state.ts";
-import { ask, askState, type Controller, type Draft, type Task, tell, type Work } from "./model/state.ts";
-import { brokerPath, brokersPath, partitionOf, stateData, stateOf, statePath } from "./model/znodes.ts";
-import { tellBrokers } from "./rpc.ts";
+import { ShardedMap } from "../../znodes/rules/sharded-map.ts";
+import { decidePartitionState } from "./decide-partition-state.ts";
+import {
+  type ActiveTask,
+  type Controller,
+  type Draft,
+  emitEvent,
+  requestStateWrite,
+  sendToZooKeeper,
+  type Task,
+} from "./model/state.ts";
+import {
+  brokerPath,
+  brokersPath,
+  decodePartitionState,
+  encodePartitionState,
+  partitionOf,
+  statePath,
+} from "./model/znodes.ts";
+import { notifyBrokers } from "./rpc.ts";
 
-const nothingDone = { found: new Map(), asked: SpreadMap.empty, dropped: [], changed: [], kept: [] };
+const nothingDone = { found: new Map(), asked: ShardedMap.empty, dropped: [], changed: [], kept: [] };
 
 /**
  * The controller does that when what it is at is done; whoever is no controller does nothing (ControllerEventManager.put).
@@ -34,33 +49,33 @@ function nextTask(draft: Draft): void {
   else readPartitions(draft, task);
 }
 
-function awaiting(paths: readonly string[]): SpreadMap<true> {
-  return paths.reduce((all, path) => all.with(path, true), SpreadMap.empty as SpreadMap<true>);
+function awaiting(paths: readonly string[]): ShardedMap<true> {
+  return paths.reduce((all, path) => all.with(path, true), ShardedMap.empty as ShardedMap<true>);
 }
 
-function setWork(draft: Draft, work: Work | null): void {
+function setWork(draft: Draft, work: ActiveTask | null): void {
   if (draft.controller) draft.controller = { ...draft.controller, work };
 }
 
 function listBrokers(draft: Draft, task: Task): void {
   setWork(draft, { task, awaited: awaiting([brokersPath]), ...nothingDone });
-  ask(draft, (session) => ({ kind: "children", session, path: brokersPath, watch: true }));
+  sendToZooKeeper(draft, (session) => ({ kind: "children", session, path: brokersPath, watch: true }));
 }
 
 /** Each broker's znode tells by its transaction whether the broker has been away in between. */
-export function brokersListed(draft: Draft, names: readonly string[]): void {
+export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokersPath)) return;
   const sids = names.map(Number).sort((a, b) => a - b);
   setWork(draft, { ...work, awaited: awaiting(sids.map(brokerPath)) });
   for (const sid of sids) {
-    ask(draft, (session) => ({ kind: "exists", session, path: brokerPath(sid), watch: false }));
+    sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: brokerPath(sid), watch: false }));
   }
   if (sids.length === 0) brokersFound(draft, new Map());
 }
 
 /** ZooKeeper has told a broker's registration; null: it has gone since the list was made. */
-export function brokerRead(draft: Draft, sid: number, znode: Znode | null): void {
+export function onBrokerRead(draft: Draft, sid: number, znode: Znode | null): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokerPath(sid))) return;
   const awaited = work.awaited.without(brokerPath(sid));
@@ -78,7 +93,7 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
   const back = [...found].filter(([broker, czxid]) => before.get(broker) !== czxid).map(([broker]) => broker);
   if (failover || gone.length > 0 || back.length > 0) {
     const live = [...found.keys()];
-    tell(draft, { type: "brokers", sid, epoch, live, gone, back: failover ? [] : back });
+    emitEvent(draft, { type: "brokers", sid, epoch, live, gone, back: failover ? [] : back });
   }
   if (failover) {
     draft.controller = { ...controller, live: found };
@@ -130,34 +145,34 @@ function readPartitions(draft: Draft, task: Task): void {
 function readPartition(draft: Draft, task: Task, name: string): void {
   const moves = draft.controller?.partitions.get(name)?.target !== undefined;
   const watch = moves || task.kind === "reassign" || task.kind === "moving";
-  ask(draft, (session) => ({ kind: "exists", session, path: statePath(name), watch }));
+  sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: statePath(name), watch }));
 }
 
 /** ZooKeeper has told a partition's state: the controller decides on it (KafkaController, PartitionStateMachine). */
-export function partitionRead(draft: Draft, path: string, znode: Znode | null): void {
+export function onPartitionRead(draft: Draft, path: string, znode: Znode | null): void {
   const { controller, sid } = draft;
   const name = partitionOf(path);
   if (!controller?.work?.awaited.get(path) || name === null || znode === null) return;
-  const stored = stateOf(znode.data);
+  const stored = decodePartitionState(znode.data);
   remember(draft, name, { ...stored, version: znode.version });
-  const decision = decide(controller, controller.work.task, name, stored, draft.options.uncleanElection);
+  const decision = decidePartitionState(controller, controller.work.task, name, stored, draft.options.uncleanElection);
   if (decision !== null && "next" in decision) {
     const asked = controller.work.asked.with(path, { was: stored, decision });
     patchWork(draft, { asked });
     const { next, selector, reason } = decision;
-    askState(draft, "controller", path, stateData(next), znode.version, { selector, reason });
+    requestStateWrite(draft, "controller", path, encodePartitionState(next), znode.version, { selector, reason });
     return;
   }
   if (decision?.reason === "leader-live") patchWork(draft, { kept: [...controller.work.kept, name] });
   else if (decision !== null) {
     const { kept: selector, reason } = decision;
-    tell(draft, { type: "kept", sid, controllerEpoch: controller.epoch, partitions: [name], selector, reason });
+    emitEvent(draft, { type: "kept", sid, controllerEpoch: controller.epoch, partitions: [name], selector, reason });
   }
   settled(draft, path);
 }
 
 /** ZooKeeper has taken what the controller decided, or holds another version by now: then that is read. */
-export function partitionWritten(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
+export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { controller } = draft;
   const name = partitionOf(reply.path);
   const asked = controller?.work?.asked.get(reply.path);
@@ -175,12 +190,16 @@ export function partitionWritten(draft: Draft, reply: Extract<Reply, { kind: "do
   settled(draft, reply.path);
 }
 
-function remember(draft: Draft, name: string, stored: Controller["partitions"] extends SpreadMap<infer P> ? P : never) {
+function remember(
+  draft: Draft,
+  name: string,
+  stored: Controller["partitions"] extends ShardedMap<infer P> ? P : never,
+) {
   const { controller } = draft;
   if (controller) draft.controller = { ...controller, partitions: controller.partitions.with(name, stored) };
 }
 
-function patchWork(draft: Draft, change: Partial<Work>): void {
+function patchWork(draft: Draft, change: Partial<ActiveTask>): void {
   const work = draft.controller?.work;
   if (work) setWork(draft, { ...work, ...change });
 }
@@ -200,7 +219,7 @@ function finish(draft: Draft): void {
   const { kept, task } = controller.work;
   if (kept.length > 0 && task.kind === "failover") {
     const selector = "no-op";
-    tell(draft, {
+    emitEvent(draft, {
       type: "kept",
       sid,
       controllerEpoch: controller.epoch,
@@ -209,7 +228,7 @@ function finish(draft: Draft): void {
       reason: "leader-live",
     });
   }
-  tellBrokers(draft, controller, controller.work);
+  notifyBrokers(draft, controller, controller.work);
   setWork(draft, null);
   if (task.kind === "failover") goOnMoving(draft, controller);
   nextTask(draft);

@@ -1,5 +1,5 @@
 /** What a controller makes of one partition, when brokers come and go or it is told to (PartitionStateMachine). */
-import type { Why, WhyKept } from "./model/events.ts";
+import type { PartitionChangeReason, PartitionKeptReason } from "./model/events.ts";
 import {
   type Choice,
   type Selector,
@@ -11,14 +11,14 @@ import {
   withoutReplicas,
 } from "./model/selectors.ts";
 import type { Controller, Decision, Task } from "./model/state.ts";
-import type { Stored } from "./model/znodes.ts";
+import type { StoredPartition } from "./model/znodes.ts";
 
 /** @returns null when there is nothing to say about it */
-export function decide(
+export function decidePartitionState(
   controller: Controller,
   task: Task,
   name: string,
-  stored: Stored,
+  stored: StoredPartition,
   unclean: boolean,
 ): Decision | null {
   const live = new Set(controller.live.keys());
@@ -39,23 +39,28 @@ export function decide(
   }
 }
 
-function changed(controller: Controller, stored: Stored, change: Partial<Stored>): Stored {
+function changed(controller: Controller, stored: StoredPartition, change: Partial<StoredPartition>): StoredPartition {
   return { ...stored, ...change, leaderEpoch: stored.leaderEpoch + 1, controllerEpoch: controller.epoch };
 }
 
 function picked(
   controller: Controller,
-  stored: Stored,
+  stored: StoredPartition,
   selector: Selector,
-  choice: Choice<WhyKept>,
-  reason: Why,
+  choice: Choice<PartitionKeptReason>,
+  reason: PartitionChangeReason,
 ): Decision {
   if ("none" in choice) return { kept: selector, reason: choice.none };
   return { next: changed(controller, stored, { leader: choice.leader, isr: choice.isr }), selector, reason };
 }
 
 /** A partition has a live leader, gets one, or is offline; replicas that are gone leave the in-sync ones. */
-function online(controller: Controller, stored: Stored, live: ReadonlySet<number>, unclean: boolean): Decision {
+function online(
+  controller: Controller,
+  stored: StoredPartition,
+  live: ReadonlySet<number>,
+  unclean: boolean,
+): Decision {
   const gone = stored.replicas.filter((sid) => !live.has(sid));
   const current = selectNoOp(stored);
   if (!("none" in current) && live.has(current.leader)) {
@@ -78,7 +83,7 @@ function online(controller: Controller, stored: Stored, live: ReadonlySet<number
  */
 function moved(
   controller: Controller,
-  stored: Stored,
+  stored: StoredPartition,
   target: readonly number[],
   live: ReadonlySet<number>,
 ): Decision | null {
@@ -98,7 +103,12 @@ function moved(
 }
 
 /** The broker that goes neither leads any more nor is in sync (KafkaController.doControlledShutdown). */
-function shutDown(controller: Controller, stored: Stored, live: ReadonlySet<number>, broker: number): Decision | null {
+function shutDown(
+  controller: Controller,
+  stored: StoredPartition,
+  live: ReadonlySet<number>,
+  broker: number,
+): Decision | null {
   if (stored.replicas.length < 2) return null;
   if (stored.leader === broker) {
     const choice = selectControlledShutdown(stored, live, controller.leaving);

@@ -1,27 +1,27 @@
 /** A follower fetches (ReplicaFetcherThread). */
-import type { Fetched, ToldPartition, Wanted } from "./model/messages.ts";
+import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
 import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
-import { type Broker, type Draft, type KafkaEffect, type Replica, tell } from "./model/state.ts";
+import { type Broker, type Draft, emitEvent, type KafkaEffect, type Replica } from "./model/state.ts";
 
 /** So long a leader holds a fetch that it has nothing for (replica.fetch.wait.max.ms). */
-export const fetchEveryMs = 500;
+export const fetchIntervalMs = 500;
 
 /** It follows that leader from now on (Partition.makeFollower). */
-export function follow(replica: Replica, { leader, leaderEpoch }: ToldPartition): Replica {
+export function makeFollower(replica: Replica, { leader, leaderEpoch }: AnnouncedPartition): Replica {
   return { ...replica, leader, epoch: leaderEpoch, led: null, waiting: leader !== null };
 }
 
-function wanted(partition: string, { log, epoch }: Replica): Wanted {
+function wanted(partition: string, { log, epoch }: Replica): PartitionFetchRequest {
   return { partition, epoch, offset: log.end, last: lastEpoch(log) };
 }
 
 /** Asks leaders for what they have not answered yet: those of `names`, or all. */
-export function wantFrom(draft: Draft, names: ReadonlySet<string> | null): void {
+export function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
   draft.effects.push(...fetches(draft, names, false));
 }
 
 /** It has asked before, and shows all leaders that it is there. */
-export function fetchAgain(broker: Broker): readonly KafkaEffect[] {
+export function repeatFetches(broker: Broker): readonly KafkaEffect[] {
   return fetches(broker, null, true);
 }
 
@@ -31,7 +31,7 @@ function fetches(
   again: boolean,
 ): KafkaEffect[] {
   const effects: KafkaEffect[] = [];
-  const byLeader = new Map<number, Wanted[]>();
+  const byLeader = new Map<number, PartitionFetchRequest[]>();
   for (const [name, replica] of replicas) {
     const { leader, waiting } = replica;
     if (leader === null || leader === sid) continue;
@@ -44,12 +44,12 @@ function fetches(
     const message = { kind: "Fetch", partitions } as const;
     effects.push({ kind: "send", to: leader, message, ...(again && { heartbeat: true }) });
   }
-  if (byLeader.size > 0) effects.push({ kind: "timer", name: "fetch", ms: fetchEveryMs });
+  if (byLeader.size > 0) effects.push({ kind: "timer", name: "fetch", ms: fetchIntervalMs });
   return effects;
 }
 
 /** What a leader has said; it is asked for more where there was some. */
-export function fetched(draft: Draft, from: number, parts: readonly Fetched[]): void {
+export function onFetchResponse(draft: Draft, from: number, parts: readonly PartitionFetchResponse[]): void {
   const replicas = new Map(draft.replicas);
   const more = new Set<string>();
   for (const part of parts) {
@@ -60,17 +60,29 @@ export function fetched(draft: Draft, from: number, parts: readonly Fetched[]): 
     replicas.set(part.partition, next);
   }
   draft.replicas = replicas;
-  if (more.size > 0) wantFrom(draft, more);
+  if (more.size > 0) sendFetches(draft, more);
 }
 
 /** Cuts off what the leader has not, or appends what it has sent. */
-function take(draft: Draft, replica: Replica, { partition, records, highWatermark, diverging }: Fetched): Replica {
+function take(
+  draft: Draft,
+  replica: Replica,
+  { partition, records, highWatermark, diverging }: PartitionFetchResponse,
+): Replica {
   const { log, epoch } = replica;
   if (diverging) {
     const own = endOfEpoch(log, diverging.epoch);
     const end = Math.min(own.end, diverging.end);
     const cut = truncateLog(log, end);
-    tell(draft, { type: "records", sid: draft.sid, change: "truncated", partition, from: end, to: log.end, epoch });
+    emitEvent(draft, {
+      type: "records",
+      sid: draft.sid,
+      change: "truncated",
+      partition,
+      from: end,
+      to: log.end,
+      epoch,
+    });
     return { ...replica, log: cut, highWatermark: Math.min(replica.highWatermark, end), waiting: true };
   }
   const fits = records !== undefined && records.from === log.end;
@@ -80,7 +92,7 @@ function take(draft: Draft, replica: Replica, { partition, records, highWatermar
 }
 
 /** The connection to a leader is gone, and what it was asked for with it. */
-export function leaderGone(draft: Draft, sid: number): void {
+export function onLeaderDisconnected(draft: Draft, sid: number): void {
   const replicas = [...draft.replicas].map(
     ([name, replica]) => [name, replica.leader === sid ? { ...replica, waiting: true } : replica] as const,
   );

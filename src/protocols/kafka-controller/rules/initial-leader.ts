@@ -3,14 +3,14 @@
 import type { Ensemble } from "../../../simulation/actors/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
 import { clientWithLeader } from "../../znodes/rules/client.ts";
-import { SpreadMap } from "../../znodes/rules/sharded-map.ts";
+import { ShardedMap } from "../../znodes/rules/sharded-map.ts";
 import { initialSession } from "../../znodes/rules/store.ts";
-import { fetchEveryMs } from "./follower.ts";
+import { fetchIntervalMs } from "./follower.ts";
 import type { Options, Partition } from "./model/options.ts";
 import { logOf } from "./model/replica-log.ts";
 import { selectOffline, withoutReplicas } from "./model/selectors.ts";
 import type { Broker, Controller, KafkaEffect, Replica } from "./model/state.ts";
-import { controllerEpochPath, type Stored, statePath } from "./model/znodes.ts";
+import { controllerEpochPath, type StoredPartition, statePath } from "./model/znodes.ts";
 
 /** The epoch of the controller before the first step; 0 is that of none. */
 export const initialEpoch = 1;
@@ -27,7 +27,10 @@ export function persistentPaths({ partitions }: Options): string[] {
 }
 
 /** How ZooKeeper has a partition when those brokers are up; null: as it was when they were last up. */
-export function storedAtFirst({ replicas, isr, leader }: Partition, up: readonly number[] | null): Stored {
+export function initialStoredPartition(
+  { replicas, isr, leader }: Partition,
+  up: readonly number[] | null,
+): StoredPartition {
   const whole = { replicas, isr, leader, leaderEpoch: 0, controllerEpoch: up === null ? 0 : initialEpoch };
   if (up === null) return whole;
   const live = new Set(up);
@@ -38,7 +41,7 @@ export function storedAtFirst({ replicas, isr, leader }: Partition, up: readonly
 }
 
 /** Records that each server has before the first step: as many as its last zxid has transactions in its epoch. */
-export function countsAtFirst(servers: Ensemble<Options>["servers"]): Map<number, number> {
+export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
 }
 
@@ -48,7 +51,7 @@ function endAtFirst({ leader }: Partition, counts: ReadonlyMap<number, number>, 
 }
 
 /** What a broker's disk has. */
-export function replicasAtFirst(
+export function initialReplicas(
   { partitions }: Options,
   counts: ReadonlyMap<number, number>,
   sid: number,
@@ -79,7 +82,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   for (const partition of options.partitions) {
     const replica = replicas.get(partition.name);
     if (!replica) continue;
-    const stored = storedAtFirst(partition, up);
+    const stored = initialStoredPartition(partition, up);
     if (stored.leader === sid) for (const other of stored.replicas) heard.add(other);
     replicas.set(partition.name, replicaWithLeader(replica, partition, broker, up));
   }
@@ -88,7 +91,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   const effects: KafkaEffect[] = [
     ...session,
     ...[...heard].map((other): KafkaEffect => ({ kind: "timer", name: `lag-${other}`, ms: options.replicaLagMs })),
-    ...(follows ? [{ kind: "timer", name: "fetch", ms: [1, fetchEveryMs] } as const] : []),
+    ...(follows ? [{ kind: "timer", name: "fetch", ms: [1, fetchIntervalMs] } as const] : []),
   ];
   const controller = sid === leader ? controllerWithLeader(options, up) : null;
   const role = sid === leader ? "LEADING" : "FOLLOWING";
@@ -100,7 +103,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
 
 /** The leader knows what the in-sync followers have; who lacks something is about to fetch it. */
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
-  const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = storedAtFirst(partition, up);
+  const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;
   const endOf = (sid: number) => endAtFirst(partition, broker.counts, sid);
   if (leader === null) return { ...replica, leader, epoch };
@@ -118,8 +121,8 @@ function controllerWithLeader(options: Options, up: readonly number[]): Controll
   const paths = persistentPaths(options).length;
   const live = new Map(up.map((sid, at) => [sid, paths + at + 1]));
   const partitions = options.partitions.reduce(
-    (all, partition) => all.with(partition.name, { ...storedAtFirst(partition, up), version: 0 }),
-    SpreadMap.empty as Controller["partitions"],
+    (all, partition) => all.with(partition.name, { ...initialStoredPartition(partition, up), version: 0 }),
+    ShardedMap.empty as Controller["partitions"],
   );
   return { epoch: initialEpoch, live, leaving: new Set(), partitions, tasks: [], work: null };
 }

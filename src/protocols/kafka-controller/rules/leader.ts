@@ -1,17 +1,25 @@
 /** What a partition's leader does: it appends, answers fetches, and keeps the in-sync replicas (kafka.cluster.Partition). */
 import type { Znode } from "../../znodes/rules/messages.ts";
-import type { Fetched, ToldPartition, Wanted } from "./model/messages.ts";
-import { appendRecords, partingFrom, recordsFrom } from "./model/replica-log.ts";
-import { askState, type Broker, type Draft, type KafkaEffect, type Led, type Replica, tell } from "./model/state.ts";
-import { partitionOf, stateData, statePath } from "./model/znodes.ts";
+import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
+import { appendRecords, findDivergence, recordsFrom } from "./model/replica-log.ts";
+import {
+  type Broker,
+  type Draft,
+  emitEvent,
+  type KafkaEffect,
+  type LeaderPartitionState,
+  type Replica,
+  requestStateWrite,
+} from "./model/state.ts";
+import { encodePartitionState, partitionOf, statePath } from "./model/znodes.ts";
 
 /** It leads the partition from now on (Partition.makeLeader). */
-export function lead(draft: Draft, replica: Replica, told: ToldPartition): Replica {
+export function makeLeader(draft: Draft, replica: Replica, told: AnnouncedPartition): Replica {
   const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = told;
   const { log, highWatermark } = replica;
-  tell(draft, { type: "leads", sid: draft.sid, partition, epoch, end: log.end, highWatermark });
+  emitEvent(draft, { type: "leads", sid: draft.sid, partition, epoch, end: log.end, highWatermark });
   const state = { replicas, isr, asked: null, version, controllerEpoch, target };
-  const led: Led = { ...state, began: log.end, followers: new Map() };
+  const led: LeaderPartitionState = { ...state, began: log.end, followers: new Map() };
   for (const sid of replicas) if (sid !== draft.sid) draft.effects.push(lagTimer(draft, sid));
   draft.lagging = new Set([...draft.lagging].filter((sid) => !replicas.includes(sid)));
   return advance(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
@@ -31,28 +39,28 @@ function advance(draft: Draft, partition: string, replica: Replica): Replica {
   const to = Math.min(...ends);
   if (to <= replica.highWatermark) return replica;
   const from = replica.highWatermark;
-  tell(draft, { type: "records", sid: draft.sid, change: "committed", partition, from, to, epoch });
+  emitEvent(draft, { type: "records", sid: draft.sid, change: "committed", partition, from, to, epoch });
   return { ...replica, highWatermark: to };
 }
 
 /** Clients write to every partition that this broker leads. */
-export function append(draft: Draft, count: number, reach: readonly number[] | undefined): void {
+export function appendClientRecords(draft: Draft, count: number, reach: readonly number[] | undefined): void {
   const replicas = new Map(draft.replicas);
   if (reach) draft.reach = reach;
   for (const [partition, replica] of replicas) {
     const { led, log, epoch } = replica;
     if (!led) continue;
     const records = { from: log.end, to: log.end + count, epoch };
-    tell(draft, { type: "records", sid: draft.sid, change: "appended", partition, ...records });
+    emitEvent(draft, { type: "records", sid: draft.sid, change: "appended", partition, ...records });
     replicas.set(partition, advance(draft, partition, { ...replica, log: appendRecords(log, epoch, count) }));
   }
   draft.replicas = replicas;
-  answer(draft, replicas.keys());
+  answerPendingFetches(draft, replicas.keys());
 }
 
 /** Gives followers of those partitions what they wait for. */
-export function answer(draft: Draft, partitions: Iterable<string>): void {
-  const answers = new Map<number, Fetched[]>();
+export function answerPendingFetches(draft: Draft, partitions: Iterable<string>): void {
+  const answers = new Map<number, PartitionFetchResponse[]>();
   const replicas = new Map<string, Replica>();
   for (const partition of partitions) {
     const replica = draft.replicas.get(partition);
@@ -76,7 +84,12 @@ export function answer(draft: Draft, partitions: Iterable<string>): void {
   for (const [to, parts] of answers) respond(draft, to, parts, []);
 }
 
-function respond(draft: Draft, to: number, partitions: readonly Fetched[], refused: readonly string[]): void {
+function respond(
+  draft: Draft,
+  to: number,
+  partitions: readonly PartitionFetchResponse[],
+  refused: readonly string[],
+): void {
   const heartbeat = partitions.length === 0 && { heartbeat: true as const };
   draft.effects.push({ kind: "send", to, message: { kind: "FetchResponse", partitions, refused }, ...heartbeat });
 }
@@ -85,11 +98,11 @@ function respond(draft: Draft, to: number, partitions: readonly Fetched[], refus
  * A follower asks. The first fetch in a leader epoch is answered in any case, later ones when there is something to
  * give. What it asks in another leader epoch is refused: one of both has yet to hear of the newer one.
  */
-export function fetchReceived(draft: Draft, from: number, wants: readonly Wanted[]): void {
+export function onFetchRequest(draft: Draft, from: number, wants: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));
   if (draft.lagging.has(from)) draft.lagging = new Set([...draft.lagging].filter((sid) => sid !== from));
   if (wants.length === 0) return;
-  const parts: Fetched[] = [];
+  const parts: PartitionFetchResponse[] = [];
   const refused: string[] = [];
   const replicas = new Map(draft.replicas);
   for (const want of wants) {
@@ -99,16 +112,23 @@ export function fetchReceived(draft: Draft, from: number, wants: readonly Wanted
   }
   draft.replicas = replicas;
   if (parts.length > 0 || refused.length > 0) respond(draft, from, parts, refused);
-  answer(
+  answerPendingFetches(
     draft,
     wants.map(({ partition }) => partition),
   );
   for (const { partition } of wants) reviewIsr(draft, partition);
 }
 
-function serve(draft: Draft, replica: Replica, led: Led, from: number, want: Wanted, parts: Fetched[]): Replica {
+function serve(
+  draft: Draft,
+  replica: Replica,
+  led: LeaderPartitionState,
+  from: number,
+  want: PartitionFetchRequest,
+  parts: PartitionFetchResponse[],
+): Replica {
   const { partition, epoch, offset, last } = want;
-  const parting = partingFrom(replica.log, last, offset);
+  const parting = findDivergence(replica.log, last, offset);
   if (parting) {
     parts.push({ partition, epoch, highWatermark: replica.highWatermark, diverging: parting });
     return replica;
@@ -137,17 +157,17 @@ export function reviewIsr(draft: Draft, partition: string): void {
   if (String(asked) === String(led.isr)) return;
   const { replicas, version, controllerEpoch, target } = led;
   const state = { replicas, isr: asked, leader: draft.sid, leaderEpoch: replica.epoch, controllerEpoch };
-  const data = stateData({ ...state, ...(target && { target }) });
-  if (!askState(draft, replica.epoch, statePath(partition), data, version)) return;
+  const data = encodePartitionState({ ...state, ...(target && { target }) });
+  if (!requestStateWrite(draft, replica.epoch, statePath(partition), data, version)) return;
   setLed(draft, partition, replica, { ...led, asked });
 }
 
-function setLed(draft: Draft, partition: string, replica: Replica, led: Led): void {
+function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPartitionState): void {
   draft.replicas = new Map(draft.replicas).set(partition, { ...replica, led });
 }
 
 /** ZooKeeper holds the in-sync replicas that a leader asked for; refused, the controller has something else to say. */
-export function isrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
+export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
   const partition = partitionOf(path);
   const replica = partition === null ? undefined : draft.replicas.get(partition);
   if (partition === null || !replica?.led?.asked || replica.epoch !== epoch) return;
@@ -163,7 +183,7 @@ export function isrWritten(draft: Draft, path: string, epoch: number, znode: Zno
 }
 
 /** It has not been heard of for replicaLagMs. */
-export function followerLags(draft: Draft, sid: number): void {
+export function onFollowerLag(draft: Draft, sid: number): void {
   draft.lagging = new Set([...draft.lagging, sid]);
   for (const [partition, { led }] of draft.replicas) if (led?.isr.includes(sid)) reviewIsr(draft, partition);
 }

@@ -1,14 +1,17 @@
-import type { Ensemble, Outcome, View } from "../../../simulation/actors/protocol.ts";
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/actors/protocol.ts";
 import type { Options } from "./model/options.ts";
 import type { Broker } from "./model/state.ts";
-import { controllerPath, stateOf, statePath } from "./model/znodes.ts";
+import { controllerPath, decodePartitionState, statePath } from "./model/znodes.ts";
 import type { Service } from "./service.ts";
 
 /**
  * The controller is who has /controller, knows so, and runs within reach of ZooKeeper. Any broker that runs
  * within reach of ZooKeeper may be the next one, whether it has its session yet or not. Partitions are as ZooKeeper has them.
  */
-export function outcome({ states, running, reachable }: View<Broker | Service>, ensemble: Ensemble<Options>): Outcome {
+export function outcome(
+  { states, running, reachable }: ClusterView<Broker | Service>,
+  ensemble: Ensemble<Options>,
+): Outcome {
   const service = states.get("zookeeper") as Service;
   const { znodes } = service.store;
   const brokers = [...states.values()].filter((state): state is Broker => state.kind === "broker");
@@ -18,7 +21,7 @@ export function outcome({ states, running, reachable }: View<Broker | Service>, 
     ({ controller, registered, client }) => controller !== null && registered && client.session === owner,
   );
   const partitions = ensemble.options.partitions.map(({ name }) => {
-    const { replicas, isr, leader: led, leaderEpoch } = stateOf(znodes.get(statePath(name))?.data ?? "");
+    const { replicas, isr, leader: led, leaderEpoch } = decodePartitionState(znodes.get(statePath(name))?.data ?? "");
     return { partition: name, replicas, isr, leader: led, epoch: leaderEpoch };
   });
   return { leader: leader?.sid ?? null, eligible: able.map(({ sid }) => sid), partitions };

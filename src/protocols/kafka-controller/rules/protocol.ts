@@ -7,25 +7,25 @@
  * (/isr_change_notification), which reads a partition before it decides on it.
  */
 import type { Address, Ensemble, Input, Protocol } from "../../../simulation/actors/protocol.ts";
-import { atRest } from "./at-rest.ts";
+import { isAtRest } from "./at-rest.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
-import { countsAtFirst, replicasAtFirst } from "./initial-leader.ts";
+import { initialRecordCounts, initialReplicas } from "./initial-leader.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
 import type { KafkaMessage } from "./model/messages.ts";
 import type { Options } from "./model/options.ts";
 import { type Broker, downBroker } from "./model/state.ts";
 import { outcome } from "./outcome.ts";
-import { type Service, serviceAtFirst, serviceStep } from "./service.ts";
+import { createInitialService, type Service, serviceStep } from "./service.ts";
 
 type Actor = Broker | Service;
 
 function begin(ensemble: Ensemble<Options>): Map<Address, Actor> {
   const { servers, options } = ensemble;
-  const counts = countsAtFirst(servers);
+  const counts = initialRecordCounts(servers);
   const actors = servers.map(({ sid }): [Address, Actor] => {
-    return [sid, downBroker(sid, options, counts, replicasAtFirst(options, counts, sid))];
+    return [sid, downBroker(sid, options, counts, initialReplicas(options, counts, sid))];
   });
-  return new Map([...actors, ["zookeeper", serviceAtFirst(ensemble)]]);
+  return new Map([...actors, ["zookeeper", createInitialService(ensemble)]]);
 }
 
 function step(state: Actor, input: Input<KafkaMessage>) {
@@ -55,5 +55,5 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   // Nothing waits longer than for a session to expire, or for a follower to fall out of step.
   quietMs: ({ options }) => Math.max(options.sessionTimeout, options.replicaLagMs) + 1000,
   outcome,
-  atRest,
+  atRest: isAtRest,
 };

@@ -1,19 +1,19 @@
 /** What a broker makes of a controller's RPCs (ReplicaManager.becomeLeaderOrFollower, stopReplicas). */
-import { follow, wantFrom } from "./follower.ts";
-import { lead } from "./leader.ts";
-import type { ControllerRpc, ToldPartition } from "./model/messages.ts";
-import { type Draft, type Replica, tell } from "./model/state.ts";
+import { makeFollower, sendFetches } from "./follower.ts";
+import { makeLeader } from "./leader.ts";
+import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
+import { type Draft, emitEvent, type Replica } from "./model/state.ts";
 
 const unheard: Replica = {
   ...{ log: { end: 0, epochs: [] }, highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null },
 };
 
 /** Refused by who has seen a higher controller epoch: that controller has been replaced (STALE_CONTROLLER_EPOCH). */
-export function rpcReceived(draft: Draft, from: number, rpc: ControllerRpc): void {
+export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc): void {
   const { sid, epoch: current } = draft;
   const { controllerEpoch: epoch, kind } = rpc;
   if (epoch < current) {
-    tell(draft, { type: "fenced", sid, from, rpc: kind, epoch, current });
+    emitEvent(draft, { type: "fenced", sid, from, rpc: kind, epoch, current });
     draft.effects.push({
       kind: "send",
       to: from,
@@ -23,17 +23,17 @@ export function rpcReceived(draft: Draft, from: number, rpc: ControllerRpc): voi
   }
   draft.epoch = epoch;
   if (kind === "UpdateMetadata") {
-    tell(draft, { type: "accepted", sid, from, rpc: kind, epoch, leads: 0, follows: 0 });
+    emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, leads: 0, follows: 0 });
     return;
   }
   const told = kind === "LeaderAndIsr" ? applyAll(draft, rpc.partitions) : stopAll(draft, rpc);
-  tell(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...told });
+  emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...told });
   // Whoever shuts down would fetch once more what it no longer leads, and is gone before anything comes of it.
-  if (draft.leaving === null) wantFrom(draft, null);
+  if (draft.leaving === null) sendFetches(draft, null);
 }
 
 /** What has no higher leader epoch than it knows is nothing new. */
-function applyAll(draft: Draft, partitions: readonly ToldPartition[]): { leads: number; follows: number } {
+function applyAll(draft: Draft, partitions: readonly AnnouncedPartition[]): { leads: number; follows: number } {
   const replicas = new Map(draft.replicas);
   let leads = 0;
   let follows = 0;
@@ -41,10 +41,10 @@ function applyAll(draft: Draft, partitions: readonly ToldPartition[]): { leads: 
     const replica = replicas.get(told.partition) ?? unheard;
     if (told.leaderEpoch <= replica.epoch) continue;
     if (told.leader === draft.sid) {
-      replicas.set(told.partition, lead(draft, replica, told));
+      replicas.set(told.partition, makeLeader(draft, replica, told));
       leads++;
     } else {
-      replicas.set(told.partition, follow(replica, told));
+      replicas.set(told.partition, makeFollower(replica, told));
       follows++;
     }
   }

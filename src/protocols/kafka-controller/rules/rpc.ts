@@ -1,13 +1,13 @@
 /** How the controller tells the brokers (ControllerChannelManager, ControllerBrokerRequestBatch). */
-import type { ControllerRpc, ToldPartition } from "./model/messages.ts";
-import type { Controller, Draft, Work } from "./model/state.ts";
+import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
+import type { ActiveTask, Controller, Draft } from "./model/state.ts";
 import { statePath } from "./model/znodes.ts";
 
 /**
  * What a task came to: LeaderAndIsr to the replicas of what changed, UpdateMetadata to all. A new controller tells
  * everybody everything, and so is a broker told that is new or back.
  */
-export function tellBrokers(draft: Draft, controller: Controller, work: Work): void {
+export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
   const names = draft.options.partitions.map(({ name }) => name).filter((name) => controller.partitions.get(name));
   const told = new Map(names.map((name) => [name, toldPartition(controller, name)] as const));
@@ -35,7 +35,7 @@ export function tellBrokers(draft: Draft, controller: Controller, work: Work): v
 }
 
 /** Who led a partition that the task has changed, before that. */
-function ledBefore({ asked }: Work, partition: string): number | null | undefined {
+function ledBefore({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.was.leader;
 }
 
@@ -43,7 +43,7 @@ function ledBefore({ asked }: Work, partition: string): number | null | undefine
  * Replicas that a partition no longer has are removed; those that follow on a broker that shuts down only stop fetching
  * (KafkaController.doControlledShutdown).
  */
-function stop(draft: Draft, controller: Controller, broker: number, work: Work): void {
+function stop(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;
   const { epoch: controllerEpoch, partitions } = controller;
   const removed = dropped.filter(({ brokers }) => brokers.includes(broker)).map(({ partition }) => partition);
@@ -72,7 +72,7 @@ function answerShutDown(draft: Draft, controller: Controller, broker: number): v
   send(draft, broker, { kind: "ControlledShutdownResponse", remaining });
 }
 
-function toldPartition({ partitions }: Controller, partition: string): ToldPartition {
+function toldPartition({ partitions }: Controller, partition: string): AnnouncedPartition {
   const stored = partitions.get(partition);
   if (stored === undefined) throw new Error(`no partition ${partition}`);
   const { leader, leaderEpoch, isr, replicas, version, controllerEpoch, target } = stored;

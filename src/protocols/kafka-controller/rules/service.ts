@@ -2,7 +2,7 @@
 import type { Address, Ensemble, Input, Step } from "../../../simulation/actors/protocol.ts";
 import type { Store } from "../../znodes/rules/draft.ts";
 import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
-import { countsAtFirst, initialEpoch, persistentPaths, storedAtFirst } from "./initial-leader.ts";
+import { initialEpoch, initialRecordCounts, initialStoredPartition, persistentPaths } from "./initial-leader.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
 import type { KafkaMessage } from "./model/messages.ts";
 import type { Options } from "./model/options.ts";
@@ -11,9 +11,9 @@ import {
   brokersPath,
   controllerEpochPath,
   controllerPath,
+  decodePartitionState,
+  encodePartitionState,
   partitionOf,
-  stateData,
-  stateOf,
   statePath,
 } from "./model/znodes.ts";
 
@@ -27,14 +27,16 @@ export interface Service {
 }
 
 /** ZooKeeper with the persistent znodes of a Kafka cluster, and no session. */
-export function serviceAtFirst({ servers, options }: Ensemble<Options>): Service {
+export function createInitialService({ servers, options }: Ensemble<Options>): Service {
   const store = holding(emptyStore(persistentPaths(options)), options, null);
-  return { kind: "service", options, counts: countsAtFirst(servers), store, told: false };
+  return { kind: "service", options, counts: initialRecordCounts(servers), store, told: false };
 }
 
 /** The persistent znodes, filled in. */
 function holding(store: Store, options: Options, up: readonly number[] | null): Store {
-  const data = new Map(options.partitions.map((each) => [statePath(each.name), stateData(storedAtFirst(each, up))]));
+  const data = new Map(
+    options.partitions.map((each) => [statePath(each.name), encodePartitionState(initialStoredPartition(each, up))]),
+  );
   data.set(controllerEpochPath, String(up === null ? 0 : initialEpoch));
   let { znodes } = store;
   for (const [path, written] of data) {
@@ -70,8 +72,8 @@ function changeOf(before: Store, after: Store, from: Address, message: KafkaMess
   const partition = partitionOf(message.path);
   const [was, now] = [before.znodes.get(message.path), after.znodes.get(message.path)];
   if (partition === null || !was || !now || was === now) return null;
-  const { isr: isrWas, leader: leaderWas } = stateOf(was.data);
-  const { replicas, isr, leader, leaderEpoch: epoch, controllerEpoch } = stateOf(now.data);
+  const { isr: isrWas, leader: leaderWas } = decodePartitionState(was.data);
+  const { replicas, isr, leader, leaderEpoch: epoch, controllerEpoch } = decodePartitionState(now.data);
   const { because } = message;
   if (!because) return { type: "isr", sid: from, partition, isr, isrWas, epoch };
   return {
@@ -102,7 +104,7 @@ function registered(leader: number, up: readonly number[]) {
 
 function inventory({ options, store, counts }: Service): KafkaEvent {
   const partitions = options.partitions.map(({ name }) => {
-    const { replicas, isr, leader, leaderEpoch } = stateOf(store.znodes.get(statePath(name))?.data ?? "");
+    const { replicas, isr, leader, leaderEpoch } = decodePartitionState(store.znodes.get(statePath(name))?.data ?? "");
     return { partition: name, replicas, isr, leader, epoch: leaderEpoch };
   });
   return { type: "partitions", partitions, ends: [...counts].map(([sid, end]) => ({ sid, end })) };

@@ -1,20 +1,20 @@
 /** What a trace tells, put together: who asked for votes and what came of it, and what every server's log was when. */
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
-import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Leadership, Overlap } from "../../../trace/view/leaderships.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
 import type { RaftEvent } from "../rules/events.ts";
-import { begin, committedBefore, initialTerm } from "../rules/initial-state.ts";
-import { append, type End, emptyLog, type Log, sharedBy, upTo } from "../rules/log.ts";
+import { createInitialServers, initialCommitIndex, initialTerm } from "../rules/initial-state.ts";
+import { append, commonPrefixLength, type End, emptyLog, entriesUpTo, type Log } from "../rules/log.ts";
 import type { Config, RaftOptions } from "../rules/server.ts";
 
 /** Raft's events in a trace. */
 export type TimedRaftEvent = RaftEvent & { readonly t: number };
 export type RaftTrace = ProtocolTrace<TimedRaftEvent>;
 type Event = ProtocolEvent<TimedRaftEvent>;
-export type Of<T extends RaftEvent["type"]> = Extract<RaftEvent, { type: T }> & { readonly t: number };
+export type RaftEventOf<T extends RaftEvent["type"]> = Extract<RaftEvent, { type: T }> & { readonly t: number };
 
 export interface Member {
   readonly state: ServerState;
@@ -26,10 +26,10 @@ export interface Member {
 /** A server asks for votes once. */
 export interface Candidacy {
   readonly line: number;
-  readonly event: Of<"candidate">;
+  readonly event: RaftEventOf<"candidate">;
   readonly end: End;
-  readonly ballots: Occurrence<Of<"ballot">>[];
-  won?: Occurrence<Of<"won">>;
+  readonly ballots: Occurrence<RaftEventOf<"ballot">>[];
+  won?: Occurrence<RaftEventOf<"won">>;
 }
 
 /** One step of the description, and what followed from it. */
@@ -45,7 +45,7 @@ export interface Step {
   readonly leaders: readonly { readonly sid: number; readonly term: number }[];
 }
 
-export interface Story {
+export interface RaftRun {
   readonly voters: readonly number[];
   readonly learners: readonly number[];
   readonly majority: number;
@@ -54,12 +54,12 @@ export interface Story {
 }
 
 /** Made once a trace, for it is asked for each of its steps. */
-export const storyOf = oncePerTrace(tell);
+export const analyzeRun = oncePerTrace(tell);
 
-function tell(trace: RaftTrace): Story {
+function tell(trace: RaftTrace): RaftRun {
   const { header } = trace;
   const config = configOf(header);
-  const members = membersBefore(trace);
+  const members = initialMembers(trace);
   const view = viewOf(trace);
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
@@ -89,23 +89,23 @@ function tell(trace: RaftTrace): Story {
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
-  const [first] = begin({ servers, leader, timing: { tickTime: 1 }, options }).values();
+  const [first] = createInitialServers({ servers, leader, timing: { tickTime: 1 }, options }).values();
   if (!first) throw new Error("a trace without servers");
   return first.config;
 }
 
 /** Everybody before the first event. */
-export function membersBefore({ header, events }: RaftTrace): Map<number, Member> {
+export function initialMembers({ header, events }: RaftTrace): Map<number, Member> {
   const { servers, leader = null } = header.cluster;
   const config = configOf(header);
-  const up = leader === null ? [] : upAtFirst(servers, events);
+  const up = leader === null ? [] : initiallyRunning(servers, events);
   const leadersTerm = leader === null ? 0 : firstTerm(events, initialTerm(config, leader, up), up);
   const members = new Map<number, Member>();
   for (const [sid, { log, term }] of config.disks) {
     if (leader === null || !up.includes(sid)) members.set(sid, { state: "DOWN", term, log, commit: 0 });
     else {
       const own = config.disks.get(leader)?.log ?? [];
-      const commit = Math.min(committedBefore(config, leader), sharedBy(log, own));
+      const commit = Math.min(initialCommitIndex(config, leader), commonPrefixLength(log, own));
       const follows = config.voters.includes(sid) ? "FOLLOWING" : "OBSERVING";
       members.set(sid, { state: sid === leader ? "LEADING" : follows, term: leadersTerm, log, commit });
     }
@@ -124,7 +124,7 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
 }
 
 /** Everybody but those that a step starts. */
-export function upAtFirst(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
+export function initiallyRunning(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
   const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
   return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));
 }
@@ -151,24 +151,24 @@ function takeIn({ index, line, event }: Occurrence<Event>, all: Candidacy[]): vo
 }
 
 /** Empties the logs of those whose disks a step replaces. */
-export function wipe(event: Event, members: Map<number, Member>): void {
-  for (const sid of event.type === "step" ? sidsIn(event.action["wipe"]) : []) {
+export function wipeLogs(event: Event, members: Map<number, Member>): void {
+  for (const sid of event.type === "step" ? parseSidList(event.action["wipe"]) : []) {
     const member = members.get(sid);
     if (member) members.set(sid, { ...member, term: 0, log: emptyLog, commit: 0 });
   }
 }
 
 function apply(event: Event, members: Map<number, Member>): void {
-  wipe(event, members);
+  wipeLogs(event, members);
   if (!("sid" in event)) return;
   const member = members.get(event.sid);
   if (!member) return;
-  const change = changeOf(event, member);
+  const change = memberChangeOf(event, member);
   if (change) members.set(event.sid, { ...member, ...change });
 }
 
 /** What an event of a server changes about it, as far as that is kept. */
-export function changeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Member): Partial<Member> | undefined {
+export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Member): Partial<Member> | undefined {
   switch (event.type) {
     case "state":
       return { state: event.to, term: event.term ?? term, ...(event.to === "DOWN" && { commit: 0 }) };
@@ -179,7 +179,7 @@ export function changeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Membe
     case "append":
       return { log: append(log, event.entries) };
     case "discard":
-      return { log: upTo(log, event.first - 1) };
+      return { log: entriesUpTo(log, event.first - 1) };
     case "commit":
       return { commit: event.index };
     default:
@@ -188,8 +188,8 @@ export function changeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Membe
 }
 
 /** Those events of a step that are of a type. */
-export function ofType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<Of<T>>[] {
-  return step.events.filter((one): one is Occurrence<Of<T>> => one.event.type === type);
+export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<RaftEventOf<T>>[] {
+  return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
 
 /** The term of a leader is that of its member: no event names it. */

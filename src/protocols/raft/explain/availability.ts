@@ -1,8 +1,8 @@
-import type { Needs } from "../../../compare/service-times.ts";
+import type { ServiceRequirements } from "../../../compare/service-times.ts";
 import type { RaftTrace } from "./analyze-run.ts";
 
 /** A leader can commit from when it has committed the first entry of its term, as long as it reaches a majority that runs. */
-export function needsOf({ header: { cluster } }: RaftTrace): Needs {
+export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
   const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
   return {
     isServed: (leader, reachability) =>

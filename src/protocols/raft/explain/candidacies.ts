@@ -1,24 +1,24 @@
 import type { Statement } from "../../api/presenter.ts";
-import type { Candidacy, Of, Step, Story } from "./analyze-run.ts";
+import type { Candidacy, RaftEventOf, RaftRun, Step } from "./analyze-run.ts";
 import type { Answer, RaftFact } from "./facts.ts";
-import { type Likewise, roundsOf, sorted, votesOf } from "./rounds.ts";
+import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./rounds.ts";
 
 type Told = Statement<RaftFact>;
 
 /** Who asked for votes in a step, and what was answered, term by term. */
-export function elections(step: Step, story: Story): Told[] {
+export function buildElectionFacts(step: Step, story: RaftRun): Told[] {
   const { shown, likewise, rest } = roundsOf(step, story);
   const rounds = (list: typeof shown) =>
     list.flatMap(({ candidacies }) => candidacies.map((one) => candidacyFact(one, candidacies, step, story)));
   return [...rounds(shown), ...(likewise ? [likewiseFact(likewise, story)] : []), ...rounds(rest)];
 }
 
-function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, story: Story): Told {
+function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, story: RaftRun): Told {
   const { event, end, ballots, won, line } = candidacy;
   const { sid, term, pre, cause, t } = event;
   const answered = new Set(ballots.map((ballot) => ballot.event.sid));
-  const yes = sorted(ballots).filter((ballot) => ballot.event.granted);
-  const no = sorted(ballots).filter((ballot) => !ballot.event.granted);
+  const yes = sortBySid(ballots).filter((ballot) => ballot.event.granted);
+  const no = sortBySid(ballots).filter((ballot) => !ballot.event.granted);
   const votes = won?.event.votes ?? votesOf(candidacy);
   return {
     fact: {
@@ -30,7 +30,7 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
       ms: t - step.t,
       end,
       yes: yes.map((ballot) => ballot.event.sid),
-      no: refusals(no.map((ballot) => ballot.event)),
+      no: groupRefusals(no.map((ballot) => ballot.event)),
       silent: story.voters.filter((voter) => voter !== sid && !answered.has(voter)),
       votes: votes.length,
       need: story.majority,
@@ -44,7 +44,7 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
 }
 
 /** Those who refuse for the same reason, together. */
-export function refusals(ballots: readonly Of<"ballot">[]): Answer[] {
+export function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer[] {
   const answers: Answer[] = [];
   for (const ballot of ballots) {
     const { sid, why, lastLogTerm, lastLogIndex, voterTerm: term, votedFor, leader } = ballot;
@@ -78,6 +78,9 @@ function isAlike(one: Answer, other: Answer): boolean {
   return essence(one) === essence(other);
 }
 
-function likewiseFact({ pre, first, last, candidates, unanswered, lines }: Likewise, { majority }: Story): Told {
+function likewiseFact(
+  { pre, first, last, candidates, unanswered, lines }: RepeatedFailedTerms,
+  { majority }: RaftRun,
+): Told {
   return { fact: { kind: "likewise", pre, first, last, candidates, unanswered, need: majority }, lines };
 }

@@ -1,25 +1,33 @@
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
 import { endOf } from "../rules/log.ts";
-import { type Candidacy, type Of, ofType, type RaftTrace, type Step, type Story, storyOf } from "./analyze-run.ts";
-import { elections } from "./candidacies.ts";
+import {
+  analyzeRun,
+  type Candidacy,
+  eventsOfType,
+  type RaftEventOf,
+  type RaftRun,
+  type RaftTrace,
+  type Step,
+} from "./analyze-run.ts";
+import { buildElectionFacts } from "./candidacies.ts";
 import type { RaftFact } from "./facts.ts";
-import { late, lateWins, wonLate } from "./late-votes.ts";
-import { logs } from "./log-facts.ts";
-import { whyNot } from "./losses.ts";
-import { slow } from "./slow-network.ts";
+import { buildLateWinFacts, findLateRequests, findLateWins } from "./late-votes.ts";
+import { buildLogFacts } from "./log-facts.ts";
+import { explainLosses } from "./losses.ts";
+import { detectSlowNetwork } from "./slow-network.ts";
 
 type Told = Statement<RaftFact>;
 
 /** The whole story as facts, each with the lines that prove it. */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
-  const story = storyOf(trace);
+  const story = analyzeRun(trace);
   const steps = story.steps.filter(({ events }) => events[0]?.event.type === "step");
   const parts = steps.map((step, at) => partOf(step, at + 1, steps.length, story));
   const answer = answerOf(trace, story);
   const preVote = story.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
-  const others = whyNot(trace, story);
+  const others = explainLosses(trace, story);
   return {
     answer,
     parts: [
@@ -36,7 +44,7 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   };
 }
 
-function answerOf({ header, events, result }: RaftTrace, story: Story): Told {
+function answerOf({ header, events, result }: RaftTrace, story: RaftRun): Told {
   const last = story.steps.at(-1);
   const settled = events.findLast((event) => event.type === "settled");
   const leader = result ? result.leader : settled?.type === "settled" ? settled.leader : undefined;
@@ -46,7 +54,7 @@ function answerOf({ header, events, result }: RaftTrace, story: Story): Told {
     for (const step of story.steps.toReversed()) {
       const candidacy = step.candidacies.findLast(({ won, event }) => won && event.sid === leader);
       if (candidacy?.won) return leadsFact(candidacy, step, story);
-      const won = lateWins(step).findLast(({ event }) => event.sid === leader);
+      const won = findLateWins(step).findLast(({ event }) => event.sid === leader);
       if (won) return leadsLateFact(won, step, story);
     }
     return { fact: { kind: "still-leads", leader, term: last.after.get(leader)?.term ?? 0 }, lines: resultLine };
@@ -60,7 +68,7 @@ function answerOf({ header, events, result }: RaftTrace, story: Story): Told {
   const [believes] = last.leaders;
   if (believes) return { fact: { kind: "cut-off", leader: believes.sid, term: believes.term, need, of }, lines };
   if (last.candidacies.length === 0) return { fact: { kind: "unknown" }, lines };
-  const won = ofType(last, "won");
+  const won = eventsOfType(last, "won");
   const terms = new Set([...rounds, ...won.map(({ event }) => event.term)]).size;
   const split = last.candidacies.every(({ ballots }) => ballots.some(({ event }) => event.why === "already-voted"));
   const fact = {
@@ -68,12 +76,12 @@ function answerOf({ header, events, result }: RaftTrace, story: Story): Told {
     terms,
     won: won.length,
     split: split && won.length === 0,
-    slow: slow(header),
+    slow: detectSlowNetwork(header),
   } as const;
   return { fact, lines: [...lines, ...won.map(({ line }) => line)].sort((a, b) => a - b) };
 }
 
-function leadsFact(candidacy: Candidacy, step: Step, story: Story): Told {
+function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): Told {
   const { event, end, won, line, ballots } = candidacy;
   // With pre-vote its timeout ran out before it asked whether it should ask.
   const asked = step.candidacies.findLast(
@@ -94,7 +102,7 @@ function leadsFact(candidacy: Candidacy, step: Step, story: Story): Told {
       end,
       first: before.length === 0,
       split: splitTerms(before, event.term, story),
-      behind: ascending(refused.map((one) => one.event.sid)),
+      behind: sortUnique(refused.map((one) => one.event.sid)),
     },
     lines: [
       line,
@@ -105,9 +113,9 @@ function leadsFact(candidacy: Candidacy, step: Step, story: Story): Told {
 }
 
 /** It asked in an earlier step than that in which it had the votes. */
-function leadsLateFact({ event, line }: Occurrence<Of<"won">>, step: Step, story: Story): Told {
+function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): Told {
   const { sid: leader, term, votes } = event;
-  const granted = ofType(step, "ballot").filter(
+  const granted = eventsOfType(step, "ballot").filter(
     ({ event: ballot }) => ballot.candidate === leader && ballot.term === term && !ballot.pre && ballot.granted,
   );
   const end = endOf(step.before.get(leader)?.log ?? []);
@@ -118,8 +126,8 @@ function leadsLateFact({ event, line }: Occurrence<Of<"won">>, step: Step, story
 }
 
 /** Earlier terms that nobody won, in this step or before, since voters had voted for another. */
-function splitTerms(candidacies: readonly Candidacy[], term: number, { steps }: Story): number {
-  const won = new Set(steps.flatMap((step) => ofType(step, "won").map((one) => one.event.term)));
+function splitTerms(candidacies: readonly Candidacy[], term: number, { steps }: RaftRun): number {
+  const won = new Set(steps.flatMap((step) => eventsOfType(step, "won").map((one) => one.event.term)));
   const split = candidacies.filter(({ event, ballots }) => {
     return (
       !event.pre &&
@@ -131,17 +139,17 @@ function splitTerms(candidacies: readonly Candidacy[], term: number, { steps }: 
   return new Set(split.map(({ event }) => event.term)).size;
 }
 
-function partOf(step: Step, number: number, of: number, story: Story): Part<RaftFact> {
+function partOf(step: Step, number: number, of: number, story: RaftRun): Part<RaftFact> {
   const [begin] = step.events;
   const action = begin?.event.type === "step" ? begin.event.action : {};
   const told = [
     ...leadersGone(step, story),
-    ...elections(step, story),
-    ...late(step),
-    ...wonLate(step, story),
+    ...buildElectionFacts(step, story),
+    ...findLateRequests(step),
+    ...buildLateWinFacts(step, story),
     ...steppedDown(step),
     ...ledOn(step, story),
-    ...logs(step, story),
+    ...buildLogFacts(step, story),
   ];
   // In the order in which it happened; what no single line proves comes last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: Told) => first;
@@ -153,7 +161,7 @@ function partOf(step: Step, number: number, of: number, story: Story): Part<Raft
   return { heading: { kind: "step", number, of, action }, at: step.t, told };
 }
 
-function leadersGone(step: Step, { voters }: Story): Told[] {
+function leadersGone(step: Step, { voters }: RaftRun): Told[] {
   return step.events.flatMap(({ event, line }): Told[] => {
     if (event.type !== "state" || event.from !== "LEADING" || event.to !== "DOWN") return [];
     const term = step.before.get(event.sid)?.term ?? 0;
@@ -163,7 +171,7 @@ function leadersGone(step: Step, { voters }: Story): Told[] {
 }
 
 /** Who was paused while another was elected, and led on beside it until it heard of that. */
-function ledOn({ from, to, before }: Step, { overlaps }: Story): Told[] {
+function ledOn({ from, to, before }: Step, { overlaps }: RaftRun): Told[] {
   return overlaps.flatMap(({ leaderships, began, ended }): Told[] => {
     if (began?.index !== from || !ended || ended.index >= to) return [];
     const old = leaderships.find((leadership) => leadership.ended === ended);
@@ -179,10 +187,10 @@ function ledOn({ from, to, before }: Step, { overlaps }: Story): Told[] {
 /** Leaders that learned of a higher term, and those that still have not. */
 function steppedDown(step: Step): Told[] {
   const stepDownLines = new Map<string, number>();
-  for (const { event, line } of ofType(step, "state").toReversed()) {
+  for (const { event, line } of eventsOfType(step, "state").toReversed()) {
     if (event.from === "LEADING") stepDownLines.set(`${event.sid} ${event.term}`, line);
   }
-  const told = ofType(step, "term").flatMap(({ event, line }): Told[] => {
+  const told = eventsOfType(step, "term").flatMap(({ event, line }): Told[] => {
     const stepDownLine = stepDownLines.get(`${event.sid} ${event.term}`);
     if (stepDownLine === undefined) return [];
     const { sid, was, term, from } = event;
@@ -190,7 +198,7 @@ function steppedDown(step: Step): Told[] {
   });
   const [leader, ...stale] = step.leaders;
   for (const { sid, term } of stale) {
-    if (leader && ofType(step, "won").some(({ event }) => event.sid === leader.sid))
+    if (leader && eventsOfType(step, "won").some(({ event }) => event.sid === leader.sid))
       told.push({
         fact: { kind: "two-leaders", old: sid, oldTerm: term, leader: leader.sid, term: leader.term },
         lines: [],

@@ -1,14 +1,14 @@
 import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Statement } from "../../api/presenter.ts";
-import { type Of, ofType, type Step, type Story } from "./analyze-run.ts";
-import { refusals } from "./candidacies.ts";
+import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./analyze-run.ts";
+import { groupRefusals } from "./candidacies.ts";
 import type { LateFact, WonLateFact } from "./facts.ts";
 
 /** What candidates asked in an earlier step, and those hear only now who were out of reach or paused. */
-export function late(step: Step): Statement<LateFact>[] {
+export function findLateRequests(step: Step): Statement<LateFact>[] {
   const own = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
-  const ballots = ofType(step, "ballot").filter(({ line }) => !own.has(line));
+  const ballots = eventsOfType(step, "ballot").filter(({ line }) => !own.has(line));
   const asked = new Set(ballots.map(({ event }) => `${event.candidate} ${event.pre}`));
   return [...asked].map((key): Statement<LateFact> => {
     const those = ballots.filter(({ event }) => `${event.candidate} ${event.pre}` === key);
@@ -17,7 +17,7 @@ export function late(step: Step): Statement<LateFact>[] {
     const last = maxOf(terms);
     const newest = new Map(those.filter(({ event }) => event.term === last).map(({ event }) => [event.sid, event]));
     const yes = [...newest.values()].filter(({ granted }) => granted).map(({ sid }) => sid);
-    const no = refusals([...newest.values()].filter(({ granted }) => !granted));
+    const no = groupRefusals([...newest.values()].filter(({ granted }) => !granted));
     return {
       fact: { kind: "late", candidate, pre, first: minOf(terms), last, yes, no },
       lines: those.map(({ line }) => line),
@@ -26,14 +26,14 @@ export function late(step: Step): Statement<LateFact>[] {
 }
 
 /** Those whose votes came together only now. */
-export function wonLate(step: Step, story: Story): Statement<WonLateFact>[] {
-  return lateWins(step).map(({ event, line }): Statement<WonLateFact> => {
+export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLateFact>[] {
+  return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;
     return { fact: { kind: "won-late", sid, term, votes, of: story.voters.length }, lines: [line] };
   });
 }
 
 /** Elections won in this step by who asked in an earlier one. */
-export function lateWins(step: Step): Occurrence<Of<"won">>[] {
-  return ofType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
+export function findLateWins(step: Step): Occurrence<RaftEventOf<"won">>[] {
+  return eventsOfType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
 }

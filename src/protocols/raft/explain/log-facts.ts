@@ -1,36 +1,45 @@
-import { ascending } from "../../../trace/cluster/sids.ts";
-import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Statement } from "../../api/presenter.ts";
-import { after, type End, endOf, isUpToDate, type Log, lengthOf, sharedBy, termAt } from "../rules/log.ts";
-import { ofType, type Step, type Story } from "./analyze-run.ts";
+import {
+  commonPrefixLength,
+  type End,
+  endOf,
+  entriesAfter,
+  isUpToDate,
+  type Log,
+  lengthOf,
+  termAt,
+} from "../rules/log.ts";
+import { eventsOfType, type RaftRun, type Step } from "./analyze-run.ts";
 import type { RaftFact } from "./facts.ts";
 
 type Told = Statement<RaftFact>;
 
 /** What leaders appended, who got it, and what had to go. */
-export function logs(step: Step, story: Story): Told[] {
+export function buildLogFacts(step: Step, story: RaftRun): Told[] {
   return [...notWritten(step), ...appended(step, story), ...discarded(step, story), ...caughtUp(step, story)];
 }
 
 function notWritten(step: Step): Told[] {
   const [begin] = step.events;
   if (begin?.event.type !== "step" || begin.event.action.write === undefined) return [];
-  const isTaken = ofType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
+  const isTaken = eventsOfType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
   return isTaken ? [] : [{ fact: { kind: "not-written" }, lines: [begin.line] }];
 }
 
-function appended(step: Step, story: Story): Told[] {
+function appended(step: Step, story: RaftRun): Told[] {
   const of = story.voters.length;
   const need = story.majority;
-  return ofType(step, "append").flatMap(({ event, line }): Told[] => {
+  return eventsOfType(step, "append").flatMap(({ event, line }): Told[] => {
     const { sid: leader, first, last, term, noop } = event;
     if (event.leader !== leader) return [];
-    const copies = ofType(step, "append").filter(
+    const copies = eventsOfType(step, "append").filter(
       ({ event: copy }) => copy.leader === leader && copy.term === term && copy.last >= last && copy.first <= last,
     );
     const have = new Set([leader, ...copies.map(({ event: copy }) => copy.sid)]);
     const on = story.voters.filter((sid) => have.has(sid));
-    const commit = ofType(step, "commit").find(
+    const commit = eventsOfType(step, "commit").find(
       ({ event: one }) => one.sid === leader && one.term === term && one.index >= last,
     );
     const lines = [
@@ -64,10 +73,10 @@ function appended(step: Step, story: Story): Told[] {
 }
 
 /** In which later step an entry is committed, by its leader or by another that has it; the first step is 1. */
-function committedAfter(step: Step, { index, term }: End, { steps }: Story): number | undefined {
+function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
   const found = later.find((one) =>
-    ofType(one, "commit").some(
+    eventsOfType(one, "commit").some(
       ({ event }) => event.index >= index && termAt(one.after.get(event.sid)?.log ?? [], index) === term,
     ),
   );
@@ -75,10 +84,10 @@ function committedAfter(step: Step, { index, term }: End, { steps }: Story): num
   return begin?.type === "step" ? begin.index + 1 : undefined;
 }
 
-function discarded(step: Step, story: Story): Told[] {
+function discarded(step: Step, story: RaftRun): Told[] {
   const wiped = wipedBefore(step, story);
   const groups = new Map<string, { sids: number[]; lines: number[]; event: (typeof all)[number]["event"] }>();
-  const all = ofType(step, "discard");
+  const all = eventsOfType(step, "discard");
   for (const { event, line } of all) {
     const key = `${event.leader} ${event.first} ${event.last} ${event.entries[0]?.term}`;
     const group = groups.get(key) ?? { sids: [], lines: [], event };
@@ -102,14 +111,14 @@ function discarded(step: Step, story: Story): Told[] {
 }
 
 /** Whose disks have been replaced by empty ones by then. */
-function wipedBefore(step: Step, { steps }: Story): number[] {
+function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   const earlier = steps.slice(0, steps.indexOf(step)).flatMap(({ events }) => events);
-  const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? sidsIn(event.action["wipe"]) : []));
-  return ascending(wiped);
+  const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? parseSidList(event.action["wipe"]) : []));
+  return sortUnique(wiped);
 }
 
 /** Those that got more than what the leaders appended in this step. */
-function caughtUp(step: Step, { voters, learners }: Story): Told[] {
+function caughtUp(step: Step, { voters, learners }: RaftRun): Told[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;
   if (!leader || !log) return [];
@@ -121,11 +130,11 @@ function caughtUp(step: Step, { voters, learners }: Story): Told[] {
       sid !== leader.sid &&
       member &&
       isSame(member.log, log) &&
-      sharedBy(had, log) < Math.min(lengthOf(old), sharedBy(old, log))
+      commonPrefixLength(had, log) < Math.min(lengthOf(old), commonPrefixLength(old, log))
     );
   });
   if (behind.length === 0) return [];
-  const lines = ofType(step, "append")
+  const lines = eventsOfType(step, "append")
     .filter(({ event }) => behind.includes(event.sid))
     .map(({ line }) => line);
   return [{ fact: { kind: "caught-up", sids: behind, last: endOf(log) }, lines }];
@@ -133,8 +142,8 @@ function caughtUp(step: Step, { voters, learners }: Story): Told[] {
 
 function isSame(one: Log, other: Log): boolean {
   return (
-    sharedBy(one, other) === lengthOf(one) &&
-    after(other, lengthOf(one)).length === 0 &&
+    commonPrefixLength(one, other) === lengthOf(one) &&
+    entriesAfter(other, lengthOf(one)).length === 0 &&
     isUpToDate(endOf(one), endOf(other))
   );
 }

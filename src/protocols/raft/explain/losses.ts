@@ -1,23 +1,23 @@
 import type { Statement } from "../../api/presenter.ts";
 import { endOf, isUpToDate } from "../rules/log.ts";
-import { ofType, type RaftTrace, type Step, type Story } from "./analyze-run.ts";
+import { eventsOfType, type RaftRun, type RaftTrace, type Step } from "./analyze-run.ts";
 import type { RaftFact } from "./facts.ts";
 
 type Labelled = Statement<RaftFact> & { readonly label: string };
 
 /** Why each of the others does not lead, when somebody does. */
-export function whyNot({ result }: RaftTrace, story: Story): Labelled[] {
+export function explainLosses({ result }: RaftTrace, story: RaftRun): Labelled[] {
   const last = story.steps.at(-1);
   const leader = result?.leader;
   if (typeof leader !== "number" || !last) return [];
-  const step = story.steps.findLast((one) => ofType(one, "won").some(({ event }) => event.sid === leader));
+  const step = story.steps.findLast((one) => eventsOfType(one, "won").some(({ event }) => event.sid === leader));
   return [...story.voters, ...story.learners]
     .filter((sid) => sid !== leader)
     .sort((a, b) => a - b)
     .map((sid) => ({ label: String(sid), ...reason(sid, leader, step, last, story) }));
 }
 
-function reason(sid: number, leader: number, step: Step | undefined, last: Step, story: Story): Statement<RaftFact> {
+function reason(sid: number, leader: number, step: Step | undefined, last: Step, story: RaftRun): Statement<RaftFact> {
   const told = (fact: RaftFact, lines: readonly number[] = []) => ({ fact, lines });
   const now = last.after.get(sid);
   if (story.learners.includes(sid)) return told({ kind: "observer" });
@@ -29,12 +29,12 @@ function reason(sid: number, leader: number, step: Step | undefined, last: Step,
   if (then?.state === "LEADING") {
     // It is told in a later step, of whatever term comes first.
     const [heard] = story.steps.flatMap((one) =>
-      ofType(one, "term").filter(({ event }) => event.sid === sid && event.was === then.term),
+      eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === then.term),
     );
     return told({ kind: "deposed", term: then.term, now: heard?.event.term ?? term }, heard ? [heard.line] : []);
   }
   if (then?.state === "DOWN") return told({ kind: "not-up", leader });
-  const [heard] = ofType(step, "term").filter(({ event }) => event.sid === sid);
+  const [heard] = eventsOfType(step, "term").filter(({ event }) => event.sid === sid);
   if (heard && step.before.get(sid)?.state === "LEADING")
     return told({ kind: "deposed", term: heard.event.was, now: heard.event.term }, [heard.line]);
   const won = step.candidacies.findLast((one) => one.won?.event.sid === leader);
@@ -57,7 +57,7 @@ function reason(sid: number, leader: number, step: Step | undefined, last: Step,
 }
 
 /** Whether the network's last split before the end of a step left two of them, neither paused, on one side. */
-function isBeside(one: number, other: number, until: Step, story: Story): boolean {
+function isBeside(one: number, other: number, until: Step, story: RaftRun): boolean {
   const begins = story.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);
   const actions = begins.flatMap((event) => (event?.type === "step" ? [event.action] : []));
   const paused = new Set<unknown>();

@@ -1,8 +1,8 @@
 import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
-import type { Candidacy, Step, Story } from "./analyze-run.ts";
+import type { Candidacy, RaftRun, Step } from "./analyze-run.ts";
 
 /** Candidacies for one term, or questions before it. */
 export interface Round {
@@ -12,7 +12,7 @@ export interface Round {
 }
 
 /** Terms in a row that came to nothing, of which only how many is told. */
-export interface Likewise {
+export interface RepeatedFailedTerms {
   readonly rounds: readonly Round[];
   readonly pre: boolean;
   readonly first: number;
@@ -30,8 +30,12 @@ const shownInVain = 2;
 /** The candidacies of a step, term by term; of many in vain, the first of them one by one. */
 export function roundsOf(
   step: Step,
-  story: Story,
-): { readonly shown: readonly Round[]; readonly likewise: Likewise | undefined; readonly rest: readonly Round[] } {
+  story: RaftRun,
+): {
+  readonly shown: readonly Round[];
+  readonly likewise: RepeatedFailedTerms | undefined;
+  readonly rest: readonly Round[];
+} {
   const rounds = groupIntoRounds(step.candidacies);
   const end = rounds.findIndex(isWon);
   const inVain = end < 0 ? rounds.length : Math.max(0, end - 1);
@@ -57,7 +61,7 @@ function groupIntoRounds(candidacies: readonly Candidacy[]): Round[] {
   return [...rounds.values()];
 }
 
-function likewiseOf(rounds: readonly Round[], { majority }: Story): Likewise {
+function likewiseOf(rounds: readonly Round[], { majority }: RaftRun): RepeatedFailedTerms {
   const candidacies = rounds.flatMap((round) => round.candidacies);
   const terms = rounds.map(({ term }) => term);
   return {
@@ -65,7 +69,7 @@ function likewiseOf(rounds: readonly Round[], { majority }: Story): Likewise {
     pre: rounds.every(({ pre }) => pre),
     first: minOf(terms),
     last: maxOf(terms),
-    candidates: ascending(candidacies.map(({ event }) => event.sid)),
+    candidates: sortUnique(candidacies.map(({ event }) => event.sid)),
     unanswered: candidacies.every(({ ballots }) => ballots.length + 1 < majority),
     lines: candidacies.map(({ line }) => line),
   };
@@ -78,10 +82,12 @@ function isWon({ candidacies, pre }: Round): boolean {
 /** Who said yes, the candidate among them. */
 export function votesOf({ event, ballots }: Candidacy): number[] {
   const yes = ballots.filter((ballot) => ballot.event.granted).map((ballot) => ballot.event.sid);
-  return ascending([event.sid, ...yes]);
+  return sortUnique([event.sid, ...yes]);
 }
 
 /** In sid order. */
-export function sorted<E extends AnyEvent & { readonly sid: number }>(list: readonly Occurrence<E>[]): Occurrence<E>[] {
+export function sortBySid<E extends AnyEvent & { readonly sid: number }>(
+  list: readonly Occurrence<E>[],
+): Occurrence<E>[] {
   return [...list].sort((a, b) => a.event.sid - b.event.sid);
 }

@@ -1,16 +1,16 @@
-import { withoutService } from "../../../compare/service-times.ts";
+import { measureTimeWithoutService } from "../../../compare/service-times.ts";
 import type { Summary } from "../../../compare/summary.ts";
 import type { RaftTrace } from "./analyze-run.ts";
-import { needsOf } from "./availability.ts";
-import { fateOf } from "./writes.ts";
+import { availabilityRequirementsOf } from "./availability.ts";
+import { writeOutcomeOf } from "./writes.ts";
 
 /** What a comparison takes from a trace. */
-export function summary(trace: RaftTrace): Summary {
+export function summarize(trace: RaftTrace): Summary {
   return {
     watches: null,
     attempts: { count: termsOf(trace), unit: "term" },
-    write: fateOf(trace),
-    ...withoutService(trace, needsOf(trace)),
+    write: writeOutcomeOf(trace),
+    ...measureTimeWithoutService(trace, availabilityRequirementsOf(trace)),
   };
 }
 

@@ -1,16 +1,16 @@
 import type { Summary } from "../../../compare/summary.ts";
-import { committedBefore, initialTerm } from "../rules/initial-state.ts";
-import { emptyLog, type Log, lengthOf, sharedBy, upTo } from "../rules/log.ts";
+import { initialCommitIndex, initialTerm } from "../rules/initial-state.ts";
+import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "../rules/log.ts";
 import {
-  changeOf,
   configOf,
   firstTerm,
-  membersBefore,
-  type Of,
+  initiallyRunning,
+  initialMembers,
+  memberChangeOf,
+  type RaftEventOf,
   type RaftTrace,
   type TimedRaftEvent,
-  upAtFirst,
-  wipe,
+  wipeLogs,
 } from "./analyze-run.ts";
 
 /** Entries of which no leader has said that they are committed: those of a log from `first` on. */
@@ -31,11 +31,11 @@ interface Decided {
  * What became of the entries that were not committed when their leader was lost: a later leader commits them, or others
  * in their place (§5.4). Entries that the description gives count where it has a leader.
  */
-export function fateOf(trace: RaftTrace): Summary["write"] {
+export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const begun = atFirst(trace);
   const isAsked = trace.events.some((event) => isWrite(event as TimedRaftEvent) || isWipe(event));
   if (begun.pending.length === 0 && !isAsked) return "none";
-  const members = membersBefore(trace);
+  const members = initialMembers(trace);
   let { pending, decided } = begun;
   let kept = false;
   let lost = false;
@@ -46,23 +46,23 @@ export function fateOf(trace: RaftTrace): Summary["write"] {
     pending = judged.flatMap(({ rest }) => rest);
   };
   for (const event of trace.events as readonly TimedRaftEvent[]) {
-    wipe(event, members);
+    wipeLogs(event, members);
     if (!("sid" in event)) continue;
     const member = members.get(event.sid);
     if (!member) continue;
-    const now = { ...member, ...changeOf(event, member) };
+    const now = { ...member, ...memberChangeOf(event, member) };
     members.set(event.sid, now);
     if (isWrite(event)) {
       pending.push({ log: now.log, first: event.first, term: event.term });
       judge();
     } else if (
       event.type === "commit" &&
-      sharedBy(now.log, decided.log) < Math.min(event.index, lengthOf(decided.log))
+      commonPrefixLength(now.log, decided.log) < Math.min(event.index, lengthOf(decided.log))
     ) {
       // Others stand where entries were committed before: disks are gone.
       return "committed-lost";
     } else if (event.type === "commit" && event.index > lengthOf(decided.log)) {
-      decided = { log: upTo(now.log, event.index), term: event.term };
+      decided = { log: entriesUpTo(now.log, event.index), term: event.term };
       judge();
     }
   }
@@ -83,9 +83,9 @@ function atFirst({ header, events }: RaftTrace): { pending: Pending[]; decided: 
   if (leader == null) return { pending: [], decided: { log: emptyLog, term: 0 } };
   const config = configOf(header);
   const own = config.disks.get(leader)?.log ?? emptyLog;
-  const up = upAtFirst(servers, events);
+  const up = initiallyRunning(servers, events);
   const term = firstTerm(events, initialTerm(config, leader, up), up);
-  const log = upTo(own, committedBefore(config, leader));
+  const log = entriesUpTo(own, initialCommitIndex(config, leader));
   const pending = [...config.disks.values()].flatMap(
     (disk) => judgement({ log: disk.log, first: 1, term }, { log, term }).rest,
   );
@@ -93,7 +93,7 @@ function atFirst({ header, events }: RaftTrace): { pending: Pending[]; decided: 
 }
 
 /** A leader appends what clients wrote. */
-function isWrite(event: TimedRaftEvent): event is Of<"append"> {
+function isWrite(event: TimedRaftEvent): event is RaftEventOf<"append"> {
   return event.type === "append" && event.sid === event.leader && !event.noop;
 }
 
@@ -104,7 +104,7 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 /** Of what is decided, it only counts what a later leader did: before that, none was lost. */
 function judgement({ log, first, term }: Pending, decided: Decided): { kept: boolean; lost: boolean; rest: Pending[] } {
   const later = decided.term > term;
-  const shared = sharedBy(log, decided.log);
+  const shared = commonPrefixLength(log, decided.log);
   const kept = later && shared >= first;
   if (shared === lengthOf(log)) return { kept, lost: false, rest: [] };
   if (shared < lengthOf(decided.log)) return { kept, lost: later, rest: [] };

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { InputError } from "../../../errors/input-error.ts";
-import { type DescriptionPart, zookeepersAlone } from "../../../scenario/model/protocol-extension.ts";
-import { expected, fields, integer, optional } from "../../../scenario/schema/builders.ts";
+import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/model/protocol-extension.ts";
+import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
 import type { RaftOptions } from "../rules/server.ts";
 
 /** The paper's choice: 150 to 300 ms (§9.3); heartbeats well within that. */
@@ -10,10 +10,10 @@ const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preV
 /** A minute: more than that is no election timeout. */
 export const maxTimeout = 60_000;
 const timeout = integer(1, maxTimeout, "milliseconds");
-const range = v.strictTuple([timeout, timeout], expected(["latencyRange"]));
-const yesOrNo = v.boolean(expected(["either", "true", "false"]));
+const range = v.strictTuple([timeout, timeout], expectedMessage(["latencyRange"]));
+const yesOrNo = v.boolean(expectedMessage(["either", "true", "false"]));
 
-const schema = fields(["objectSuchAs", "{ electionTimeout: [150, 300], heartbeat: 50, preVote: false }"], {
+const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], heartbeat: 50, preVote: false }"], {
   electionTimeout: optional(range, "Each election timeout is drawn from this range, in ms; default [150, 300]"),
   heartbeat: optional(timeout, "How often a leader makes itself heard, in ms; default 50"),
   preVote: optional(
@@ -28,7 +28,7 @@ export function optionsOf(data: unknown): RaftOptions {
 }
 
 /** Raft's part of a cluster description. */
-export const raftPart: DescriptionPart<RaftOptions> = {
+export const raftExtension: ProtocolExtension<RaftOptions> = {
   schema,
   options: (data) => {
     const options = optionsOf(data);
@@ -38,5 +38,5 @@ export const raftPart: DescriptionPart<RaftOptions> = {
     if (heartbeat >= min) throw new InputError([{ path: "raft.heartbeat", fault: ["slowHeartbeat", heartbeat, min] }]);
     return options;
   },
-  ignores: zookeepersAlone,
+  ignores: zookeeperOnlyFields,
 };

@@ -1,7 +1,8 @@
-import { columnsOf } from "../../../render/protocol/csv.ts";
+import { buildCsvColumns } from "../../../render/protocol/csv.ts";
 
 /** Of traces as CSV, in the order that version 0.1 printed for a failure; behind them what it left out there. */
-export const columns = columnsOf(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
+export const csvColumns =
+  buildCsvColumns(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
   content.term content.lastLogTerm content.lastLogIndex was by candidate granted why voterTerm candidateLogTerm
   candidateLogIndex content.asked content.voteGranted votes leader first last entries noop content.prevLogIndex
   content.prevLogTerm content.entries content.leaderCommit content.success content.index content.retry content.vain votedFor`);

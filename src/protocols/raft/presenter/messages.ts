@@ -1,6 +1,6 @@
-import { spoken } from "../../../locales/languages.ts";
+import { createMessageLookup } from "../../../locales/languages.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
 /** What Raft says about itself. */
-export const textsOf = spoken({ en, "zh-CN": zhCN });
+export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });

@@ -1,45 +1,45 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Block, Cell, CellLine, Table } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
-import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Section } from "../../api/presenter.ts";
 import {
+  analyzeRun,
   type Candidacy,
+  eventsOfType,
   type Member,
-  type Of,
-  ofType,
+  type RaftEventOf,
+  type RaftRun,
   type RaftTrace,
   type Step,
-  type Story,
-  storyOf,
   type TimedRaftEvent,
 } from "../explain/analyze-run.ts";
-import { late, wonLate } from "../explain/late-votes.ts";
-import { type Likewise, type Round, roundsOf, sorted, votesOf } from "../explain/rounds.ts";
-import { after, type End, endOf, type Log, sharedBy } from "../rules/log.ts";
-import type { RaftTables } from "./en/explain-full.ts";
-import { textsOf } from "./messages.ts";
+import { buildLateWinFacts, findLateRequests } from "../explain/late-votes.ts";
+import { type RepeatedFailedTerms, type Round, roundsOf, sortBySid, votesOf } from "../explain/rounds.ts";
+import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "../rules/log.ts";
+import type { RaftTableMessages } from "./en/explain-full.ts";
+import { messagesOf } from "./messages.ts";
 
 interface Context {
   readonly step: Step;
-  readonly story: Story;
-  readonly texts: RaftTables;
-  readonly signs: Signs;
+  readonly story: RaftRun;
+  readonly texts: RaftTableMessages;
+  readonly signs: Symbols;
 }
 
 /** One step: who asked for votes in which term, what it came to, and what became of the logs. */
-export function section(
+export function renderSection(
   { from }: Section<TimedRaftEvent>,
   trace: RaftTrace,
   language: Language,
-  signs: Signs,
+  signs: Symbols,
 ): Block[] {
-  const story = storyOf(trace);
+  const story = analyzeRun(trace);
   const step = story.steps.find((one) => one.from === from);
-  return step ? stepBlocks({ step, story, texts: textsOf(language).tables, signs }) : [];
+  return step ? stepBlocks({ step, story, texts: messagesOf(language).tables, signs }) : [];
 }
 
 function stepBlocks(context: Context): Block[] {
@@ -97,7 +97,7 @@ function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
   const { event, end, ballots, won } = candidacy;
   const answered = new Set(ballots.map((ballot) => ballot.event.sid));
   const silent = story.voters.filter((sid) => sid !== event.sid && !answered.has(sid));
-  const lines = answerLines(sorted(ballots), texts);
+  const lines = answerLines(sortBySid(ballots), texts);
   if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
   const votes = won?.event.votes ?? votesOf(candidacy);
   const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, story.voters.length)}`;
@@ -107,7 +107,7 @@ function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
 }
 
 /** What voters said, those together who said the same. */
-function answerLines(ballots: readonly Occurrence<Of<"ballot">>[], texts: RaftTables): CellLine[] {
+function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], texts: RaftTableMessages): CellLine[] {
   const groups = groupBy(ballots, ({ event }) => answerText(event, false, texts));
   return groups.map((group): CellLine => {
     const [{ event }] = group;
@@ -117,7 +117,7 @@ function answerLines(ballots: readonly Occurrence<Of<"ballot">>[], texts: RaftTa
   });
 }
 
-function answerText(ballot: Of<"ballot">, many: boolean, texts: RaftTables): string {
+function answerText(ballot: RaftEventOf<"ballot">, many: boolean, texts: RaftTableMessages): string {
   const { sid, why, pre, voterTerm, votedFor, leader } = ballot;
   const own = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
   const its = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
@@ -135,15 +135,18 @@ function answerText(ballot: Of<"ballot">, many: boolean, texts: RaftTables): str
   }
 }
 
-function likewiseBlock({ pre, first, last, candidates, unanswered }: Likewise, { texts, story }: Context): Block {
+function likewiseBlock(
+  { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
+  { texts, story }: Context,
+): Block {
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, story.majority) };
 }
 
 /** What was asked in an earlier step, and came of it only now. */
 function lateLines({ step, story, texts }: Context): At[] {
   const said = [
-    ...late(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
-    ...wonLate(step, story).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
+    ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
+    ...buildLateWinFacts(step, story).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
   ];
   return said.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
@@ -155,7 +158,7 @@ function replicationBlocks({ step, texts, signs }: Context): Block[] {
   const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
   // Of a large cluster, servers that did the same share a row.
   const groups =
-    changed.length > condensedAbove
+    changed.length > condenseThreshold
       ? groupBy(changed, (one) => JSON.stringify(cells(one)))
       : changed.map((one) => [one]);
   const rows = groups.flatMap((group) =>
@@ -189,7 +192,7 @@ function isChanged(before: Member, after: Member): boolean {
 }
 
 function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "texts" | "signs">): Cell[] {
-  const shared = sharedBy(before.log, now.log);
+  const shared = commonPrefixLength(before.log, now.log);
   const entries = (log: Log) => runLines(log, shared, { texts, signs });
   const committed = before.commit === now.commit ? String(now.commit) : `${before.commit} ${signs.arrow} ${now.commit}`;
   return [
@@ -204,7 +207,7 @@ function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "
 /** The runs behind an index, each with its term: `9–10, term 2`. */
 function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
   let last = from;
-  return after(log, from).map(({ term, count }) => {
+  return entriesAfter(log, from).map(({ term, count }) => {
     const first = last + 1;
     last += count;
     return { text: texts.entries(first === last ? String(first) : `${first}${signs.to}${last}`, term) };
@@ -213,7 +216,7 @@ function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts
 
 /** Leaders that found out that they are so no longer. */
 function steppedDown({ step, texts }: Context): At[] {
-  return ofType(step, "term").flatMap(({ event, line: at }) => {
+  return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
     const led = step.events.some((other) => {
       const { event: state } = other;
       return state.type === "state" && state.sid === event.sid && state.from === "LEADING" && state.term === event.term;

@@ -2,11 +2,11 @@
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";
-import { lead } from "./replication.ts";
+import { becomeLeader } from "./replication.ts";
 import type { Turn } from "./turn.ts";
 
 /** Nothing came from a leader, and nobody got its vote, for as long as its timeout. */
-export function electionTimeout(turn: Turn): void {
+export function onElectionTimeout(turn: Turn): void {
   const { tries, unanswered, config } = turn.server;
   turn.set({ tries: tries + 1, unanswered: unanswered + 1 });
   if (config.options.preVote) askBefore(turn);
@@ -28,7 +28,7 @@ function campaign(turn: Turn, cause: "timeout" | "pre-vote"): void {
   const own = { votedFor: sid, leader: null, leaderAlive: false, votes: [sid], answered: [sid] };
   turn.become("candidate", "timeout", { currentTerm: term, ...own });
   ask(turn, "RequestVote", term, cause);
-  if (config.majority === 1) lead(turn);
+  if (config.majority === 1) becomeLeader(turn);
 }
 
 function ask(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeout" | "pre-vote"): void {
@@ -40,7 +40,7 @@ function ask(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeou
 }
 
 /** A candidate asks: one vote a term, first come first served, and none for a log that is behind. */
-export function voteRequested(turn: Turn, from: number, request: VoteRequest): void {
+export function onVoteRequest(turn: Turn, from: number, request: VoteRequest): void {
   const pre = request.kind === "PreVote";
   if (!pre) learnTerm(turn, from, request);
   const why = judge(turn, from, request);
@@ -86,7 +86,7 @@ function tellBallot(turn: Turn, candidate: number, request: VoteRequest, why: Ba
 }
 
 /** A voter answers. What belongs to an earlier candidacy counts no more. */
-export function voteAnswered(turn: Turn, from: number, result: VoteResult): void {
+export function onVoteResult(turn: Turn, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
   // Who grants a pre-vote may already be in the term that was asked about: its vote there is still free.
   if (!(pre && result.voteGranted)) learnTerm(turn, from, result);
@@ -98,7 +98,7 @@ export function voteAnswered(turn: Turn, from: number, result: VoteResult): void
   turn.set({ answered, votes, ...(answered.length >= config.majority && { unanswered: 0 }) });
   if (votes.length < config.majority) return;
   if (pre) campaign(turn, "pre-vote");
-  else lead(turn);
+  else becomeLeader(turn);
 }
 
 function withSid(sids: readonly number[], sid: number): readonly number[] {

@@ -1,11 +1,20 @@
 /** A follower's side of the log: AppendEntries as figure 2 has it (Raft §5.3). */
 import { learnTerm, stepDown } from "./election.ts";
-import { after, append, firstOfTerm, type Log, lengthOf, sharedBy, termAt, upTo } from "./log.ts";
+import {
+  append,
+  commonPrefixLength,
+  entriesAfter,
+  entriesUpTo,
+  firstOfTerm,
+  type Log,
+  lengthOf,
+  termAt,
+} from "./log.ts";
 import type { AppendEntries } from "./messages.ts";
 import type { Turn } from "./turn.ts";
 
 /** A leader sends entries, or only makes itself heard. */
-export function entriesCame(turn: Turn, from: number, message: AppendEntries): void {
+export function onAppendEntries(turn: Turn, from: number, message: AppendEntries): void {
   learnTerm(turn, from, message);
   const { currentTerm, role } = turn.server;
   const isHeartbeat = message.entries.length === 0;
@@ -49,17 +58,17 @@ function hearFrom(turn: Turn, leader: number): void {
 /** What conflicts goes, with all that follows it; what is there already stays; the rest is appended. */
 function take(turn: Turn, leader: number, prevLogIndex: number, entries: Log): void {
   const { sid, log, currentTerm: term } = turn.server;
-  const own = after(log, prevLogIndex);
-  const shared = prevLogIndex + sharedBy(own, entries);
+  const own = entriesAfter(log, prevLogIndex);
+  const shared = prevLogIndex + commonPrefixLength(own, entries);
   const last = prevLogIndex + lengthOf(entries);
   const length = lengthOf(log);
   if (shared === last) return;
   if (shared < length) {
-    const discarded = after(log, shared);
+    const discarded = entriesAfter(log, shared);
     turn.tell({ type: "discard", sid, leader, term, first: shared + 1, last: length, entries: discarded });
   }
-  const added = after(entries, shared - prevLogIndex);
-  turn.set({ log: append(upTo(log, shared), added) });
+  const added = entriesAfter(entries, shared - prevLogIndex);
+  turn.set({ log: append(entriesUpTo(log, shared), added) });
   turn.tell({ type: "append", sid, leader, term, first: shared + 1, last, entries: added });
 }
 

@@ -1,5 +1,5 @@
-import { committedBefore, initialTerm } from "./initial-state.ts";
-import { emptyLog, type Log, lengthOf, sharedBy } from "./log.ts";
+import { initialCommitIndex, initialTerm } from "./initial-state.ts";
+import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
 import type { Config, Progress } from "./server.ts";
 import type { Turn } from "./turn.ts";
 
@@ -11,7 +11,7 @@ export function startWithLeader(turn: Turn, leader: number, up: readonly number[
   const { sid, config, log } = turn.server;
   const term = initialTerm(config, leader, up);
   const own = logOf(config, leader);
-  const commitIndex = Math.min(committedBefore(config, leader), sharedBy(log, own));
+  const commitIndex = Math.min(initialCommitIndex(config, leader), commonPrefixLength(log, own));
   const votedFor = config.voters.includes(sid) ? leader : null;
   turn.set({ currentTerm: term, votedFor, leader, commitIndex, role: sid === leader ? "leader" : "follower" });
   if (sid !== leader) {
@@ -23,7 +23,7 @@ export function startWithLeader(turn: Turn, leader: number, up: readonly number[
   const others = [...config.voters, ...config.learners].filter((other) => other !== sid);
   const progress = others.map((other): [number, Progress] => {
     if (!up.includes(other)) return [other, { match: 0, next: lengthOf(own) + 1, probing: true }];
-    const match = sharedBy(logOf(config, other), own);
+    const match = commonPrefixLength(logOf(config, other), own);
     return [other, { match, next: match + 1, probing: false }];
   });
   turn.set({ progress: new Map(progress) });

@@ -1,33 +1,33 @@
-import type { Configured, Ensemble } from "../../../simulation/actors/protocol.ts";
+import type { ConfiguredServer, Ensemble } from "../../../simulation/actors/protocol.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
-import { append, emptyLog, endOf, isUpToDate, type Log, lengthOf, sharedBy } from "./log.ts";
-import { type Config, type Disk, down, type RaftOptions, type Server } from "./server.ts";
+import { append, commonPrefixLength, emptyLog, endOf, isUpToDate, type Log, lengthOf } from "./log.ts";
+import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server.ts";
 
 /** Everybody before the first step, down: what each has on its disk comes from the description. */
-export function begin({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
+export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const common = commonCounters(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
   // Whoever made the newest entry led its term, by the votes of a majority: nobody can win that term, or one before it.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
-  const diskOf = ({ sid, epoch }: Configured): Disk => ({
+  const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
     log: logs.get(sid) ?? emptyLog,
   });
   const disks = new Map(servers.map((server) => [server.sid, diskOf(server)]));
-  const sidsOf = (role: Configured["role"]) => servers.filter((one) => one.role === role).map(({ sid }) => sid);
+  const sidsOf = (role: ConfiguredServer["role"]) => servers.filter((one) => one.role === role).map(({ sid }) => sid);
   const voters = sidsOf("participant");
   const learners = sidsOf("observer");
   const config: Config = { options, voters, learners, majority: Math.floor(voters.length / 2) + 1, disks };
-  return new Map([...disks].map(([sid, disk]) => [sid, down(sid, config, disk)]));
+  return new Map([...disks].map(([sid, disk]) => [sid, createDownServer(sid, config, disk)]));
 }
 
 /** A zxid is an entry whose term is the zxid's epoch; its index is its place in the server's log. */
-function logOf({ zxid, log }: Configured, common: ReadonlyMap<number, number>): Log {
+function logOf({ zxid, log }: ConfiguredServer, common: ReadonlyMap<number, number>): Log {
   return log ? append(historyUpTo(common, beforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
 }
 
 /** How many transactions each epoch has had, as far as the zxids say. */
-function commonCounters(servers: readonly Configured[]): ReadonlyMap<number, number> {
+function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
     const last = log ? beforeLog(log) : zxid;
@@ -63,14 +63,14 @@ function beforeLog([first = 1n]: readonly bigint[]): bigint {
  * Up to which index of the log of a leader everything is committed: what a majority has, unless somebody who
  * could be elected lacks it (then it can only have been logged, §5.4.2).
  */
-export function committedBefore({ disks, voters, majority }: Config, leader: number): number {
+export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
   const own = disks.get(leader)?.log ?? emptyLog;
-  const shared = logs.map((log) => sharedBy(log, own)).sort((a, b) => b - a);
+  const shared = logs.map((log) => commonPrefixLength(log, own)).sort((a, b) => b - a);
   const electable = logs.filter((log) => {
     return logs.filter((other) => isUpToDate(endOf(log), endOf(other))).length >= majority;
   });
-  return Math.min(shared[majority - 1] ?? 0, ...electable.map((log) => sharedBy(log, own)));
+  return Math.min(shared[majority - 1] ?? 0, ...electable.map((log) => commonPrefixLength(log, own)));
 }
 
 /**
@@ -81,5 +81,5 @@ export function initialTerm({ disks }: Config, leader: number, up: readonly numb
   const own = disks.get(leader)?.log ?? emptyLog;
   const term = Math.max(...up.map((sid) => disks.get(sid)?.term ?? 0));
   const others = [...disks.values()].filter(({ log }) => endOf(log).term === term);
-  return Math.max(1, others.every(({ log }) => sharedBy(log, own) === lengthOf(log)) ? term : term + 1);
+  return Math.max(1, others.every(({ log }) => commonPrefixLength(log, own) === lengthOf(log)) ? term : term + 1);
 }

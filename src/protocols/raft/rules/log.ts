@@ -1,5 +1,5 @@
 /** Entries of one term that follow each other. */
-export interface Run {
+export interface TermRun {
   readonly term: number;
   readonly count: number;
 }
@@ -8,7 +8,7 @@ export interface Run {
  * A log, from index 1, as few runs as possible: there may be more entries than could be listed. What an entry says is of
  * no interest; index and term name it (§5.3, Log Matching). Immutable.
  */
-export type Log = readonly Run[];
+export type Log = readonly TermRun[];
 
 export const emptyLog: Log = [];
 
@@ -40,8 +40,8 @@ export function termAt(log: Log, index: number): number {
 }
 
 /** The entries up to that index. */
-export function upTo(log: Log, index: number): Log {
-  const kept: Run[] = [];
+export function entriesUpTo(log: Log, index: number): Log {
+  const kept: TermRun[] = [];
   let left = index;
   for (const { term, count } of log) {
     if (left <= 0) break;
@@ -52,8 +52,8 @@ export function upTo(log: Log, index: number): Log {
 }
 
 /** The entries behind that index. */
-export function after(log: Log, index: number): Log {
-  const kept: Run[] = [];
+export function entriesAfter(log: Log, index: number): Log {
+  const kept: TermRun[] = [];
   let skip = index;
   for (const { term, count } of log) {
     if (skip < count) kept.push({ term, count: count - Math.max(0, skip) });
@@ -64,7 +64,7 @@ export function after(log: Log, index: number): Log {
 
 /** The log with more behind it. */
 export function append(log: Log, more: Log): Log {
-  const all: Run[] = [...log];
+  const all: TermRun[] = [...log];
   for (const { term, count } of more) {
     const last = all.at(-1);
     if (last?.term === term) all[all.length - 1] = { term, count: last.count + count };
@@ -74,7 +74,7 @@ export function append(log: Log, more: Log): Log {
 }
 
 /** Up to which index two logs are the same. */
-export function sharedBy(a: Log, b: Log): number {
+export function commonPrefixLength(a: Log, b: Log): number {
   let shared = 0;
   for (const [at, one] of a.entries()) {
     const other = b[at];

@@ -1,4 +1,4 @@
-import type { Ensemble, Outcome, View } from "../../../simulation/actors/protocol.ts";
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/actors/protocol.ts";
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
 import { isVoter, type RaftOptions, type Server, stateOf } from "./server.ts";
 
@@ -13,7 +13,7 @@ export function status(server: Server) {
  * Who leads: in the highest term, and a majority that it reaches follows it there. Who could: whoever would get the
  * votes of a majority if its timeout were the next to run out.
  */
-export function outcome(view: View<Server>, _: Ensemble<RaftOptions>): Outcome {
+export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];
   const voters = all.filter(isVoter).filter(({ sid }) => view.running(sid));
   const reachedBy = ({ sid }: Server) => voters.filter((other) => view.reachable(sid, other.sid));
@@ -37,7 +37,7 @@ export function outcome(view: View<Server>, _: Ensemble<RaftOptions>): Outcome {
 }
 
 /** Whether everybody who runs follows one leader, has all that it has, committed, and hears it before a timeout runs out. */
-export function atRest(view: View<Server>, { options }: Ensemble<RaftOptions>, latencyMs: number): boolean {
+export function isAtRest(view: ClusterView<Server>, { options }: Ensemble<RaftOptions>, latencyMs: number): boolean {
   if (options.heartbeat + latencyMs >= options.electionTimeout[0]) return false;
   const up = [...view.states.values()].filter(({ sid }) => view.running(sid));
   const leader = up.find(({ role }) => role === "leader");

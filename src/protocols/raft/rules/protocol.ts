@@ -1,10 +1,10 @@
 import type { Protocol } from "../../../simulation/actors/protocol.ts";
 import type { RaftEvent } from "./events.ts";
-import { begin } from "./initial-state.ts";
+import { createInitialServers } from "./initial-state.ts";
 import { emptyLog } from "./log.ts";
 import type { RaftMessage } from "./messages.ts";
-import { atRest, outcome, status } from "./outcome.ts";
-import { crash, down, type RaftOptions, type Server } from "./server.ts";
+import { isAtRest, outcome, status } from "./outcome.ts";
+import { crash, createDownServer, type RaftOptions, type Server } from "./server.ts";
 import { step } from "./step.ts";
 
 /**
@@ -13,12 +13,12 @@ import { step } from "./step.ts";
  */
 export const protocol: Protocol<Server, RaftMessage, RaftEvent, RaftOptions> = {
   name: "raft",
-  begin,
+  begin: createInitialServers,
   step,
   crash,
-  wipe: ({ sid, config }) => down(sid, config, { term: 0, log: emptyLog }),
+  wipe: ({ sid, config }) => createDownServer(sid, config, { term: 0, log: emptyLog }),
   status,
   quietMs: ({ options }) => 2 * options.electionTimeout[1],
   outcome,
-  atRest,
+  atRest: isAtRest,
 };

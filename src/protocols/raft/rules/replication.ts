@@ -1,11 +1,11 @@
 /** A leader's side of the log: Raft §5.3, §5.4.2, and §8 for the entry with which a term begins. */
-import { after, append, endOf, lengthOf, termAt, upTo } from "./log.ts";
+import { append, endOf, entriesAfter, entriesUpTo, lengthOf, termAt } from "./log.ts";
 import type { AppendEntries, AppendEntriesResult } from "./messages.ts";
 import type { Progress } from "./server.ts";
 import type { Turn } from "./turn.ts";
 
 /** A majority voted for it. */
-export function lead(turn: Turn): void {
+export function becomeLeader(turn: Turn): void {
   const { sid, currentTerm: term, log, votes } = turn.server;
   const next = lengthOf(log) + 1;
   turn.tell({ type: "won", sid, term, votes: [...votes].sort((a, b) => a - b) });
@@ -20,7 +20,7 @@ export function lead(turn: Turn): void {
 }
 
 /** Clients write. */
-export function write(turn: Turn, count: number, reach: readonly number[] | undefined): void {
+export function appendClientEntries(turn: Turn, count: number, reach: readonly number[] | undefined): void {
   if (turn.server.role !== "leader") return;
   const index = lengthOf(turn.server.log);
   if (reach) turn.set({ hold: turn.server.hold ?? { index, reach } });
@@ -30,7 +30,7 @@ export function write(turn: Turn, count: number, reach: readonly number[] | unde
 }
 
 /** What was held back goes to everybody. Answers to it count when they are read: not while the leader is paused. */
-export function release(turn: Turn): void {
+export function releaseHeldEntries(turn: Turn): void {
   if (turn.server.role !== "leader" || turn.server.hold === null) return;
   turn.set({ hold: null });
   sendToAll(turn);
@@ -65,13 +65,13 @@ function sendEntries(turn: Turn, to: number): void {
   const { log, hold } = turn.server;
   const last = hold && !hold.reach.includes(to) ? hold.index : lengthOf(log);
   if (progress.next > last) return;
-  const entries = upTo(after(log, progress.next - 1), last - progress.next + 1);
+  const entries = entriesUpTo(entriesAfter(log, progress.next - 1), last - progress.next + 1);
   turn.send(to, { ...heartbeatTo(turn, to), entries });
   if (!progress.probing) setProgress(turn, to, { ...progress, next: last + 1 });
 }
 
 /** It makes itself heard, and what it sends tells who lacks something. */
-export function heartbeat(turn: Turn): void {
+export function sendHeartbeats(turn: Turn): void {
   if (turn.server.role !== "leader") return;
   for (const other of others(turn)) turn.sendRoutine(other, heartbeatTo(turn, other));
   turn.setTimer("heartbeat", turn.server.config.options.heartbeat);
@@ -85,7 +85,7 @@ function heartbeatTo(turn: Turn, to: number): AppendEntries {
 }
 
 /** A follower answers: it has everything up to there, or its log does not fit there and an earlier place is tried. */
-export function entriesAnswered(turn: Turn, from: number, result: AppendEntriesResult): void {
+export function onAppendEntriesResult(turn: Turn, from: number, result: AppendEntriesResult): void {
   if (turn.server.role !== "leader" || result.term < turn.server.currentTerm) return;
   const { match, next, probing } = progressOf(turn, from);
   if (!result.success) {
@@ -110,7 +110,7 @@ export function entriesAnswered(turn: Turn, from: number, result: AppendEntriesR
 }
 
 /** What is under way to a server that crashed is lost; what it has logged is on its disk. */
-export function disconnected(turn: Turn, from: number): void {
+export function onPeerDisconnected(turn: Turn, from: number): void {
   if (turn.server.role !== "leader") return;
   const { match } = progressOf(turn, from);
   setProgress(turn, from, { match, next: match + 1, probing: true });

@@ -36,7 +36,7 @@ export interface Progress {
 }
 
 /** Clients' entries that only some get before the next step. */
-export interface Hold {
+export interface HeldEntries {
   /** The last entry that everybody gets. */
   readonly index: number;
   readonly reach: readonly number[];
@@ -65,7 +65,7 @@ export interface Server {
   readonly tries: number;
   readonly unanswered: number;
   readonly progress: ReadonlyMap<number, Progress>;
-  readonly hold: Hold | null;
+  readonly hold: HeldEntries | null;
 }
 
 /** Tries in a step, and of those tries in a row that no majority answers, after which more of them bring nothing new. */
@@ -73,11 +73,11 @@ const maxTries = 10;
 const maxUnanswered = 2;
 
 /** Whether it goes on trying although that changes nothing: otherwise no step without a majority would ever end. */
-export function isVain({ tries, unanswered }: Server): boolean {
+export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
   return tries > maxTries || unanswered > maxUnanswered;
 }
 
-export function down(sid: number, config: Config, { term, log }: Disk): Server {
+export function createDownServer(sid: number, config: Config, { term, log }: Disk): Server {
   return {
     currentTerm: term,
     votedFor: null,
@@ -100,7 +100,7 @@ export function down(sid: number, config: Config, { term, log }: Disk): Server {
 /** Term, vote and log are on disk; up to where the log is committed is not (figure 2). */
 export function crash(server: Server): Server {
   const { sid, config, currentTerm, votedFor, log } = server;
-  return { ...down(sid, config, { term: currentTerm, log }), votedFor };
+  return { ...createDownServer(sid, config, { term: currentTerm, log }), votedFor };
 }
 
 export function isVoter({ sid, config }: Server): boolean {

@@ -1,10 +1,17 @@
 import type { Input, Step } from "../../../simulation/actors/protocol.ts";
-import { electionTimeout, learnTerm, voteAnswered, voteRequested } from "./election.ts";
+import { learnTerm, onElectionTimeout, onVoteRequest, onVoteResult } from "./election.ts";
 import type { RaftEvent } from "./events.ts";
-import { entriesCame } from "./follower.ts";
+import { onAppendEntries } from "./follower.ts";
 import { startWithLeader } from "./initial-leader.ts";
 import type { RaftMessage } from "./messages.ts";
-import { countAnswers, disconnected, entriesAnswered, heartbeat, release, write } from "./replication.ts";
+import {
+  appendClientEntries,
+  countAnswers,
+  onAppendEntriesResult,
+  onPeerDisconnected,
+  releaseHeldEntries,
+  sendHeartbeats,
+} from "./replication.ts";
 import type { Server } from "./server.ts";
 import { Turn } from "./turn.ts";
 
@@ -31,14 +38,14 @@ function handle(turn: Turn, input: Input<RaftMessage>): void {
       expire(turn, input.name);
       break;
     case "disconnected":
-      disconnected(turn, input.from);
+      onPeerDisconnected(turn, input.from);
       break;
     case "write":
-      write(turn, input.count, input.reach);
+      appendClientEntries(turn, input.count, input.reach);
       break;
     case "release":
       turn.set({ tries: 0, unanswered: 0 });
-      release(turn);
+      releaseHeldEntries(turn);
       break;
     case "command":
       break;
@@ -49,25 +56,25 @@ function receive(turn: Turn, from: number, message: RaftMessage): void {
   switch (message.kind) {
     case "RequestVote":
     case "PreVote":
-      voteRequested(turn, from, message);
+      onVoteRequest(turn, from, message);
       break;
     case "RequestVoteResult":
     case "PreVoteResult":
-      voteAnswered(turn, from, message);
+      onVoteResult(turn, from, message);
       break;
     case "AppendEntries":
-      entriesCame(turn, from, message);
+      onAppendEntries(turn, from, message);
       break;
     case "AppendEntriesResult":
       learnTerm(turn, from, message);
-      entriesAnswered(turn, from, message);
+      onAppendEntriesResult(turn, from, message);
       break;
   }
 }
 
 function expire(turn: Turn, name: string): void {
-  if (name === "election") electionTimeout(turn);
-  else if (name === "heartbeat") heartbeat(turn);
+  if (name === "election") onElectionTimeout(turn);
+  else if (name === "heartbeat") sendHeartbeats(turn);
   else if (name === "answers") countAnswers(turn);
   else turn.set({ leaderAlive: false });
 }

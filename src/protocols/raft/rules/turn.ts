@@ -1,7 +1,7 @@
 import type { Address, Effect } from "../../../simulation/actors/protocol.ts";
 import type { RaftEvent } from "./events.ts";
 import type { RaftMessage } from "./messages.ts";
-import { isVain, isVoter, type Role, type Server, stateOf } from "./server.ts";
+import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } from "./server.ts";
 
 type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
 
@@ -47,7 +47,7 @@ export class Turn {
   }
 
   get redundant(): boolean {
-    return this.#redundant || isVain(this.server);
+    return this.#redundant || isRetryingWithoutProgress(this.server);
   }
 
   /** From now on it waits for another random time before it asks for votes (§5.2). */

@@ -1,8 +1,14 @@
 import type { Summary } from "../../../compare/summary.ts";
 import { type Step, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
-import { expirations, gapsIn, inOrder, learnings, overlapsAndGuard } from "../../znodes/explain/facts.ts";
-import { withoutZooKeeper } from "../../znodes/explain/outages.ts";
+import {
+  expiryNoticeFacts,
+  leaderlessGapFacts,
+  overlapAndFencingFacts,
+  sessionExpiryFacts,
+  sortFacts,
+} from "../../znodes/explain/facts.ts";
+import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
 import {
   partitionsOf,
   type RaceFact,
@@ -46,15 +52,15 @@ function partOf(trace: RaceTrace, step: RaceStep, tally: Tally): Part<RaceFact> 
   const { number, start } = step;
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
-  const told = inOrder<RaceFact>([
-    ...expirations(trace, step, timeoutOf(trace)),
-    ...overlapsAndGuard(trace, step),
-    ...learnings(trace, step),
+  const told = sortFacts<RaceFact>([
+    ...sessionExpiryFacts(trace, step, timeoutOf(trace)),
+    ...overlapAndFencingFacts(trace, step),
+    ...expiryNoticeFacts(trace, step),
     ...herd(trace, tally),
     ...races(tally),
     ...ownZnodes(step),
     ...views(trace, tally),
-    ...gapsIn(trace, step),
+    ...leaderlessGapFacts(trace, step),
     ...spread(trace, tally),
     ...load(trace, tally),
   ]);
@@ -110,7 +116,7 @@ function load(trace: RaceTrace, { messages, after, tried }: Tally): Statement<Ra
 }
 
 /** For comparisons: watches that fired, and creates that were tried. */
-export function summary(trace: RaceTrace): Summary {
+export function summarize(trace: RaceTrace): Summary {
   let watches = 0;
   let count = 0;
   for (const event of trace.events as readonly TracedRaceEvent[]) {
@@ -118,5 +124,5 @@ export function summary(trace: RaceTrace): Summary {
     if (event.type === "znode" && event.change === "created") count++;
     if (event.type === "refused" && event.request === "create") count++;
   }
-  return { watches, attempts: { count, unit: "attempt" }, write: "outside", ...withoutZooKeeper(trace) };
+  return { watches, attempts: { count, unit: "attempt" }, write: "outside", ...measureZnodeOutages(trace) };
 }

@@ -1,13 +1,13 @@
 import type * as v from "valibot";
-import type { DescriptionPart } from "../../../scenario/model/protocol-extension.ts";
-import { fields, integer, optional } from "../../../scenario/schema/builders.ts";
-import { ofServersAlone } from "../../znodes/formats/ignored-settings.ts";
+import type { ProtocolExtension } from "../../../scenario/model/protocol-extension.ts";
+import { integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
+import { serverOnlySettings } from "../../znodes/formats/ignored-settings.ts";
 import type { RaceOptions } from "../rules/types.ts";
 
 const partitions = integer(1, 10_000);
 const sessionTimeout = integer(300, 600_000, "milliseconds");
 
-const shape = fields(["objectSuchAs", "{ partitions: 1000 }"], {
+const shape = objectSchema(["objectSuchAs", "{ partitions: 1000 }"], {
   partitions: optional(
     partitions,
     "Partitions, each with a leader of its own and a replica on every server; default 1",
@@ -16,8 +16,8 @@ const shape = fields(["objectSuchAs", "{ partitions: 1000 }"], {
 });
 
 /** What a description says to znode-race. Any cluster will do: every server is a replica, whatever it has logged. */
-export const znodeRacePart: DescriptionPart<RaceOptions> = {
+export const znodeRaceExtension: ProtocolExtension<RaceOptions> = {
   schema: shape,
   options: (data) => ({ partitions: 1, sessionTimeout: 6000, ...(data as v.InferOutput<typeof shape> | undefined) }),
-  ignores: ofServersAlone,
+  ignores: serverOnlySettings,
 };

@@ -1,5 +1,5 @@
-import { columnsOf } from "../../../render/protocol/csv.ts";
+import { buildCsvColumns } from "../../../render/protocol/csv.ts";
 import { znodeColumns } from "../../znodes/presenter/columns.ts";
 
 /** Of traces as CSV. */
-export const columns = columnsOf(`${znodeColumns} partition leader watches`);
+export const csvColumns = buildCsvColumns(`${znodeColumns} partition leader watches`);

@@ -1,12 +1,12 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Block, Cell } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
+import type { Symbols } from "../../../render/style.ts";
 import type { Section } from "../../api/presenter.ts";
 import { partitionsOf, type RaceTrace, type Tally, type TracedRaceEvent, tallyOf } from "../explain/facts.ts";
 import { leaderPath } from "../rules/types.ts";
 import type { Row } from "./en/explain-full.ts";
-import { textsOf } from "./messages.ts";
+import { messagesOf } from "./messages.ts";
 
 interface Line {
   readonly t: number;
@@ -16,9 +16,14 @@ interface Line {
 }
 
 /** A table of what happened to the first partition, and one of what it cost for all. */
-export function section(part: Section<TracedRaceEvent>, trace: RaceTrace, language: Language, signs: Signs): Block[] {
+export function renderSection(
+  part: Section<TracedRaceEvent>,
+  trace: RaceTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
   const { events } = part;
-  const words = textsOf(language).words.table;
+  const words = messagesOf(language).words.table;
   const lines = linesOf(events as readonly TracedRaceEvent[]);
   if (lines.length === 0) return [{ kind: "line", text: words.nothing, tone: "quiet" }];
   const partitions = partitionsOf(trace);
@@ -44,8 +49,8 @@ function cell(text: string): Cell {
   return [{ text }];
 }
 
-function numberRows(tally: Tally, partitions: number, language: Language, { arrow }: Signs): Cell[][] {
-  const { numbers } = textsOf(language).words.table;
+function numberRows(tally: Tally, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
+  const { numbers } = messagesOf(language).words.table;
   const { before, after, fired, tried, refused, messages, won, views } = tally;
   const rows: [string, ...string[]][] = [
     [numbers.fired, String(fired)],

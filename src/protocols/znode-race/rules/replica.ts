@@ -3,7 +3,7 @@
  * it, as all others do (the pattern that ZooKeeper's recipes warn of under "herd effect").
  */
 import type { Input } from "../../../simulation/actors/protocol.ts";
-import { clientStep, clientWithLeader, type News } from "../../znodes/rules/client.ts";
+import { clientStep, clientWithLeader, type SessionNews } from "../../znodes/rules/client.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
 import { initialSession } from "../../znodes/rules/store.ts";
 import {
@@ -60,7 +60,7 @@ function begin(draft: Draft, reason: string): void {
 }
 
 /** Nothing makes it stop while it is cut off: it learns what happened when the service tells it. */
-function hear(draft: Draft, news: News): void {
+function hear(draft: Draft, news: SessionNews): void {
   const { leaders } = draft.replica;
   if (news === "connected") {
     leaders.forEach((_, index) => {

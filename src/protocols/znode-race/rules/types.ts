@@ -42,7 +42,7 @@ export interface ViewEvent {
 }
 
 /** Before a step: how many watches the service holds. */
-export interface HoldsEvent {
+export interface WatchCountEvent {
   readonly type: "holds";
   readonly watches: number;
 }
@@ -55,7 +55,7 @@ export interface RaceRoleEvent {
   readonly reason: string;
 }
 
-export type RaceEvent = ZnodeEvent | ViewEvent | HoldsEvent | RaceRoleEvent;
+export type RaceEvent = ZnodeEvent | ViewEvent | WatchCountEvent | RaceRoleEvent;
 export type RaceEffect = Effect<RaceMessage, RaceEvent>;
 export type RaceStep = Step<RaceState, RaceMessage, RaceEvent>;
 

@@ -1,7 +1,7 @@
-import type { Address, Ensemble, Input, Outcome, Protocol, View } from "../../../simulation/actors/protocol.ts";
-import { keepSessions } from "../../znodes/rules/at-rest.ts";
+import type { Address, ClusterView, Ensemble, Input, Outcome, Protocol } from "../../../simulation/actors/protocol.ts";
+import { areSessionsStable } from "../../znodes/rules/at-rest.ts";
 import { newClient } from "../../znodes/rules/client.ts";
-import { pingEveryMs } from "../../znodes/rules/sessions.ts";
+import { pingIntervalMs } from "../../znodes/rules/sessions.ts";
 import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
 import { replicaStep, roleOf } from "./replica.ts";
 import {
@@ -47,7 +47,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
   },
   quietMs({ options: { sessionTimeout } }: Ensemble<RaceOptions>) {
     // A session that nobody keeps alive ends within its timeout, and whoever comes back learns of it at its next ping.
-    return sessionTimeout + 2 * pingEveryMs(sessionTimeout);
+    return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
   // Nobody waits for anything but the service's answers and its watches.
@@ -55,7 +55,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     const { states } = view;
     const service = states.get("zookeeper");
     const replicas = [...states.values()].filter((state) => state.kind === "replica");
-    return service?.kind === "service" && keepSessions(service.store, replicas, view, latencyMs);
+    return service?.kind === "service" && areSessionsStable(service.store, replicas, view, latencyMs);
   },
 };
 
@@ -90,7 +90,7 @@ function withLeader(
  * The first partition stands for all: its leader has the znode, in a session that lives, reaches ZooKeeper, and believes
  * that it leads. Who is cut off is about to lose it, and could not win the race for it.
  */
-function outcome({ states, running, reachable }: View<RaceState>): Outcome {
+function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");
   const there = (sid: number) => running(sid) && reachable(sid, "zookeeper");
   const eligible = [...states.values()].flatMap((state) =>

@@ -1,7 +1,7 @@
 /** Why a server takes no part, as far as every protocol that asks ZooKeeper knows it. */
 
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
-import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
 
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
@@ -24,6 +24,6 @@ function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
   const sides = change?.step.action.partition;
   if (!Array.isArray(sides)) return true;
-  const groups = sides.map(sidsIn);
+  const groups = sides.map(parseSidList);
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []).includes(sid);
 }

@@ -42,7 +42,7 @@ export type SessionFact =
   | { readonly kind: "simulated" };
 
 /** Sessions that ended in a step, in their order. */
-export function expirations<E extends OwnEvent>(
+export function sessionExpiryFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
   timeout: number,
@@ -86,7 +86,7 @@ function crashIn<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: n
 }
 
 /** Who was told in a step that its session is over. Whoever opens one and did not start there had one before. */
-export function learnings<E extends OwnEvent>(
+export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { events, from, start }: Step<ProtocolEvent<E>>,
 ): Statement<SessionFact>[] {
@@ -110,7 +110,7 @@ export function learnings<E extends OwnEvent>(
 }
 
 /** Facts in the order in which they happened; what no line proves alone, or sums a step up, comes last. */
-export function inOrder<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
+export function sortFacts<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
     // What made a session end began before it ended.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
@@ -120,7 +120,7 @@ export function inOrder<F extends { readonly kind: string }>(told: readonly Stat
 }
 
 /** Two that led at once, where that began in the step. */
-export function overlapsIn<E extends OwnEvent>(
+export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
 ): Statement<SessionFact>[] {
@@ -143,11 +143,11 @@ export function overlapsIn<E extends OwnEvent>(
 }
 
 /** The same, and what guards others against it. */
-export function overlapsAndGuard<E extends OwnEvent>(
+export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
 ): Statement<SessionFact>[] {
-  const overlaps = overlapsIn(trace, step);
+  const overlaps = leaderOverlapFacts(trace, step);
   return overlaps.length === 0 ? [] : [...overlaps, { fact: { kind: "fence" }, lines: [] }];
 }
 
@@ -164,7 +164,7 @@ function linesOf({ began, ended }: Leadership): number[] {
 }
 
 /** How long nobody led, where that ended in the step and somebody had led before. */
-export function gapsIn<E extends OwnEvent>(
+export function leaderlessGapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
 ): Statement<SessionFact>[] {

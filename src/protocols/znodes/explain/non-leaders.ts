@@ -3,7 +3,7 @@
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { viewOf, type WholeTrace } from "../../../trace/view/trace-view.ts";
-import type { OfServers } from "../../api/presenter.ts";
+import type { ServerGroupFact } from "../../api/presenter.ts";
 import { type Absence, absenceOf } from "./absence.ts";
 
 /**
@@ -12,11 +12,11 @@ import { type Absence, absenceOf } from "./absence.ts";
  * @param whyNot of one that runs and reaches ZooKeeper
  * @param away of one that does not
  */
-export function othersBy<E extends AnyEvent>(
+export function explainNonLeaders<E extends AnyEvent>(
   trace: WholeTrace<E>,
   whyNot: (sid: number) => string,
   away: (standing: Absence) => string,
-): OfServers[] {
+): ServerGroupFact[] {
   const view = viewOf(trace);
   const end = trace.events.length;
   const leaders = new Set(view.leadersAt(end).map(({ sid }) => sid));

@@ -1,12 +1,12 @@
-import { type Ignorable, zookeepersAlone } from "../../../scenario/model/protocol-extension.ts";
+import { type IgnorableField, zookeeperOnlyFields } from "../../../scenario/model/protocol-extension.ts";
 
 /** What a description may say of ZooKeeper's own servers, which is nothing to their clients. */
-export const ofServersAlone: readonly Ignorable[] = [
+export const serverOnlySettings: readonly IgnorableField[] = [
   "zxid",
   "epoch",
   "log",
   "observer",
-  ...zookeepersAlone,
+  ...zookeeperOnlyFields,
   "write",
   "wipe",
 ];

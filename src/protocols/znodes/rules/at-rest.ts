@@ -1,7 +1,7 @@
-import type { View } from "../../../simulation/actors/protocol.ts";
+import type { ClusterView } from "../../../simulation/actors/protocol.ts";
 import type { Client } from "./client.ts";
 import type { Store } from "./draft.ts";
-import { pingEveryMs, readTimeoutMs } from "./sessions.ts";
+import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
 
 /**
  * Whether every server that runs has a session that it can keep, and nobody else has one: then no session ends, and none
@@ -9,10 +9,10 @@ import { pingEveryMs, readTimeoutMs } from "./sessions.ts";
  *
  * @param latencyMs how long a message takes at most
  */
-export function keepSessions(
+export function areSessionsStable(
   { sessions }: Store,
   servers: readonly { readonly sid: number; readonly client: Client }[],
-  { running, reachable }: Pick<View<unknown>, "running" | "reachable">,
+  { running, reachable }: Pick<ClusterView<unknown>, "running" | "reachable">,
   latencyMs: number,
 ): boolean {
   const up = servers.filter(({ sid }) => running(sid));
@@ -20,7 +20,7 @@ export function keepSessions(
     sessions.size === up.length &&
     up.every(({ sid, client: { session, suspended, timeoutMs } }) => {
       // It hears an answer to each ping before it gives the connection up.
-      const inTime = pingEveryMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
+      const inTime = pingIntervalMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
       const alive = session !== null && sessions.get(session)?.sid === sid && !suspended;
       return alive && inTime && reachable(sid, "zookeeper");
     })

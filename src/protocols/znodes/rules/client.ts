@@ -4,7 +4,7 @@
  */
 import type { Effect, Input, Message } from "../../../simulation/actors/protocol.ts";
 import type { Reply, Request } from "./messages.ts";
-import { leftSincePing, pingEveryMs, readTimeoutMs, sincePing } from "./sessions.ts";
+import { pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } from "./sessions.ts";
 
 export interface Client {
   readonly timeoutMs: number;
@@ -17,14 +17,14 @@ export interface Client {
 }
 
 /** What a client learns of its session. After `expired` it is already asking for another one. */
-export type News = "connected" | "suspended" | "reconnected" | "expired";
+export type SessionNews = "connected" | "suspended" | "reconnected" | "expired";
 
 type ClientEffect = Effect<Request, never>;
 
 export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
-  readonly news: News | null;
+  readonly news: SessionNews | null;
   /** What the service said in this session, in order; what concerns the session alone is in `news`. */
   readonly replies: readonly Reply[];
 }
@@ -36,10 +36,10 @@ export function newClient(timeoutMs: number): Client {
 
 /** A client that has that session; it last pinged, and was answered, a ping's interval ago at most. */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "news" | "replies"> {
-  const together = sincePing(session);
+  const together = pingTimerKey(session);
   const effects: ClientEffect[] = [
-    { kind: "timer", name: "ping", ms: leftSincePing(pingEveryMs(timeoutMs), timeoutMs), together },
-    { kind: "timer", name: "silent", ms: leftSincePing(readTimeoutMs(timeoutMs), timeoutMs), together },
+    { kind: "timer", name: "ping", ms: remainingIntervalRange(pingIntervalMs(timeoutMs), timeoutMs), together },
+    { kind: "timer", name: "silent", ms: remainingIntervalRange(readTimeoutMs(timeoutMs), timeoutMs), together },
   ];
   return { client: { ...newClient(timeoutMs), session }, effects };
 }
@@ -77,7 +77,7 @@ const reconnectEveryMs = 1000;
 
 function timer(client: Client, name: string): ClientStep {
   const { session, suspended, timeoutMs } = client;
-  const every = pingEveryMs(timeoutMs);
+  const every = pingIntervalMs(timeoutMs);
   if (name === "ping" && session !== null) {
     const effects: ClientEffect[] = [
       { kind: "send", to: "zookeeper", message: { kind: "ping", session }, heartbeat: true },
@@ -111,7 +111,7 @@ function heard(client: Client, reply: Reply): ClientStep {
 }
 
 function connected({ timeoutMs }: Client, session: number): ClientStep {
-  const ping: ClientEffect = { kind: "timer", name: "ping", ms: pingEveryMs(timeoutMs) };
+  const ping: ClientEffect = { kind: "timer", name: "ping", ms: pingIntervalMs(timeoutMs) };
   const client = { ...newClient(timeoutMs), session };
   return { client, effects: [ping, silentTimer(timeoutMs)], news: "connected", replies: [] };
 }

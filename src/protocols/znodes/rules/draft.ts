@@ -1,7 +1,7 @@
 import type { Effect, Step } from "../../../simulation/actors/protocol.ts";
 import type { ZnodeEvent } from "./events.ts";
 import type { Reply, Znode } from "./messages.ts";
-import type { SpreadMap } from "./sharded-map.ts";
+import type { ShardedMap } from "./sharded-map.ts";
 import type { Watches } from "./watches.ts";
 
 export interface Session {
@@ -11,13 +11,13 @@ export interface Session {
 
 export interface Store {
   readonly sessions: ReadonlyMap<number, Session>;
-  readonly znodes: SpreadMap<Znode>;
+  readonly znodes: ShardedMap<Znode>;
   readonly dataWatches: Watches;
   readonly childWatches: Watches;
   /** Watches held, of both kinds. */
   readonly held: number;
   /** Children that a znode ever had, from which sequential ones take their number (Stat.cversion on the server). */
-  readonly cversions: SpreadMap<number>;
+  readonly cversions: ShardedMap<number>;
   readonly lastSession: number;
   readonly lastZxid: number;
 }
@@ -35,13 +35,13 @@ export function draftOf(store: Store): Draft {
   return { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid, effects: [] };
 }
 
-export function stepOf(draft: Draft): StoreStep {
+export function finishDraft(draft: Draft): StoreStep {
   const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid, effects } = draft;
   const state: Store = { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid };
   return { state, effects };
 }
 
-export function tell(draft: Draft, event: ZnodeEvent): void {
+export function emitEvent(draft: Draft, event: ZnodeEvent): void {
   draft.effects.push({ kind: "event", event });
 }
 

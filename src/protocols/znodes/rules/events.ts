@@ -1,5 +1,5 @@
 /** What happens at the ZooKeeper service, for the trace. `held` is always: how many watches it holds after that. */
-import type { Change } from "./messages.ts";
+import type { WatchEventType } from "./messages.ts";
 
 export type ZnodeEvent =
   /**
@@ -38,7 +38,7 @@ export type ZnodeEvent =
       /** `removed`: its session took it back. */
       readonly change: "set" | "fired" | "removed";
       /** What made it fire. */
-      readonly event?: Change;
+      readonly event?: WatchEventType;
       readonly held: number;
     }
   /** What it does not grant: a create that came too late, say. */

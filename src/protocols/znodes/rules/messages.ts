@@ -76,9 +76,9 @@ export type Reply =
   | { readonly kind: "znode"; readonly path: string; readonly znode: Znode | null }
   | { readonly kind: "names"; readonly path: string; readonly names: readonly string[] }
   /** Unasked, once: a watch of that session. */
-  | { readonly kind: "watch"; readonly session: number; readonly path: string; readonly change: Change }
+  | { readonly kind: "watch"; readonly session: number; readonly path: string; readonly change: WatchEventType }
   /** To anything that a client asks in a session that has expired. */
   | { readonly kind: "expired"; readonly session: number };
 
 /** Of what a watch tells (Watcher.Event.EventType); `children`: of a child watch, that children came or went. */
-export type Change = "created" | "deleted" | "changed" | "children";
+export type WatchEventType = "created" | "deleted" | "changed" | "children";

@@ -1,10 +1,19 @@
 /** What clients ask of the service. */
 import type { Message } from "../../../simulation/actors/protocol.ts";
-import { type Draft, reply, tell } from "./draft.ts";
+import { type Draft, emitEvent, reply } from "./draft.ts";
 import type { ZnodeEvent } from "./events.ts";
 import type { Reply, Request } from "./messages.ts";
-import { endSession, openSession, touch } from "./sessions.ts";
-import { addWatch, addZnode, childrenOf, deleteZnode, parentOf, removeWatch, trigger, znodeEvent } from "./tree.ts";
+import { endSession, openSession, touchSession } from "./sessions.ts";
+import {
+  addWatch,
+  addZnode,
+  childrenOf,
+  deleteZnode,
+  parentOf,
+  removeWatch,
+  triggerWatches,
+  znodeEvent,
+} from "./tree.ts";
 
 const requestKinds: ReadonlySet<string> = new Set<Request["kind"]>([
   "connect",
@@ -24,7 +33,7 @@ export function isRequest(message: Message): message is Request {
 }
 
 /** Answers a request. Whoever has no session any more is told that it has expired. */
-export function serve(draft: Draft, sid: number, request: Request): void {
+export function handleRequest(draft: Draft, sid: number, request: Request): void {
   if (request.kind === "connect") {
     openSession(draft, sid, request.timeoutMs);
     return;
@@ -34,7 +43,7 @@ export function serve(draft: Draft, sid: number, request: Request): void {
     reply(draft, sid, { kind: "expired", session: request.session });
     return;
   }
-  draft.effects.push(touch(request.session, session));
+  draft.effects.push(touchSession(request.session, session));
   if (request.kind !== "ping") answer(draft, sid, request);
 }
 
@@ -84,10 +93,10 @@ function create(draft: Draft, sid: number, request: Extract<Request, { kind: "cr
     return;
   }
   const znode = addZnode(draft, path, data, ephemeral ? session : null);
-  tell(draft, znodeEvent(znode, "created", "request", sid));
+  emitEvent(draft, znodeEvent(znode, "created", "request", sid));
   reply(draft, sid, { kind: "created", path, asked: request.path, znode });
-  trigger(draft, "data", path, "created");
-  trigger(draft, "children", parent, "children");
+  triggerWatches(draft, "data", path, "created");
+  triggerWatches(draft, "children", parent, "children");
 }
 
 /** PrepRequestProcessor.checkAndIncVersion, DataTree.setData. */
@@ -105,9 +114,9 @@ function set(draft: Draft, sid: number, request: Extract<Request, { kind: "set" 
   const changed = { ...znode, data, version: znode.version + 1 };
   draft.lastZxid++;
   draft.znodes = draft.znodes.with(path, changed);
-  tell(draft, znodeEvent(changed, "changed", "request", sid));
+  emitEvent(draft, znodeEvent(changed, "changed", "request", sid));
   reply(draft, sid, { kind: "done", request: "set", path, znode: changed });
-  trigger(draft, "data", path, "changed");
+  triggerWatches(draft, "data", path, "changed");
 }
 
 function remove(draft: Draft, sid: number, path: string): void {
@@ -154,6 +163,6 @@ function refuse(
   reason: Extract<Reply, { kind: "failed" }>["reason"],
 ): void {
   const znode = draft.znodes.get(path) ?? null;
-  tell(draft, { type: "refused", sid, request, path, reason, owner: znode?.owner ?? null });
+  emitEvent(draft, { type: "refused", sid, request, path, reason, owner: znode?.owner ?? null });
   reply(draft, sid, { kind: "failed", request, path, reason, znode });
 }

@@ -1,5 +1,5 @@
 /** Sessions: they live for as long as their clients are heard of (SessionTrackerImpl). */
-import { type Draft, reply, type Session, type StoreEffect, tell } from "./draft.ts";
+import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./draft.ts";
 import { deleteZnode } from "./tree.ts";
 import { dropWatches } from "./watches.ts";
 
@@ -7,7 +7,7 @@ import { dropWatches } from "./watches.ts";
  * How often an idle client pings: after a third of the session timeout, a second earlier where that leaves a second, and
  * every ten seconds at least (ClientCnxn.SendThread.run).
  */
-export function pingEveryMs(timeoutMs: number): number {
+export function pingIntervalMs(timeoutMs: number): number {
   const third = Math.floor(timeoutMs / 3);
   return Math.min(third, Math.max(1000, third - 1000), 10_000);
 }
@@ -23,12 +23,12 @@ export function readTimeoutMs(timeoutMs: number): number {
  *
  * @param interval in ms, not shorter than that between pings
  */
-export function leftSincePing(interval: number, timeoutMs: number): readonly [min: number, max: number] {
-  return [interval - pingEveryMs(timeoutMs) + 1, interval];
+export function remainingIntervalRange(interval: number, timeoutMs: number): readonly [min: number, max: number] {
+  return [interval - pingIntervalMs(timeoutMs) + 1, interval];
 }
 
 /** What the timers are drawn by that began with a session's last ping. */
-export function sincePing(session: number): string {
+export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
 }
 
@@ -39,7 +39,7 @@ export function timerOf(session: number): string {
 }
 
 /** Whatever is heard of a client keeps its session alive (SessionTrackerImpl.touchSession). */
-export function touch(number: number, { timeoutMs }: Session): StoreEffect {
+export function touchSession(number: number, { timeoutMs }: Session): StoreEffect {
   return { kind: "timer", name: timerOf(number), ms: timeoutMs };
 }
 
@@ -48,7 +48,7 @@ export function openSession(draft: Draft, sid: number, timeoutMs: number): void 
   const session = ++draft.lastSession;
   draft.sessions = new Map(draft.sessions).set(session, { sid, timeoutMs });
   draft.effects.push({ kind: "timer", name: timerOf(session), ms: timeoutMs });
-  tell(draft, { type: "session", sid, session, change: "opened", dropped: 0, held: draft.held });
+  emitEvent(draft, { type: "session", sid, session, change: "opened", dropped: 0, held: draft.held });
   reply(draft, sid, { kind: "connected", session });
 }
 
@@ -61,7 +61,7 @@ export function endSession(draft: Draft, session: number, change: "expired" | "c
   draft.sessions = sessions;
   draft.effects.push({ kind: "cancel", name: timerOf(session) });
   const dropped = dropAll(draft, session);
-  tell(draft, { type: "session", sid: ended.sid, session, change, dropped, held: draft.held });
+  emitEvent(draft, { type: "session", sid: ended.sid, session, change, dropped, held: draft.held });
   const owned = [...draft.znodes.values()].filter((znode) => znode.session === session);
   for (const znode of owned.sort((a, b) => a.czxid - b.czxid)) {
     deleteZnode(draft, znode, `session-${change}`, change === "closed" ? ended.sid : null);
@@ -73,7 +73,7 @@ export function disconnect(draft: Draft, sid: number): void {
   for (const [session, { sid: client }] of draft.sessions) {
     if (client !== sid) continue;
     const dropped = dropAll(draft, session);
-    tell(draft, { type: "session", sid, session, change: "disconnected", dropped, held: draft.held });
+    emitEvent(draft, { type: "session", sid, session, change: "disconnected", dropped, held: draft.held });
   }
 }
 

@@ -4,8 +4,8 @@ const width = 64;
  * A map that is never changed: `with` and `without` give another one, which shares most of what it holds. Spread over
  * many small maps, of which a change copies one, so that thousands of znodes cost no more than a few.
  */
-export class SpreadMap<V> {
-  static readonly empty: SpreadMap<never> = new SpreadMap<never>(
+export class ShardedMap<V> {
+  static readonly empty: ShardedMap<never> = new ShardedMap<never>(
     Array.from({ length: width }, () => new Map<string, never>()),
     0,
   );
@@ -22,17 +22,17 @@ export class SpreadMap<V> {
     return this.#parts[partOf(key)]?.get(key);
   }
 
-  with(key: string, value: V): SpreadMap<V> {
+  with(key: string, value: V): ShardedMap<V> {
     const part = new Map(this.#parts[partOf(key)]);
     const size = part.has(key) ? this.size : this.size + 1;
-    return new SpreadMap(this.#parts.with(partOf(key), part.set(key, value)), size);
+    return new ShardedMap(this.#parts.with(partOf(key), part.set(key, value)), size);
   }
 
-  without(key: string): SpreadMap<V> {
+  without(key: string): ShardedMap<V> {
     if (this.get(key) === undefined) return this;
     const part = new Map(this.#parts[partOf(key)]);
     part.delete(key);
-    return new SpreadMap(this.#parts.with(partOf(key), part), this.size - 1);
+    return new ShardedMap(this.#parts.with(partOf(key), part), this.size - 1);
   }
 
   *entries(): Generator<[string, V]> {

@@ -4,11 +4,19 @@
  * tickTime longer than its timeout.
  */
 import type { Input, Message } from "../../../simulation/actors/protocol.ts";
-import { draftOf, type Store, type StoreEffect, type StoreStep, stepOf } from "./draft.ts";
+import { draftOf, finishDraft, type Store, type StoreEffect, type StoreStep } from "./draft.ts";
 import type { Request } from "./messages.ts";
-import { isRequest, serve } from "./requests.ts";
-import { disconnect, endSession, leftSincePing, sincePing, timerOf, timerPrefix, touch } from "./sessions.ts";
-import { SpreadMap } from "./sharded-map.ts";
+import { handleRequest, isRequest } from "./requests.ts";
+import {
+  disconnect,
+  endSession,
+  pingTimerKey,
+  remainingIntervalRange,
+  timerOf,
+  timerPrefix,
+  touchSession,
+} from "./sessions.ts";
+import { ShardedMap } from "./sharded-map.ts";
 import { addWatch, addZnode } from "./tree.ts";
 import { noWatches } from "./watches.ts";
 
@@ -16,16 +24,16 @@ import { noWatches } from "./watches.ts";
 export function emptyStore(paths: readonly string[] = []): Store {
   const draft = draftOf({
     sessions: new Map(),
-    znodes: SpreadMap.empty,
+    znodes: ShardedMap.empty,
     dataWatches: noWatches,
     childWatches: noWatches,
     held: 0,
-    cversions: SpreadMap.empty,
+    cversions: ShardedMap.empty,
     lastSession: 0,
     lastZxid: 0,
   });
   for (const path of paths) addZnode(draft, path, "", null);
-  return stepOf(draft).state;
+  return finishDraft(draft).state;
 }
 
 /** Session that a client has when a run begins with a leader at the start: its place among those that are up, from 1. */
@@ -50,10 +58,10 @@ export function storeWithLeader(store: Store, office: InitialLeadership): StoreS
   for (const { path, data, owner } of office.znodes) addZnode(draft, path, data, initialSession(up, owner));
   for (const { sid, path, on } of office.watches) addWatch(draft, on, path, initialSession(up, sid));
   for (const session of draft.sessions.keys()) {
-    const ms = leftSincePing(timeoutMs, timeoutMs);
-    draft.effects.push({ kind: "timer", name: timerOf(session), ms, together: sincePing(session) });
+    const ms = remainingIntervalRange(timeoutMs, timeoutMs);
+    draft.effects.push({ kind: "timer", name: timerOf(session), ms, together: pingTimerKey(session) });
   }
-  return stepOf(draft);
+  return finishDraft(draft);
 }
 
 /** Handles what the service is given; what is not its affair changes nothing. */
@@ -63,12 +71,12 @@ export function storeStep<M extends Message>(store: Store, input: Input<M>): Sto
     const { session: number } = input.message as Message as Extract<Request, { kind: "ping" }>;
     const session = store.sessions.get(number);
     const pong: StoreEffect = { kind: "send", to: input.from, message: { kind: "pong" }, heartbeat: true };
-    if (session) return { state: store, effects: [touch(number, session), pong] };
+    if (session) return { state: store, effects: [touchSession(number, session), pong] };
   }
   const draft = draftOf(store);
   switch (input.kind) {
     case "message":
-      if (typeof input.from === "number" && isRequest(input.message)) serve(draft, input.from, input.message);
+      if (typeof input.from === "number" && isRequest(input.message)) handleRequest(draft, input.from, input.message);
       break;
     case "timer": {
       const session = Number(input.name.slice(timerPrefix.length));
@@ -85,5 +93,5 @@ export function storeStep<M extends Message>(store: Store, input: Input<M>): Sto
     case "release":
       break;
   }
-  return stepOf(draft);
+  return finishDraft(draft);
 }

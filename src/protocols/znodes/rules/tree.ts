@@ -1,7 +1,7 @@
 /** Znodes and the watches on them (DataTree, WatchManager). */
-import { type Draft, reply, tell } from "./draft.ts";
+import { type Draft, emitEvent, reply } from "./draft.ts";
 import type { ZnodeEvent } from "./events.ts";
-import type { Change, Znode } from "./messages.ts";
+import type { WatchEventType, Znode } from "./messages.ts";
 import { setWatch, withoutWatch } from "./watches.ts";
 
 /** In the order in which they were created. */
@@ -37,10 +37,10 @@ export function deleteZnode(
   const { path } = znode;
   draft.lastZxid++;
   draft.znodes = draft.znodes.without(path);
-  tell(draft, znodeEvent(znode, "deleted", why, by));
-  const told = trigger(draft, "data", path, "deleted");
-  trigger(draft, "children", path, "deleted", told);
-  trigger(draft, "children", parentOf(path), "children");
+  emitEvent(draft, znodeEvent(znode, "deleted", why, by));
+  const told = triggerWatches(draft, "data", path, "deleted");
+  triggerWatches(draft, "children", path, "deleted", told);
+  triggerWatches(draft, "children", parentOf(path), "children");
 }
 
 /** Sets a watch, unless the session has one there (WatchManager.addWatch). */
@@ -51,7 +51,7 @@ export function addWatch(draft: Draft, on: "data" | "children", path: string, se
   else draft.childWatches = watches;
   draft.held++;
   const sid = draft.sessions.get(session)?.sid;
-  if (sid !== undefined) tell(draft, { type: "watch", sid, session, path, on, change: "set", held: draft.held });
+  if (sid !== undefined) emitEvent(draft, { type: "watch", sid, session, path, on, change: "set", held: draft.held });
 }
 
 /** Takes a watch on the znode itself back; false: the session has none there (DataTree.removeWatch). */
@@ -61,16 +61,16 @@ export function removeWatch(draft: Draft, path: string, session: number): boolea
   if (watches === null || sid === undefined) return false;
   draft.dataWatches = watches;
   draft.held--;
-  tell(draft, { type: "watch", sid, session, path, on: "data", change: "removed", held: draft.held });
+  emitEvent(draft, { type: "watch", sid, session, path, on: "data", change: "removed", held: draft.held });
   return true;
 }
 
 /** Fires the watches there, which are then gone (WatchManager.triggerWatch). Sessions in `told` are not told again. */
-export function trigger(
+export function triggerWatches(
   draft: Draft,
   on: "data" | "children",
   path: string,
-  change: Change,
+  change: WatchEventType,
   told: readonly number[] = [],
 ): readonly number[] {
   const watches = on === "data" ? draft.dataWatches : draft.childWatches;
@@ -82,7 +82,7 @@ export function trigger(
     draft.held--;
     const sid = draft.sessions.get(session)?.sid;
     if (sid === undefined) continue;
-    tell(draft, { type: "watch", sid, session, path, on, change: "fired", event: change, held: draft.held });
+    emitEvent(draft, { type: "watch", sid, session, path, on, change: "fired", event: change, held: draft.held });
     if (!told.includes(session)) reply(draft, sid, { kind: "watch", session, path, change });
   }
   return sessions;

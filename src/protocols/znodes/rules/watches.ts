@@ -1,9 +1,9 @@
-import { SpreadMap } from "./sharded-map.ts";
+import { ShardedMap } from "./sharded-map.ts";
 
 /** Watches by path, in the order in which they were set; a session has one on a path, or none (WatchManager.watchTable). */
-export type Watches = SpreadMap<readonly number[]>;
+export type Watches = ShardedMap<readonly number[]>;
 
-export const noWatches: Watches = SpreadMap.empty;
+export const noWatches: Watches = ShardedMap.empty;
 
 /** Whether that is a new one, and the watches with it. */
 export function setWatch(watches: Watches, path: string, session: number): Watches | null {

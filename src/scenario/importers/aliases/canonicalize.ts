@@ -1,13 +1,13 @@
 /** Descriptions as people write them, brought into the form that the schema has. */
 
 import type { Description, Path } from "../../model/description.ts";
-import { sameRelease } from "../../model/release.ts";
+import { findEquivalentRelease } from "../../model/release.ts";
 import { isMapping } from "../../schema/builders.ts";
-import { cellValue } from "../../values/field-names.ts";
-import { withNumbers } from "../../values/units.ts";
-import { withNames } from "./chinese-fields.ts";
-import { isServer, serversIn } from "./server-aliases.ts";
-import { stepAlone, stepsBefore, usualSteps } from "./step-aliases.ts";
+import { parseCellValue } from "../../values/field-names.ts";
+import { convertUnits } from "../../values/units.ts";
+import { translateChineseFields } from "./chinese-fields.ts";
+import { canonicalizeServers, looksLikeServer } from "./server-aliases.ts";
+import { buildSetupSteps, canonicalizeSteps, findTopLevelStep } from "./step-aliases.ts";
 
 type Data = Record<string, unknown>;
 
@@ -16,24 +16,24 @@ type Data = Record<string, unknown>;
  * sid, and their fields may have the names of columns. Numbers may be texts that name a server or a unit. What is in no such form
  * stays as it is, for the schema to turn away.
  */
-export function inOneForm(as: Description): Description {
-  const description = withNames(as);
+export function canonicalize(as: Description): Description {
+  const description = translateChineseFields(as);
   const { data: written } = description;
-  const isBare = Array.isArray(written) && written.some(isServer);
+  const isBare = Array.isArray(written) && written.some(looksLikeServer);
   const all = isBare ? { servers: written } : written;
   if (!isMapping(all)) return description;
-  const alone = stepAlone(all);
+  const alone = findTopLevelStep(all);
   const data = alone === undefined ? all : withStep(all, alone);
-  const { pathOf, unread, lettered, steps: standing, ...said } = serversIn(data);
-  const steps = usualSteps(data["steps"]);
+  const { pathOf, unread, lettered, steps: standing, ...said } = canonicalizeServers(data);
+  const steps = canonicalizeSteps(data["steps"]);
   const made: Data = { ...data, ...("steps" in data ? { steps } : standing && { steps: standing }), ...said };
   for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
-    if (field in made) made[field] = withNumbers(field, made[field]);
+    if (field in made) made[field] = convertUnits(field, made[field]);
   }
-  const before = "steps" in data ? stepsBefore(made["steps"], standing) : [];
+  const before = "steps" in data ? buildSetupSteps(made["steps"], standing) : [];
   if (before.length > 0) made["steps"] = [...before, ...(made["steps"] as readonly unknown[])];
-  if (typeof made["epoch"] === "string") made["epoch"] = cellValue("epoch", made["epoch"]);
-  if ("release" in made) made["release"] = sameRelease(made["release"]);
+  if (typeof made["epoch"] === "string") made["epoch"] = parseCellValue("epoch", made["epoch"]);
+  if ("release" in made) made["release"] = findEquivalentRelease(made["release"]);
   return {
     ...description,
     data: made,

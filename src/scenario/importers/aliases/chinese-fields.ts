@@ -29,7 +29,7 @@ const meant = new Map(
 );
 
 /** All of them, by which a text is known to be a description. */
-export const chineseNames: readonly string[] = [...meant.keys()];
+export const chineseFieldNames: readonly string[] = [...meant.keys()];
 
 /** The name of the schema; any other name as it is. */
 function nameMeant(name: string): string {
@@ -37,7 +37,7 @@ function nameMeant(name: string): string {
 }
 
 /** The same description with the names of the schema; the places in it stay those that were written. */
-export function withNames(description: Description): Description {
+export function translateChineseFields(description: Description): Description {
   const { data: written } = description;
   if (!isMapping(written)) return description;
   const data = renamed(written);

@@ -1,10 +1,15 @@
 /** Servers as people write them: by their sids or names, and with fields that are called as in tables. */
 import type { Path } from "../../model/description.ts";
-import { letteredAmong, type NamedServer } from "../../model/server-names.ts";
-import { answerOf } from "../../model/server-states.ts";
+import { findLetteredServers, type NamedServer } from "../../model/server-names.ts";
+import { parseStatusCell } from "../../model/server-states.ts";
 import { isMapping } from "../../schema/builders.ts";
-import { cellValue, columnOf, remarks } from "../../values/field-names.ts";
-import { describeTold, isQuestion, type Said, tellServer } from "../../values/server-fields.ts";
+import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../values/field-names.ts";
+import {
+  buildServerFromFields,
+  isStatusColumn,
+  type ServerField,
+  serversToDescription,
+} from "../../values/server-fields.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -22,7 +27,7 @@ interface Servers {
 }
 
 /** The servers of a description as a list of objects, where they are in a usual form. */
-export function serversIn(data: Data): Servers {
+export function canonicalizeServers(data: Data): Servers {
   const written = data["servers"];
   const asWritten = (index: number, rest: Path) => [index, ...rest];
   if (written === undefined) return { pathOf: asWritten };
@@ -32,15 +37,15 @@ export function serversIn(data: Data): Servers {
       ? bySid(Object.entries(written), [])
       : undefined;
   if (!listed)
-    return { servers: typeof written === "string" ? cellValue("epoch", written) : written, pathOf: asWritten };
+    return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
   const named = listed.servers.map((server) => (isMapping(server) ? usual(server, data) : undefined));
   const told = named.flatMap((one) => (one ? [one.told] : []));
-  const { servers, ...others } = describeTold(told, typeof sidOf(data["leader"]) === "number");
+  const { servers, ...others } = serversToDescription(told, typeof sidOf(data["leader"]) === "number");
   const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
   return {
     ...others,
     ...(unread.length > 0 && { unread }),
-    ...letteredAmong([
+    ...findLetteredServers([
       ...(Array.isArray(written) ? written : Object.keys(written as Data)),
       ...named.map((one) => one?.name),
     ]),
@@ -53,9 +58,9 @@ export function serversIn(data: Data): Servers {
 }
 
 /** Whether it has a sid; where that is called otherwise, something else of a server as well. */
-export function isServer(value: unknown): boolean {
+export function looksLikeServer(value: unknown): boolean {
   if (!isMapping(value)) return false;
-  const known = Object.keys(value).flatMap((name) => columnOf(name)?.column ?? []);
+  const known = Object.keys(value).flatMap((name) => matchColumnName(name)?.column ?? []);
   return "sid" in value || (known.includes("sid") && known.length > 1);
 }
 
@@ -119,7 +124,7 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
 
 /** The sid that a number, or a name, stands for. */
 function sidOf(written: unknown): number | undefined {
-  const sid = typeof written === "string" ? cellValue("sid", written) : written;
+  const sid = typeof written === "string" ? parseCellValue("sid", written) : written;
   return typeof sid === "number" ? sid : undefined;
 }
 
@@ -129,30 +134,31 @@ const ofZabState = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_
 /** A server with the names of the schema for its fields, and under each of these the name that was written. */
 function usual(server: Data, { leader }: Data) {
   const names = new Map<string, string>();
-  const said: Said[] = [];
+  const said: ServerField[] = [];
   const others: Record<string, unknown> = {};
   const unread: string[] = [];
-  const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...columnOf(name) }));
+  const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...matchColumnName(name) }));
   const isAnswer = fields.some(({ name }) => ofZabState.test(name)) && fields.some(({ column }) => column === "zxid");
   for (const { name, value, column, rank = 0 } of fields) {
     const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
     const isNone =
       (column === "counter" && (!("epoch" in server) || fields.some((one) => one.column === "zxid"))) ||
-      (isQuestion(column) && !answerOf(column, String(value ?? "?")));
+      (isStatusColumn(column) && !parseStatusCell(column, String(value ?? "?")));
     if (column && isBest && !isNone) {
       names.set(column, name);
       said.push({ column, name, value });
     } else if (isAnswer) {
       // Nothing is lost.
-    } else if (remarks.test(name) || (column === "sid" && !isBest && typeof value === "string")) unread.push(name);
+    } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
+      unread.push(name);
     else others[name] = value;
   }
-  const { server: plain, standing } = tellServer(said);
+  const { server: plain, standing } = buildServerFromFields(said);
   const isSaidElsewhere = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = said.find(({ column }) => column === "sid")?.value;
   if (!isSaidElsewhere) return { told: { server: { ...others, ...plain }, standing }, names, unread, name };
   // What the description says itself cannot be said otherwise here.
-  const standings = said.filter(({ column }) => column === "role" || isQuestion(column));
+  const standings = said.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
   const told = { server: { ...others, ...plain, ...asWritten }, standing: {} };
   return { told, names, unread, name };

@@ -1,16 +1,16 @@
 /** Steps as people write them, who know the flags. */
 
-import { type StepFlag, stepFlags, stepGiven } from "../../flags/parse-flags.ts";
+import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
 import { isMapping } from "../../schema/builders.ts";
 
 /** One step may stand alone, and each may be a flag with what it is given: `fail 3,5`, or `fail: S3`. */
-export function usualSteps(steps: unknown): unknown {
+export function canonicalizeSteps(steps: unknown): unknown {
   const list = isMapping(steps) ? [steps] : steps;
   return Array.isArray(list) ? list.map(usualStep) : list;
 }
 
 /** The only step where a description has no others: it stands beside the servers. */
-export function stepAlone(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
+export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
   const [name, ...more] = "steps" in data ? [] : stepFlags.filter((flag) => Object.hasOwn(data, flag));
   return more.length === 0 ? name : undefined;
 }
@@ -21,7 +21,7 @@ export function stepAlone(data: Readonly<Record<string, unknown>>): StepFlag["fl
  *
  * @param standing steps that would do it where there are no others
  */
-export function stepsBefore(steps: unknown, standing: readonly object[] = []): readonly object[] {
+export function buildSetupSteps(steps: unknown, standing: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return standing.flatMap((step) =>
@@ -53,6 +53,6 @@ function usualValue(name: string, value: unknown): unknown {
 /** What the flag of that name makes of a text, where it makes one step of it. */
 function givenTo(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);
-  const given = flag && stepGiven(flag, text);
+  const given = flag && parseStepFlag(flag, text);
   return given?.length === 1 ? given[0] : undefined;
 }

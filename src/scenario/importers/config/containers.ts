@@ -1,18 +1,27 @@
 /** The ensemble that containers are set up as: by a docker-compose file, or by Kubernetes manifests. */
 
 import { looksLikeCompose, readCompose } from "../../../deployment/compose.ts";
-import { serverOf } from "../../../deployment/image-entrypoints.ts";
-import { containersIn, type KubernetesObject, objectsIn } from "../../../deployment/kubernetes-objects.ts";
-import { hasKnownId, serversIn } from "../../../deployment/kubernetes-servers.ts";
-import { InputError, type PlacedFault } from "../../../errors/input-error.ts";
+import { buildContainerServer } from "../../../deployment/image-entrypoints.ts";
+import {
+  extractContainers,
+  type KubernetesObject,
+  parseKubernetesObjects,
+} from "../../../deployment/kubernetes-objects.ts";
+import { findKubernetesServers, hasKnownId } from "../../../deployment/kubernetes-servers.ts";
+import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { fieldsOf } from "../../../parsers/plain-data.ts";
 import type { Property } from "../../../parsers/properties.ts";
 import { readYaml } from "../../../parsers/yaml.ts";
 import { positionAt } from "../../../text/lines.ts";
-import { type Description, type PodOrder, placeOfPath } from "../../model/description.ts";
-import { podOrderOf, startedIn } from "../../values/pod-start-order.ts";
-import { type ContainerEnsemble, ensembleOf, isNamed, type Told } from "./match-containers.ts";
-import { describedBy, looksLikeZooCfg } from "./zoo-cfg.ts";
+import { type Description, type PodOrder, pathToLocation } from "../../model/description.ts";
+import { applyPodOrder, podOrderOf } from "../../values/pod-start-order.ts";
+import {
+  type ConfiguredContainer,
+  type ContainerEnsemble,
+  hasServerLines,
+  matchContainers,
+} from "./match-containers.ts";
+import { looksLikeZooCfg, propertiesToDescription } from "./zoo-cfg.ts";
 
 /** Undefined where the text is neither, or has no ZooKeeper in it. */
 export async function readContainers(text: string, file: string): Promise<Description | undefined> {
@@ -21,8 +30,10 @@ export async function readContainers(text: string, file: string): Promise<Descri
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
     // One that names no servers stands alone.
-    const described = settings.find(isNamed) ?? settings[0] ?? [];
-    return servers.length > 0 ? startedAs(ensembleOf(servers, file), describedBy(described, file)) : undefined;
+    const described = settings.find(hasServerLines) ?? settings[0] ?? [];
+    return servers.length > 0
+      ? startedAs(matchContainers(servers, file), propertiesToDescription(described, file))
+      : undefined;
   }
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
 }
@@ -41,7 +52,7 @@ function looksLikeManifest(text: string): boolean {
 }
 
 async function readManifests(text: string, file: string): Promise<Description | undefined> {
-  const objects = await objectsIn(text);
+  const objects = await parseKubernetesObjects(text);
   // The pods of a set get their ids and each other's names from their number.
   const sets = objects.flatMap((object) => podsOf(object) ?? []);
   // That of Kafka has ZooKeeper's name in its settings.
@@ -49,26 +60,26 @@ async function readManifests(text: string, file: string): Promise<Description | 
   const listed = objects
     .flatMap((object) => {
       const name = String(fieldsOf(object.fields["metadata"])["name"] ?? "");
-      return containersIn(object).map((one) => ({
-        ...serverOf(name, one.image, one.variables),
+      return extractContainers(object).map((one) => ({
+        ...buildContainerServer(name, one.image, one.variables),
         isKnown: hasKnownId(one),
       }));
     })
-    .filter(({ settings }) => isNamed(settings));
+    .filter(({ settings }) => hasServerLines(settings));
   const [first] = listed;
   if (first) {
-    const servers = serversIn(objects);
+    const servers = findKubernetesServers(objects);
     const unknown = listed.filter(({ isKnown }) => !isKnown);
-    const others: Told[] = unknown.map((one) => ({ ...one, copies: 1, myid: undefined }));
-    const ensemble = ensembleOf([...servers, ...others], file);
+    const others: ConfiguredContainer[] = unknown.map((one) => ({ ...one, copies: 1, myid: undefined }));
+    const ensemble = matchContainers([...servers, ...others], file);
     const isNumbered = set !== undefined && servers.length === 0;
     const told = isNumbered ? podsAgainst(set, first.settings, file) : ensemble;
-    return startedAs(told, describedBy(first.settings, file), set?.order);
+    return startedAs(told, propertiesToDescription(first.settings, file), set?.order);
   }
   if (typeof set?.replicas !== "number") return undefined;
   const place = { file, line: set.line, column: 1 };
   const data = { servers: set.replicas };
-  return startedIn(set.order, { data, faults: [], place: (path) => ({ ...place, ...placeOfPath(path) }) });
+  return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
 }
 
 /** The same ensemble, with what its containers say of who is up. */
@@ -79,9 +90,9 @@ function startedAs(
 ): Description {
   const { servers } = fieldsOf(description.data);
   const isOff = Array.isArray(servers) && servers.length <= off.length;
-  const nobody: PlacedFault[] = isOff ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }] : [];
+  const nobody: LocatedError[] = isOff ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }] : [];
   const told = { ...description, faults: [...description.faults, ...faults, ...nobody] };
-  return startedIn(order, { ...told, ...(off.length > 0 && { off }), ...(elsewhere.length > 0 && { elsewhere }) });
+  return applyPodOrder(order, { ...told, ...(off.length > 0 && { off }), ...(elsewhere.length > 0 && { elsewhere }) });
 }
 
 /** How many servers an object starts, and in which order; undefined for one that starts none. */

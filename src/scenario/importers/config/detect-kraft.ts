@@ -1,5 +1,5 @@
 /** Kafka without ZooKeeper, by its settings: its controllers elect by Raft, which is simulated, too. */
-import type { Fault } from "../../../errors/error-codes.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
 
 /** In server.properties, in variables of containers, and in the manifests and charts that set them. */
 const signs = [
@@ -16,14 +16,14 @@ const keeper = /<keeper_server\b|^[^\S\n]*keeper_server\s*:/m;
 const member = /<server>|^[^\S\n]*(?:-[^\S\n]*)?hostname\s*:/gm;
 
 /** What is said of its settings; undefined for any other text. */
-export function keeperFault(text: string): Fault | undefined {
+export function detectKeeperConfig(text: string): ErrorCode | undefined {
   if (!keeper.test(text)) return undefined;
   const count = text.match(member)?.length ?? 3;
   return ["isKeeper", `zk-elect simulate --servers ${count} --protocol raft`];
 }
 
 /** What is said of a text that has such settings; undefined for any other. */
-export function kraftFault(text: string): Fault | undefined {
+export function detectKraftConfig(text: string): ErrorCode | undefined {
   // A description may speak of it.
   const said = text.replace(/^[^\S\n]*#.*/gm, "");
   if (!signs.some((sign) => sign.test(said)) || /^(?:[^\S\r\n]|\{)*["']?servers["']?\s*:/m.test(said)) return undefined;

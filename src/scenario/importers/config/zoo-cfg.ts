@@ -3,10 +3,10 @@
  * QuorumHierarchical.parse). Whatever says nothing about the ensemble is passed over.
  */
 
-import { readServerAddress, serverAddressForm } from "../../../deployment/server-address.ts";
-import type { Fault } from "../../../errors/error-codes.ts";
-import { InputError, type Place, type PlacedFault } from "../../../errors/input-error.ts";
-import { printable, quote, summary } from "../../../errors/quote.ts";
+import { parseServerRole, serverAddressForm } from "../../../deployment/server-address.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { InputError, type InputLocation, type LocatedError } from "../../../errors/input-error.ts";
+import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
 import { type Description, formatPath, type Path } from "../../model/description.ts";
 import { maxSid } from "../../model/limits.ts";
@@ -41,11 +41,11 @@ function isWhole(file: string): boolean {
 }
 
 export function readZooCfg(text: string, file: string): Description {
-  return describedBy(readProperties(text), file);
+  return propertiesToDescription(readProperties(text), file);
 }
 
 /** The ensemble that the lines of a zoo.cfg mean, wherever they come from. */
-export function describedBy(written: readonly Property[], file: string): Description {
+export function propertiesToDescription(written: readonly Property[], file: string): Description {
   const grouped = isWhole(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
   const hasServers = written.some(({ key }) => key.startsWith("server."));
   if (!hasServers && grouped.length === 0) throw new InputError([noServers(written, file)]);
@@ -74,11 +74,11 @@ function isOn(name: string, properties: readonly Property[]): boolean {
 /** What a server is called where its line is misspelt, which real servers pass over; undefined for any other property. */
 function misspelt({ key, value }: Property): string | undefined {
   const [, id] = /^(?!(?:server|group|weight)\.)\w+\.(\d+)$/.exec(key) ?? [];
-  if (id !== undefined && readServerAddress(value)) return `server.${id}`;
+  if (id !== undefined && parseServerRole(value)) return `server.${id}`;
   return timings.find((name) => name !== key && name.toLowerCase() === key.toLowerCase());
 }
 
-function noServers(properties: readonly Property[], file: string): PlacedFault {
+function noServers(properties: readonly Property[], file: string): LocatedError {
   const [almost] = properties.filter((property) => misspelt(property)?.startsWith("server."));
   if (almost) {
     const { line, column, key } = almost;
@@ -95,7 +95,7 @@ class Reader {
   private readonly file: string;
   private readonly servers = new Map<number, ServerData>();
   private readonly timings: Record<string, number | string> = {};
-  private readonly faults: PlacedFault[] = [];
+  private readonly faults: LocatedError[] = [];
   private readonly written = new Map<string, Property>();
   private readonly groups = new Set<number>();
 
@@ -132,7 +132,7 @@ class Reader {
       this.report(property, ["sidOnLine", sid, first.line]);
       return;
     }
-    const role = readServerAddress(property.value);
+    const role = parseServerRole(property.value);
     if (!role) this.report(property, ["expected", ["written", serverAddressForm], ["written", quote(property.value)]]);
     this.servers.set(sid, { sid, role: role ?? "participant" });
     this.remember(sid, "sid", property);
@@ -203,7 +203,7 @@ class Reader {
 
   description(): Description {
     const servers = [...this.servers.values()];
-    const place = (path: Path): Place => {
+    const place = (path: Path): InputLocation => {
       const [part, index, field] = path;
       const sid = typeof index === "number" ? servers[index]?.sid : servers[0]?.sid;
       const property =
@@ -223,8 +223,8 @@ class Reader {
     const server = sid === undefined ? undefined : this.servers.get(sid);
     if (server) return server;
     const sids = [...this.servers.keys()].sort((a, b) => a - b);
-    const unknown: Fault = ["expected", ["anySid"], ["written", quote(id)]];
-    this.report(property, sid === undefined ? unknown : ["noServer", sid, summary(sids)]);
+    const unknown: ErrorCode = ["expected", ["anySid"], ["written", quote(id)]];
+    this.report(property, sid === undefined ? unknown : ["noServer", sid, summarizeSids(sids)]);
     return undefined;
   }
 
@@ -232,12 +232,12 @@ class Reader {
     this.written.set(`server ${sid} ${field}`, property);
   }
 
-  private report(property: Property, fault: Fault): void {
+  private report(property: Property, fault: ErrorCode): void {
     this.faults.push({ ...this.at(property), fault });
   }
 
-  private at({ line, column, key }: Property): Place {
-    return { file: this.file, line, column, path: printable(key) };
+  private at({ line, column, key }: Property): InputLocation {
+    return { file: this.file, line, column, path: escapeControlCharacters(key) };
   }
 }
 

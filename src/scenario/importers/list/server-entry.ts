@@ -1,10 +1,10 @@
 /** One server told in words: `SID=1 ZXID=8 Leader`, `服务器1，zxid=8，宕机`, `Server A (1, 8)`, `zk3: 0x8 (leader, down)`. */
-import { sidNamed } from "../../model/server-names.ts";
-import { answerOf, questions, standingOf, withEnd } from "../../model/server-states.ts";
-import { columnFields, columnOf } from "../../values/field-names.ts";
-import { number } from "../../values/vote-tuples.ts";
+import { sidFromName } from "../../model/server-names.ts";
+import { markFormerLeaderDown, parseStatusCell, parseStatusWords, statusColumns } from "../../model/server-states.ts";
+import { columnFields, matchColumnName } from "../../values/field-names.ts";
+import { voteNumberPattern } from "../../values/vote-tuples.ts";
 
-export interface ServerPhrase {
+export interface ServerEntry {
   /** By the names of columns. */
   readonly said: ReadonlyMap<string, string>;
   /** Those that stand in brackets without names, as a vote does. */
@@ -18,10 +18,13 @@ const pairs = new RegExp(
   String.raw`([\p{L}][\p{L}\p{N}._ -]*?)\s*(?:[=:]|\bis\b|为|是)?\s*(${value})(?![\p{L}\p{N}:]|\.\S)`,
   "giu",
 );
-const brackets = new RegExp(String.raw`\(\s*(${number}(?:\s*,\s*${number}){1,2})\s*(?=[,;)])`, "iu");
+const brackets = new RegExp(
+  String.raw`\(\s*(${voteNumberPattern}(?:\s*,\s*${voteNumberPattern}){1,2})\s*(?=[,;)])`,
+  "iu",
+);
 /** What a server has may stand right behind its name; what follows a colon at once is a port. */
 const alone = new RegExp(
-  String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${number}))(?![\w:]|\.\S)`,
+  String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
   "iu",
 );
 /** Ports that a colon stands before. */
@@ -37,13 +40,13 @@ const longest = 500;
 const blank = (text: string) => " ".repeat(text.length);
 
 /** Undefined where no server is named. What is understood is blanked, so that the rest keeps its place. */
-export function readPhrase(text: string): ServerPhrase | undefined {
+export function parseServerEntry(text: string): ServerEntry | undefined {
   if (text.length > longest) return undefined;
   const said = new Map<string, string>();
   const [bullet = ""] = /^(?:[\s*•,-]|and\s|和|以及)*/i.exec(text) ?? [];
   const [first = ""] = /^\p{L}+\s+/u.exec(text.slice(bullet.length)) ?? [];
   // `leader S3 (3, 8)`
-  const begin = bullet.length + (standingOf(first) ? first.length : 0);
+  const begin = bullet.length + (parseStatusWords(first) ? first.length : 0);
   const name = nameBefore(text.slice(begin));
   if (name !== undefined) said.set("sid", name);
   const end = begin + (name?.length ?? 0);
@@ -56,7 +59,7 @@ export function readPhrase(text: string): ServerPhrase | undefined {
   });
   rest = rest.replace(pairs, (all: string, title: string, given: string) => {
     const own = ownTitle(title);
-    const column = columnFields.find((field) => field === columnOf(own ?? "")?.column);
+    const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
     // An id goes before a name.
     if (own === undefined || column === undefined || (said.has(column) && !(column === "sid" && isNamed))) return all;
     if (column === "sid") isNamed = false;
@@ -73,25 +76,25 @@ export function readPhrase(text: string): ServerPhrase | undefined {
   if (!said.has("sid")) return undefined;
   const states: string[] = [];
   rest = rest.replace(answers, (all: string, title: string, answer: string) => {
-    const column = columnOf(title)?.column;
+    const column = matchColumnName(title)?.column;
     if (column === "role") return blank(all.slice(0, -answer.length)) + answer;
-    const question = questions.find((one) => one === column);
-    const standing = question && answerOf(question, answer);
+    const question = statusColumns.find((one) => one === column);
+    const standing = question && parseStatusCell(question, answer);
     if (!standing) return all;
     states.push(standing.role ?? "", standing.isDown ? "down" : "");
     return blank(all);
   });
-  let unknown: ServerPhrase["unknown"];
+  let unknown: ServerEntry["unknown"];
   for (const { 0: words, index } of rest.replace(joints, (sign) => "\n".repeat(sign.length)).matchAll(/[^\n]+/g)) {
     const state = words.trim();
     if (state === "") continue;
     states.push(state);
-    unknown ??= standingOf(state) ? undefined : { text: state, at: index + words.search(/\S/) };
+    unknown ??= parseStatusWords(state) ? undefined : { text: state, at: index + words.search(/\S/) };
   }
-  const all = withEnd(states.filter((state) => state !== "").join(", "));
+  const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") said.set("state", all);
   // A word may need others beside it: `was leader, crashed`.
-  return { said, numbers, ...(unknown && !standingOf(all) && { unknown }) };
+  return { said, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
 /** `S1:8`, where that is no port */
@@ -103,7 +106,7 @@ function counterBehind(name = "", text: string): readonly (string | undefined)[]
 /** The end of some words that is the name of a column: what stands before it says something else. */
 function ownTitle(title: string): string | undefined {
   const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: blanks, index }) => index + blanks.length)];
-  return starts.map((at) => title.slice(at)).find((part) => columnOf(part));
+  return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));
 }
 
 /** What the phrase begins with, where that names a server: `S1`, `Server A`. */
@@ -112,7 +115,7 @@ function nameBefore(text: string): string | undefined {
     (form) => form.exec(text)?.[0] ?? [],
   );
   return found.find((name) => {
-    const column = columnOf(name.split(/\s/, 1)[0] ?? "")?.column ?? "sid";
-    return column === "sid" && !/^\d+(?:\s|$)/.test(name) && sidNamed(name) !== undefined;
+    const column = matchColumnName(name.split(/\s/, 1)[0] ?? "")?.column ?? "sid";
+    return column === "sid" && !/^\d+(?:\s|$)/.test(name) && sidFromName(name) !== undefined;
   });
 }

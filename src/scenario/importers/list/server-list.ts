@@ -1,15 +1,15 @@
 /** Servers told in words, each in a line of its own or all in one: `S1 (1, 8), S2 (2, 8) leader`, `myid=1 zxid=8; myid=2 zxid=8 down`. */
-import type { Fault } from "../../../errors/error-codes.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
-import { rowAt } from "../../../parsers/table-rows.ts";
+import { rowFromCells } from "../../../parsers/table-rows.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { Description } from "../../model/description.ts";
-import { sidNamed } from "../../model/server-names.ts";
-import { standingWords } from "../../model/server-states.ts";
-import { orderFault, orderOf, votesAs } from "../../values/vote-tuples.ts";
-import { describeTable } from "../table/rows-to-servers.ts";
-import { readPhrase, type ServerPhrase } from "./server-entry.ts";
+import { sidFromName } from "../../model/server-names.ts";
+import { statusWords } from "../../model/server-states.ts";
+import { detectTupleOrder, recordAssumedOrder, tupleOrderErrorCode } from "../../values/vote-tuples.ts";
+import { tableToDescription } from "../table/rows-to-servers.ts";
+import { parseServerEntry, type ServerEntry } from "./server-entry.ts";
 
 /** What is a description already, or longer than such texts are. */
 const described = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
@@ -24,7 +24,7 @@ interface Part {
 }
 
 interface Told extends Part {
-  readonly phrase: ServerPhrase;
+  readonly phrase: ServerEntry;
 }
 
 /**
@@ -32,7 +32,7 @@ interface Told extends Part {
  *
  * @throws {InputError} where it is such a text, and something in it is not understood
  */
-export function readServerLines(text: string, file: string): Description | undefined {
+export function readServerList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
   const plain = text.normalize("NFKC");
   if (described.test(plain)) return undefined;
@@ -42,19 +42,19 @@ export function readServerLines(text: string, file: string): Description | undef
   const told = ways.find((way) => way.every(({ phrase }) => !phrase.unknown)) ?? ways[0];
   const [first] = told ?? [];
   if (!told || !first) return undefined;
-  const refusal = (at: number, fault: Fault) => new InputError([{ file, ...positionAt(plain, at), fault }]);
+  const refusal = (at: number, fault: ErrorCode) => new InputError([{ file, ...positionAt(plain, at), fault }]);
   const odd = told.find(({ phrase }) => phrase.unknown);
   if (odd?.phrase.unknown) {
     const { text: found, at } = odd.phrase.unknown;
-    throw refusal(odd.at + at, ["expected", ["oneOf", standingWords], ["written", quote(found)]]);
+    throw refusal(odd.at + at, ["expected", ["oneOf", statusWords], ["written", quote(found)]]);
   }
   const voting = told.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
-  const sids = voting.map(({ said }) => sidNamed(said.get("sid") ?? "") ?? "");
-  const order = orderOf(
+  const sids = voting.map(({ said }) => sidFromName(said.get("sid") ?? "") ?? "");
+  const order = detectTupleOrder(
     voting.map(({ numbers }) => numbers),
     sids,
   );
-  if (!order) throw refusal(first.at, orderFault(first.text));
+  if (!order) throw refusal(first.at, tupleOrderErrorCode(first.text));
   const lines = told.map(({ phrase: { said, numbers } }) => {
     const voted = numbers.flatMap((one, at) => (order[at] && order[at] !== "sid" ? [[order[at], one] as const] : []));
     return new Map<string, string>([...said, ...voted]);
@@ -62,11 +62,11 @@ export function readServerLines(text: string, file: string): Description | undef
   const names = [...new Set(lines.flatMap((line) => [...line.keys()]))];
   const rows = lines.map((line, index) => {
     const cells = names.map((name) => line.get(name) ?? "");
-    return rowAt(plain, told[index]?.at ?? first.at, cells);
+    return rowFromCells(plain, told[index]?.at ?? first.at, cells);
   });
   return {
-    ...describeTable({ header: rowAt(plain, first.at, names), rows }, file),
-    ...votesAs(voting[0]?.numbers ?? [], order),
+    ...tableToDescription({ header: rowFromCells(plain, first.at, names), rows }, file),
+    ...recordAssumedOrder(voting[0]?.numbers ?? [], order),
   };
 }
 
@@ -106,9 +106,9 @@ function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
     return text.trim() === "" ? [] : [{ text: text.trim(), at: at + blanks }];
   });
   const [first] = all;
-  const told: (Part & { readonly phrase: ServerPhrase | undefined })[] = [];
+  const told: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
-    const phrase = readPhrase(part.text);
+    const phrase = parseServerEntry(part.text);
     // Only the first can be a title.
     if (!phrase && told.length > 0) return undefined;
     told.push({ ...part, phrase });
@@ -123,9 +123,9 @@ function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
 }
 
 /** The first part without the title before it, which may be all of it. */
-function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerPhrase | undefined })[] {
+function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];
   const text = part.text.slice(title.length);
-  return [{ text, at: part.at + title.length, phrase: readPhrase(text) }];
+  return [{ text, at: part.at + title.length, phrase: parseServerEntry(text) }];
 }

@@ -3,7 +3,7 @@
 const counts = ["一二三四五六七八九", "one two three four five six seven eight nine ten".split(" ")] as const;
 
 /** With plain signs, and how many servers there are in digits: `五台`, `three ZooKeeper servers`. */
-export function withDigits(text: string): string {
+export function countWordsToDigits(text: string): string {
   return text
     .normalize("NFKC")
     .replace(/[两兩](?=\s*[台个個])/g, " 2 ")
@@ -27,6 +27,6 @@ const weightInChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
 /** Whether a text has a number, or a word of weight. */
-export function hasWeight(text: string): boolean {
+export function hasSignificantWords(text: string): boolean {
   return /\d/.test(text) || weight.test(text) || weightInChinese.test(text);
 }

@@ -1,20 +1,20 @@
 /** A text whose servers are told by their votes alone, whatever stands between these: `(1,8,1) (1,8,2)`, or a row of them in a table. */
 import { InputError } from "../../../errors/input-error.ts";
-import { rowAt } from "../../../parsers/table-rows.ts";
+import { rowFromCells } from "../../../parsers/table-rows.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { Description } from "../../model/description.ts";
-import { letteredAmong } from "../../model/server-names.ts";
+import { findLetteredServers } from "../../model/server-names.ts";
 import {
-  headingIn,
+  detectTupleOrder,
   headingPattern,
-  numbersOf,
-  orderFault,
-  orderOf,
+  parseTupleHeading,
+  parseVoteTuple,
+  recordAssumedOrder,
+  tupleOrderErrorCode,
   votePattern,
-  votesAs,
 } from "../../values/vote-tuples.ts";
-import { describeTable } from "../table/rows-to-servers.ts";
-import { hasWeight, withDigits } from "./significant-words.ts";
+import { tableToDescription } from "../table/rows-to-servers.ts";
+import { countWordsToDigits, hasSignificantWords } from "./significant-words.ts";
 
 /** Articles have no more to say in one place. */
 export const maxLength = 10_000;
@@ -24,11 +24,11 @@ export const maxLength = 10_000;
  *
  * @throws {InputError} where the text has votes alone, and nothing says which of their numbers are the sids
  */
-export function readVotes(text: string, file: string): Description | undefined {
+export function readVoteList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
   const plain = text.normalize("NFKC");
   const written = [...plain.matchAll(votePattern)].map(({ 0: vote, index }) => ({
-    numbers: numbersOf(vote) ?? [],
+    numbers: parseVoteTuple(vote) ?? [],
     at: index,
   }));
   // Later rounds repeat them.
@@ -38,23 +38,23 @@ export function readVotes(text: string, file: string): Description | undefined {
   const [first] = votes;
   if (!first || votes.length < 2) return undefined;
   const around = plain.replace(votePattern, "\0").replace(headingPattern, " ").replace(outcome, " ");
-  const heading = headingIn(plain);
-  const order = orderOf(
+  const heading = parseTupleHeading(plain);
+  const order = detectTupleOrder(
     votes.map(({ numbers }) => numbers),
     undefined,
     heading,
   );
   if (!order) {
     if (/[\p{L}\d]/u.test(around)) return undefined;
-    const fault = orderFault(`(${first.numbers.join(", ")})`);
+    const fault = tupleOrderErrorCode(`(${first.numbers.join(", ")})`);
     throw new InputError([{ file, ...positionAt(plain, first.at), fault }]);
   }
   const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
   if (saysMore(around, sids)) return undefined;
-  const rows = votes.map(({ numbers, at }) => rowAt(plain, at, numbers));
+  const rows = votes.map(({ numbers, at }) => rowFromCells(plain, at, numbers));
   return {
-    ...describeTable({ header: rowAt(plain, first.at, order), rows }, file),
-    ...(!heading && votesAs(first.numbers, order)),
+    ...tableToDescription({ header: rowFromCells(plain, first.at, order), rows }, file),
+    ...(!heading && recordAssumedOrder(first.numbers, order)),
   };
 }
 
@@ -74,12 +74,14 @@ function saysMore(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
   // `Server 1 votes (1, 8)`
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
-  const others = withDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
+  const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const behind = others.slice(others.indexOf("\0")).replace(between, " ");
   // `A (7, 1)` may be a server and its epoch.
   return (
-    hasWeight(others) || /\p{L}{2}/u.test(behind) || letteredAmong(around.split(/[^\p{L}\d]+/u)).lettered !== undefined
+    hasSignificantWords(others) ||
+    /\p{L}{2}/u.test(behind) ||
+    findLetteredServers(around.split(/[^\p{L}\d]+/u)).lettered !== undefined
   );
 }

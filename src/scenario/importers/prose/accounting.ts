@@ -2,11 +2,11 @@
  * Checks a parsed sentence for words that could change the election and that no fact accounts for: events, numbers, negations and
  * words of order. These checks add no meaning to a sentence. They can only cause it to be refused.
  */
-import type { Kind, Word } from "./tokenize.ts";
+import type { Token, TokenKind } from "./tokenize.ts";
 
 /** What the parser did with the words of a sentence. All numbers are indexes into `words`. */
 export interface Ledger {
-  readonly words: readonly Word[];
+  readonly words: readonly Token[];
   /** Words that became part of a fact, or that the parser knows to have no effect. */
   readonly consumed: ReadonlySet<number>;
   /** Words that produced a step: a start, crash, restart, pause or partition. */
@@ -17,12 +17,12 @@ export interface Ledger {
 
 /** A word that is not accounted for. */
 export interface Gap {
-  readonly word: Word;
+  readonly word: Token;
   /** True if its clause contains no event and no zxid or epoch value. In a step-by-step story, such a clause only comments on the votes. */
   readonly isComment: boolean;
 }
 
-const events: ReadonlySet<Kind> = new Set<Kind>([
+const events: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "cut", "split", "heal"] as const),
   ...(["start", "observer", "except", "inTurn"] as const),
 ]);
@@ -46,23 +46,27 @@ const reordering = /^(?:until|till|earlier|previously|prior|beforehand|ago|unles
 /** Words that leave open which servers are meant. The parser would take all of them. */
 const choosing = /^(?:or|one of)$/;
 
-const isPause = ({ kind, text }: Word) => kind === "sign" && /[,:;()]/.test(text);
-const isBoundary = (word: Word) =>
+const isPause = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
+const isBoundary = (word: Token) =>
   isPause(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
 
 /** Returns the index range, end exclusive, of the words around `index` that no boundary separates from it. */
-function rangeAround(words: readonly Word[], index: number, isEnd: (word: Word) => boolean): readonly [number, number] {
+function rangeAround(
+  words: readonly Token[],
+  index: number,
+  isEnd: (word: Token) => boolean,
+): readonly [number, number] {
   const end = words.findIndex((word, at) => at > index && isEnd(word));
   return [words.findLastIndex((word, at) => at < index && isEnd(word)) + 1, end === -1 ? words.length : end];
 }
 
 /** Returns the words of the clause that contains the word at `index`. */
-export function clauseAround(words: readonly Word[], index: number): readonly Word[] {
+export function clauseAround(words: readonly Token[], index: number): readonly Token[] {
   return words.slice(...rangeAround(words, index, isBoundary));
 }
 
 /** Returns whether the word at `index` is in a question or a remark about votes. These name servers without changing anything. */
-export function isInRemark(words: readonly Word[], index: number): boolean {
+export function isInRemark(words: readonly Token[], index: number): boolean {
   // A vote in brackets: "they vote (1, 8) and (2, 9)".
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
   const phrase = words.slice(...rangeAround(words, index, isPause));
@@ -94,13 +98,13 @@ function contradictsTextOrder({ words, actions }: Ledger, index: number): boolea
 }
 
 /** Returns a test for the words of `text` that are neither in the lexicon nor neutral. */
-function unknownWordTest(text: string): (word: Word) => boolean {
+function unknownWordTest(text: string): (word: Token) => boolean {
   const withoutNeutral = text.toLowerCase().replace(neutral, (found) => " ".repeat(found.length));
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
 }
 
 /** Returns whether a sentence has unknown words and nothing that shows what it is about: "The power goes out". */
-export function isOpaque(text: string, words: readonly Word[]): boolean {
+export function isOpaque(text: string, words: readonly Token[]): boolean {
   const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
   return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));
 }
@@ -124,7 +128,7 @@ export function findGaps(text: string, ledger: Ledger): readonly Gap[] {
       (choosing.test(word.text) && actions.some(isInClause)) ||
       contradictsTextOrder(ledger, index);
     if (!isGap) return [];
-    const isOfState = (other: Word) =>
+    const isOfState = (other: Token) =>
       events.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
     const isComment = kind !== "joint" && !words.slice(from, to).some(isOfState);
     return [{ word, isComment }];

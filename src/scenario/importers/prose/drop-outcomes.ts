@@ -1,8 +1,8 @@
 /** Elections that articles tell step by step: `Server 1 starts and votes for itself. Server 2 starts, …`. How each step ends follows by itself. */
-import type { Fact, Said } from "./parse-sentence.ts";
+import type { Fact, ParsedSentence } from "./parse-sentence.ts";
 
 interface Read {
-  readonly said: Said;
+  readonly said: ParsedSentence;
 }
 
 /** What happens in a step beside its start. */
@@ -14,7 +14,7 @@ function startOf({ said }: Read): Fact | undefined {
 }
 
 /** The same sentences; of those that tell of single starts, and of votes, only who starts, and what else happens. */
-export function withoutOutcomes<Sentence extends Read>(sentences: readonly Sentence[]): readonly Sentence[] {
+export function dropOutcomes<Sentence extends Read>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);
   if (sentences.filter(startOf).length < 2) return sentences;
   return sentences.map((sentence, at) => {

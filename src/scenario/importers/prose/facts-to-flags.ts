@@ -4,11 +4,11 @@ import { positionAt } from "../../../text/lines.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
 import { unknownZxid } from "../../schema/cluster-schema.ts";
 import type { Fact } from "./parse-sentence.ts";
-import type { Who } from "./parse-server-reference.ts";
+import type { ServerReference } from "./parse-server-reference.ts";
 import type { Sentence } from "./split-sentences.ts";
 
 /** What is known of the ensemble beside the sentences. */
-export interface Known {
+export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
   /** Who is down already. */
@@ -18,7 +18,7 @@ export interface Known {
   readonly hasEpochs: boolean;
 }
 
-export interface Told {
+export interface FlagConversion {
   readonly flags: ScenarioFlags;
   /** The facts that the flags do not express. The flags must not be run unless this is empty. */
   readonly unused: readonly Fact[];
@@ -27,7 +27,7 @@ export interface Told {
 type Of<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
 
 /** Most ensembles have fewer. */
-export const mostServers = 99;
+export const maxProseServers = 99;
 
 const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
 
@@ -36,7 +36,7 @@ class Teller {
   private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
   private readonly facts: readonly Fact[];
-  private readonly known: Known | undefined;
+  private readonly known: KnownServers | undefined;
   private readonly sids: readonly number[];
   private leader: number | undefined;
   /** Who was named last, for whom "it" stands. */
@@ -48,7 +48,7 @@ class Teller {
   /** Whether a step may have replaced the first leader, so that "the leader" may be another server. */
   private mayHaveNewLeader = false;
 
-  constructor(facts: readonly Fact[], known: Known | undefined) {
+  constructor(facts: readonly Fact[], known: KnownServers | undefined) {
     this.facts = facts;
     this.known = known;
     this.sids = known?.sids ?? this.members();
@@ -79,11 +79,11 @@ class Teller {
     const started = this.all("start").flatMap(({ who }) => who.sids);
     const listed = Math.max(0, ...this.all("zxid").map(({ values }) => values.length));
     const size = count ?? Math.max(listed > 1 ? listed : 0, ...started);
-    return Array.from({ length: Math.min(size, mostServers) }, (_, at) => at + 1);
+    return Array.from({ length: Math.min(size, maxProseServers) }, (_, at) => at + 1);
   }
 
   /** Undefined where it is not clear who that is. */
-  private whom({ sids, meant, any }: Who): readonly number[] | undefined {
+  private whom({ sids, meant, any }: ServerReference): readonly number[] | undefined {
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
@@ -97,7 +97,7 @@ class Teller {
   }
 
   private meant(
-    meant: NonNullable<Who["meant"]>,
+    meant: NonNullable<ServerReference["meant"]>,
     others: (without: readonly number[]) => readonly number[],
   ): readonly number[] | undefined {
     const { leader } = this;
@@ -112,7 +112,7 @@ class Teller {
 
   private isMember = (sid: number) => this.sids.includes(sid);
 
-  told(): Told | undefined {
+  told(): FlagConversion | undefined {
     if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
     const isStory = this.startOrder() !== undefined;
     this.findLeader(isStory);
@@ -414,7 +414,7 @@ class Teller {
  *
  * @param known of a list beside the sentences
  */
-function flagsTold(facts: readonly Fact[], known?: Known): Told | undefined {
+function flagsTold(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
   return new Teller(facts, known).told();
 }
 
@@ -422,7 +422,7 @@ function flagsTold(facts: readonly Fact[], known?: Known): Told | undefined {
 export const mostFacts = 200;
 
 /** @throws {InputError} where there are too many: who leaves some of them out answers another question */
-export function factsOf(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
+export function collectFacts(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
   const facts: Fact[] = [];
   for (const { said, at, text: found } of sentences) {
     facts.push(...said.facts);
@@ -433,7 +433,11 @@ export function factsOf(sentences: readonly Sentence[], text: string, file: stri
 }
 
 /** What is said as flags. Where it is asked who follows the leader, and nothing has happened, a rule tells what is meant to. */
-export function toldBy(sentences: readonly Sentence[], facts: readonly Fact[], known?: Known): Told | undefined {
+export function factsToFlags(
+  sentences: readonly Sentence[],
+  facts: readonly Fact[],
+  known?: KnownServers,
+): FlagConversion | undefined {
   const told = flagsTold(facts, known);
   const isLed = known?.leader !== undefined || told?.flags.leader !== undefined;
   if (!isLed || told?.flags.steps || !sentences.some(({ said }) => said.isAsked)) return told;

@@ -1,9 +1,9 @@
 /** Sentences that tell how elections go, and nothing of this one: `If the leader fails, the others elect a new one`. */
-import { isName } from "./parse-sentence.ts";
-import type { Kind, Word } from "./tokenize.ts";
+import { isServerNameToken } from "./parse-sentence.ts";
+import type { Token, TokenKind } from "./tokenize.ts";
 
 /** Words that would change an election, if it happened. */
-const eventful: ReadonlySet<Kind> = new Set<Kind>([
+const eventful: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
   ...(["network", "weight", "start", "inTurn", "last"] as const),
 ]);
@@ -32,12 +32,12 @@ const explained =
 const entry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(](?=\s*\S)/;
 
 interface Clause {
-  readonly words: readonly Word[];
+  readonly words: readonly Token[];
   readonly text: string;
   readonly at: number;
 }
 
-function clausesOf(text: string, words: readonly Word[]): readonly Clause[] {
+function clausesOf(text: string, words: readonly Token[]): readonly Clause[] {
   const ends = words.flatMap(({ kind, text: sign, at }) => (kind === "sign" && /[,:;]/.test(sign) ? [at] : []));
   return [...ends, text.length].map((end, index, all) => {
     const at = index === 0 ? 0 : (all[index - 1] ?? 0) + 1;
@@ -45,13 +45,13 @@ function clausesOf(text: string, words: readonly Word[]): readonly Clause[] {
   });
 }
 
-const isCount = (words: readonly Word[], at: number) =>
+const isCount = (words: readonly Token[], at: number) =>
   words[at]?.kind === "number" && /^(?:kind|unit|follower|observer)$/.test(words[at + 1]?.kind ?? "");
 
 /** Whether all that a sentence says to happen is said of elections in general. Of one that names a server it is not. */
-export function isGeneral(text: string, words: readonly Word[]): boolean {
+export function isGeneralStatement(text: string, words: readonly Token[]): boolean {
   const lower = text.toLowerCase();
-  if (words.some(isName)) return false;
+  if (words.some(isServerNameToken)) return false;
   let isSupposed = false;
   let isEventful = false;
   let isOfObservers = false;

@@ -1,7 +1,7 @@
 /** What a sentence says of an ensemble: who leads, what happens to whom, in which order; and what it asks. */
 import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./accounting.ts";
-import { numbersAt, type Who, whoAt } from "./parse-server-reference.ts";
-import type { Kind, Word } from "./tokenize.ts";
+import { parseNumberList, parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import type { Token, TokenKind } from "./tokenize.ts";
 
 /** Offsets in the sentence: `at` is the word that produced the fact, and `end` is after the last word that was read for it. */
 interface Placed {
@@ -9,7 +9,7 @@ interface Placed {
   readonly end: number;
 }
 
-export type Event = "fail" | "restart" | "pause" | "resume";
+export type ServerEventKind = "fail" | "restart" | "pause" | "resume";
 
 export type Fact = Placed &
   (
@@ -22,8 +22,8 @@ export type Fact = Placed &
     | { readonly says: "observers"; readonly sids: readonly number[] }
     | {
         readonly says: "event";
-        readonly event: Event;
-        readonly who: Who;
+        readonly event: ServerEventKind;
+        readonly who: ServerReference;
         readonly isTogether?: true;
         /** Marked as a further event, by "then", "too" or "again". */
         readonly isFurther?: boolean;
@@ -35,15 +35,15 @@ export type Fact = Placed &
     /** `when`: before or after all others; `inOrder`: each in turn. "later" is after some others, not necessarily all. */
     | {
         readonly says: "start";
-        readonly who: Who;
+        readonly who: ServerReference;
         /** Described as following another start: "then S3 starts", `3号后启动`. */
         readonly isFurther?: boolean;
         readonly when?: "first" | "later" | "last";
         readonly inOrder?: true;
       }
-    | { readonly says: "absent"; readonly who: Who }
+    | { readonly says: "absent"; readonly who: ServerReference }
     /** These are up, and no others. */
-    | { readonly says: "up"; readonly who: Who }
+    | { readonly says: "up"; readonly who: ServerReference }
     /** Whose data is newer, without a number. */
     | { readonly says: "data"; readonly isEqual?: boolean }
     /** No second side: all others. `isLink`: only these two do not reach each other. */
@@ -51,14 +51,14 @@ export type Fact = Placed &
         readonly says: "split";
         readonly sides: readonly (readonly number[])[];
         readonly isLink?: true;
-        readonly who?: Who;
+        readonly who?: ServerReference;
       }
     | { readonly says: "heal" }
     /** Something that matters and that the reader cannot express. `isRecognized`: its words are in the lexicon. */
     | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );
 
-export interface Said {
+export interface ParsedSentence {
   readonly facts: readonly Fact[];
   readonly isAsked: boolean;
   /** Whether it has no facts, although it has a word that could change the election. */
@@ -76,37 +76,40 @@ export interface Said {
 }
 
 /** Words that change an election. */
-const changing: ReadonlySet<Kind> = new Set<Kind>([
+const changing: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
 ]);
 
 const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
 
 /** Words that can stand between a subject and a further verb without introducing another subject. */
-const connecting: ReadonlySet<Kind> = new Set<Kind>([
+const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
 ]);
 
 type Content<One = Fact> = One extends Placed ? Omit<One, "at" | "end"> : never;
 
-const isTalk = ({ kind }: Word) => kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
+const isTalk = ({ kind }: Token) => kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
 
 /** Whether a word is the name of a server. */
-export const isName = ({ kind, value }: Word) => value !== undefined && (kind === "name" || kind === "letter");
+export const isServerNameToken = ({ kind, value }: Token) =>
+  value !== undefined && (kind === "name" || kind === "letter");
 
 /** Whether it is one server, or some, of whom something can be said that changes the election. */
-const isOne = (who: Who | undefined): boolean =>
+const isOne = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
 
 /** All servers, and not only all of those that were just spoken of. */
 const wholeOf = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
-const isNamed = (who: Who | undefined): boolean => who !== undefined && (who.sids.length > 0 || who.meant === "leader");
+const isNamed = (who: ServerReference | undefined): boolean =>
+  who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
 /** Whether something happens that no word here tells: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
-function hasStray(words: readonly Word[]): boolean {
-  const isEnd = ({ kind, text }: Word) => kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
+function hasStray(words: readonly Token[]): boolean {
+  const isEnd = ({ kind, text }: Token) =>
+    kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
   let isStray = false;
   let isFirst = true;
   let verb = false;
@@ -126,7 +129,7 @@ class Reader {
   readonly facts: Fact[] = [];
   isAsked = false;
   hasNumbers = false;
-  private subject: Who | undefined;
+  private subject: ServerReference | undefined;
   /** Whether something has been said of the subject, so that the next one named is another. */
   private isToldOf = false;
   private isNot = false;
@@ -151,15 +154,15 @@ class Reader {
   private readonly actions: number[] = [];
   private readonly claims: number[] = [];
   private at = 0;
-  private readonly words: readonly Word[];
+  private readonly words: readonly Token[];
   private readonly isQuestion: boolean;
 
-  constructor(words: readonly Word[], isQuestion: boolean) {
+  constructor(words: readonly Token[], isQuestion: boolean) {
     this.words = words;
     this.isQuestion = isQuestion;
   }
 
-  read(text: string): Said {
+  read(text: string): ParsedSentence {
     // `Is S3 the leader?`
     if (this.isQuestion && /^(?:is|are)$/.test(this.words[0]?.text ?? "")) this.ask();
     while (this.at < this.words.length) this.word();
@@ -175,7 +178,7 @@ class Reader {
       isOpaque: !isRead && isOpaque(text, words),
       gaps: findGaps(text, { words, consumed, actions, claims }),
       hasNumbers,
-      names: this.words.filter(isName).map(({ value = 0 }) => value),
+      names: this.words.filter(isServerNameToken).map(({ value = 0 }) => value),
       hasTalk: this.words.some(isTalk),
     };
   }
@@ -196,7 +199,7 @@ class Reader {
 
   /** Servers that are named here; a number alone is one where something is said of it. */
   private whoHere() {
-    const found = whoAt(this.words, this.at);
+    const found = parseServerReference(this.words, this.at);
     const word = this.words[this.at];
     if (!found || !word) return undefined;
     if (word.kind !== "number" || found.found.any !== undefined || this.words[found.next - 1]?.kind === "name")
@@ -227,7 +230,7 @@ class Reader {
     return isSaid || isExpected ? found : undefined;
   }
 
-  private name(who: Who, next: number): void {
+  private name(who: ServerReference, next: number): void {
     const from = this.at;
     this.subjectFrom = this.words[from]?.at ?? 0;
     const before = this.words[this.at - 1];
@@ -376,7 +379,7 @@ class Reader {
     const { subject, words, trigger } = this;
     if (subject?.any !== undefined) return false;
     const before = clauseAround(words, trigger).filter((word) => words.indexOf(word) < trigger);
-    const has = (...kinds: readonly Kind[]) => before.some(({ kind }) => kinds.includes(kind));
+    const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
     // "A follower" and "half of the followers" are not all followers.
     if (subject?.meant === "followers")
       return (
@@ -405,7 +408,7 @@ class Reader {
     this.asksHere = true;
   }
 
-  private mean(meant: NonNullable<Who["meant"]>, before = this.words[this.at - 2]): void {
+  private mean(meant: NonNullable<ServerReference["meant"]>, before = this.words[this.at - 2]): void {
     const isJoined = before?.kind === "and" && this.subject !== undefined && !this.isToldOf;
     const { sids } = isJoined && this.subject ? this.subject : { sids: [] };
     if (!isJoined) this.leave();
@@ -414,7 +417,7 @@ class Reader {
   }
 
   /** What happens to the subject, or to whom is named behind it: `S3 crashes`, `挂了2台`, `the loss of S3`. */
-  private happen(event: Event): void {
+  private happen(event: ServerEventKind): void {
     const order = this.orderOfEvent();
     this.isThen = false;
     const isTogether = this.isNear("together");
@@ -431,11 +434,11 @@ class Reader {
       return;
     }
     let who = subject;
-    const isCountBehind = whoAt(this.words, this.at)?.found.any !== undefined;
+    const isCountBehind = parseServerReference(this.words, this.at)?.found.any !== undefined;
     if (isCountBehind) this.leave();
     if (!who || isCountBehind) {
       while (["fill", "sign"].includes(this.words[this.at]?.kind ?? "") && this.words[this.at]?.text !== ",") this.at++;
-      const behind = whoAt(this.words, this.at);
+      const behind = parseServerReference(this.words, this.at);
       const { kind } = this.words[this.at] ?? {};
       const meant = kind === "leader" || kind === "it" ? kind : undefined;
       if (behind || meant) {
@@ -450,7 +453,7 @@ class Reader {
     // `S3, down`: a word alone belongs to the list.
     else if (who || this.words.length > 1) {
       const inTurn = this.isNear("inTurn") ? (who?.sids ?? []) : [];
-      const each: readonly Who[] =
+      const each: readonly ServerReference[] =
         inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], meant: "it" }];
       for (const one of each) this.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
       this.subject = who;
@@ -461,7 +464,7 @@ class Reader {
   /** Returns what the words around the current event say about its place among the events. */
   private orderOfEvent(): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
     const clause = clauseAround(this.words, this.trigger);
-    const from = this.words.indexOf(clause[0] as Word);
+    const from = this.words.indexOf(clause[0] as Token);
     const [opener = "", closer = ""] = [this.words[from - 1]?.text, this.words[from + clause.length]?.text];
     const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
     const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
@@ -473,8 +476,8 @@ class Reader {
   }
 
   /** Whether there is such a word up to the next comma, here or before. */
-  private isNear(kind: Kind): boolean {
-    const isEnd = ({ kind: other, text }: Word) => other === "joint" || (other === "sign" && /[,:]/.test(text));
+  private isNear(kind: TokenKind): boolean {
+    const isEnd = ({ kind: other, text }: Token) => other === "joint" || (other === "sign" && /[,:]/.test(text));
     const behind = this.words.slice(this.at);
     const end = behind.findIndex(isEnd);
     const before = this.words.slice(Math.max(this.at - 6, 0), this.at);
@@ -497,7 +500,7 @@ class Reader {
     };
     skip();
     if (this.words[this.at]?.kind === "name") {
-      const who = whoAt(this.words, this.at);
+      const who = parseServerReference(this.words, this.at);
       of = who?.found.sids ?? of;
       this.at = who?.next ?? this.at;
       skip();
@@ -508,11 +511,11 @@ class Reader {
       if (says !== "sid" && isCompared && !this.asksHere && isOne(this.subject)) this.add({ says: "data" });
       return;
     }
-    const { found: values, next } = numbersAt(this.words, this.at);
+    const { found: values, next } = parseNumberList(this.words, this.at);
     if (next === this.at) return;
     this.at = next;
     // `Its zxid is 9`
-    const last = this.words.slice(0, this.at - 1).findLast(isName)?.value;
+    const last = this.words.slice(0, this.at - 1).findLast(isServerNameToken)?.value;
     if (isIts && of.length === 0 && values.length === 1) {
       if (last === undefined) {
         this.refuse();
@@ -529,7 +532,7 @@ class Reader {
   }
 
   /** What each kind of word does; those without a line do nothing. */
-  private readonly handlers: { readonly [kind in Kind]?: (word: Word) => void } = {
+  private readonly handlers: { readonly [kind in TokenKind]?: (word: Token) => void } = {
     leader: () => {
       const before = this.words[this.at - 2];
       const said = this.words.slice(0, this.at - 1).filter(({ kind }) => kind !== "fill");
@@ -538,7 +541,7 @@ class Reader {
       // `S3 wins the election and is the leader, S1 and S2 follow`
       const own = said.slice(said.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
       const isIt = this.subject?.meant === "it";
-      const [one, ...more] = isIt ? [said.findLast(isName)?.value] : (this.subject?.sids ?? []);
+      const [one, ...more] = isIt ? [said.findLast(isServerNameToken)?.value] : (this.subject?.sids ?? []);
       const isPredicate =
         own.some(({ kind }) => kind === "is") &&
         ((this.isToldOf && !this.isThen) || isIt) &&
@@ -615,7 +618,7 @@ class Reader {
       // `The cluster loses its leader`
       while (this.words[this.at]?.kind === "it") this.at++;
       const isLeader = this.words.slice(this.at, this.at + 3).some(({ kind }) => kind === "leader");
-      if (!whoAt(this.words, this.at) && !isLeader) {
+      if (!parseServerReference(this.words, this.at) && !isLeader) {
         // `S3 loses its rack`
         if (isNamed(this.subject)) this.refuse();
         return;
@@ -705,7 +708,7 @@ class Reader {
     },
     up: () => {
       const { subject } = this;
-      const behind = subject ? undefined : whoAt(this.words, this.at);
+      const behind = subject ? undefined : parseServerReference(this.words, this.at);
       const who = subject ?? behind?.found;
       this.at = behind?.next ?? this.at;
       if (this.asksHere || !who) return;
@@ -779,7 +782,7 @@ class Reader {
           : this.isNear("first")
             ? "first"
             : undefined;
-      const behind = subject && subject.any === undefined ? undefined : whoAt(this.words, this.at);
+      const behind = subject && subject.any === undefined ? undefined : parseServerReference(this.words, this.at);
       // `3 servers: start 1, then 2`
       if (behind) this.leave();
       const who = behind?.found ?? subject;
@@ -802,7 +805,7 @@ class Reader {
         !this.isNear("zxid");
       if (who?.any !== undefined && isCountOnly) this.refuse();
       else if (who?.any !== undefined) this.add({ says: "count", count: who.any });
-      const opener = this.words[this.words.indexOf(clauseAround(this.words, this.trigger)[0] as Word) - 1];
+      const opener = this.words[this.words.indexOf(clauseAround(this.words, this.trigger)[0] as Token) - 1];
       const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
       if (who && who.any === undefined) this.add({ says: "start", who, isFurther, ...(when && { when }) });
     }
@@ -839,7 +842,7 @@ class Reader {
         this.words[this.at]?.text !== ","
       )
         this.at++;
-      const list = whoAt(this.words, this.at);
+      const list = parseServerReference(this.words, this.at);
       if (list && list.found.sids.length > 1) {
         this.at = list.next;
         this.add({ says: "start", who: list.found, inOrder: true });
@@ -863,7 +866,7 @@ class Reader {
     const { subject } = this;
     const isOneLink = /reach|see|hear|talk|communicate|通信/.test(this.words[this.at - 1]?.text ?? "");
     while (["from", "fill", "and"].includes(this.words[this.at]?.kind ?? "")) this.at++;
-    const from = whoAt(this.words, this.at);
+    const from = parseServerReference(this.words, this.at);
     if (from) this.at = from.next;
     else if (this.words[this.at]?.kind === "others") this.at++;
     const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
@@ -874,9 +877,9 @@ class Reader {
   }
 
   private split(): void {
-    const groups: Who[] = [];
+    const groups: ServerReference[] = [];
     for (let at = this.at; at < this.words.length; at++) {
-      const who = whoAt(this.words, at);
+      const who = parseServerReference(this.words, at);
       if (who && who.found.any === undefined) {
         groups.push(who.found);
         at = who.next - 1;
@@ -893,6 +896,6 @@ class Reader {
 }
 
 /** Parses one sentence. `words` are the words of `text`. */
-export function factsIn(text: string, words: readonly Word[]): Said {
+export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
   return new Reader(words, text.includes("?")).read(text);
 }

@@ -1,8 +1,8 @@
 /** Who is meant by some words of a sentence: `servers 2, 3 and 5`, `3号和5号`, `S1 to S4`, `2 of them`. */
-import type { Word } from "./tokenize.ts";
+import type { Token } from "./tokenize.ts";
 
 /** Those of whom something is said. */
-export interface Who {
+export interface ServerReference {
   readonly sids: readonly number[];
   /** Who is meant beside them, without a number. */
   readonly meant?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
@@ -20,12 +20,12 @@ interface Found<What> {
   readonly next: number;
 }
 
-const isComma = (word: Word | undefined) => word?.kind === "sign" && word.text === ",";
-const isRange = (word: Word | undefined) => word?.kind === "from" || (word?.kind === "sign" && /[-~]/.test(word.text));
+const isComma = (word: Token | undefined) => word?.kind === "sign" && word.text === ",";
+const isRange = (word: Token | undefined) => word?.kind === "from" || (word?.kind === "sign" && /[-~]/.test(word.text));
 
 /** Numbers one after another, with ranges written out: `8, 8 and 7`, `1 to 5`. */
-export function numbersAt(
-  words: readonly Word[],
+export function parseNumberList(
+  words: readonly Token[],
   from: number,
 ): Found<readonly number[]> & { readonly before?: number } {
   const found: number[] = [];
@@ -53,13 +53,13 @@ export function numbersAt(
 }
 
 /** `3、5 号`: the last of a list says what all are. */
-const isNumbered = (words: readonly Word[], at: number) =>
+const isNumbered = (words: readonly Token[], at: number) =>
   words[at - 1]?.kind === "and" && /^\d+ ?号$/.test(words[at]?.text ?? "");
 
 const mostInRange = 100;
 
 /** Whether the number there says how many: `2 servers`, `2台`. */
-function isCounted(words: readonly Word[], at: number): boolean {
+function isCounted(words: readonly Token[], at: number): boolean {
   // `3和5服务器`
   const isListed = words[at - 1]?.kind === "and" && words[at - 2]?.kind === "number";
   if (isListed && /^\p{Script=Han}/u.test(words[at + 1]?.text ?? "") && words[at + 1]?.kind === "kind") return false;
@@ -70,7 +70,7 @@ function isCounted(words: readonly Word[], at: number): boolean {
 }
 
 /** The servers whom the words from there on name; undefined where they name none. */
-export function whoAt(words: readonly Word[], from: number): Found<Who> | undefined {
+export function parseServerReference(words: readonly Token[], from: number): Found<ServerReference> | undefined {
   const first = words[from];
   if (first?.value === undefined) return undefined;
   if (first.kind === "number" && isCounted(words, from)) {
@@ -79,7 +79,7 @@ export function whoAt(words: readonly Word[], from: number): Found<Who> | undefi
     const isPart = words.slice(from, next).some(({ kind }) => kind === "follower");
     return { found: { sids: [], any: first.value, ...(isPart && { isPart }) }, next };
   }
-  const { found: sids, next, before } = numbersAt(words, from);
+  const { found: sids, next, before } = parseNumberList(words, from);
   // `SID为3的服务器`, `3和5所在的机器`
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));

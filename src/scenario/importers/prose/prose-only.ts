@@ -3,24 +3,30 @@ import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
-import { argumentsOf } from "../../flags/to-argv.ts";
+import { flagsToArgv } from "../../flags/to-argv.ts";
 import type { Description } from "../../model/description.ts";
-import { withoutOutcomes } from "./drop-outcomes.ts";
-import { factsOf, toldBy } from "./facts-to-flags.ts";
+import { dropOutcomes } from "./drop-outcomes.ts";
+import { collectFacts, factsToFlags } from "./facts-to-flags.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
-import { ends, longest, longestExercise, partsOf, read } from "./split-sentences.ts";
+import {
+  boundaryPatterns,
+  maxProseLength,
+  maxSentenceLength,
+  readSentence,
+  splitAtBoundaries,
+} from "./split-sentences.ts";
 
 /**
  * Reads a text that consists only of sentences.
  *
  * @throws {InputError} if any part of it is not understood, or if it does not say which servers there are
  */
-export function readQuestion(text: string, file: string): Description {
+export function readProseOnly(text: string, file: string): Description {
   const plain = text.normalize("NFKC");
-  if (plain.length > longestExercise) throw new InputError([{ file, fault: ["tooWordy", longestExercise] }]);
-  const parts = partsOf(plain, 0, ends.sentence);
-  const sentences = withoutOutcomes(parts.filter((part) => part.text.length <= longest).map(read));
-  const told = toldBy(sentences, factsOf(sentences, plain, file));
+  if (plain.length > maxProseLength) throw new InputError([{ file, fault: ["tooWordy", maxProseLength] }]);
+  const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
+  const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
+  const told = factsToFlags(sentences, collectFacts(sentences, plain, file));
   if (!told) {
     const [line = ""] = text.trim().split("\n", 1);
     throw new InputError([
@@ -29,10 +35,10 @@ export function readQuestion(text: string, file: string): Description {
   }
   const unclear =
     findUnaccounted(sentences, told.unused) ??
-    parts.find((part) => part.text.length > longest) ??
+    parts.find((part) => part.text.length > maxSentenceLength) ??
     sentences.find(({ said }) => said.hasNumbers || said.hasUnreadEvent);
   if (unclear) throw notUnderstood(unclear, plain, file);
-  return { ...applyFlags(undefined, told.flags), toldAs: ["simulate", ...argumentsOf(told.flags, {})] };
+  return { ...applyFlags(undefined, told.flags), toldAs: ["simulate", ...flagsToArgv(told.flags, {})] };
 }
 
 const sentence = /(?:\S+\s+){4}\S|\p{Script=Han}{3}.*[，。？、,?]/u;

@@ -4,23 +4,31 @@ import { quote } from "../../../errors/quote.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import type { StepFlag } from "../../flags/parse-flags.ts";
-import { argumentsOf } from "../../flags/to-argv.ts";
+import { flagsToArgv } from "../../flags/to-argv.ts";
 import type { Description } from "../../model/description.ts";
 import { isMapping } from "../../schema/builders.ts";
 import { unknownZxid } from "../../schema/cluster-schema.ts";
-import { headingIn, votePattern } from "../../values/vote-tuples.ts";
-import { withoutOutcomes } from "./drop-outcomes.ts";
-import { factsOf, type Known, mostServers, toldBy } from "./facts-to-flags.ts";
+import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
+import { dropOutcomes } from "./drop-outcomes.ts";
+import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./facts-to-flags.ts";
 import type { Fact } from "./parse-sentence.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
-import { besideList, isProse, isRow, lists } from "./split-prose-from-list.ts";
-import { ends, longest, longestExercise, type Part, partsOf, read, type Sentence } from "./split-sentences.ts";
+import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./split-prose-from-list.ts";
+import {
+  boundaryPatterns,
+  maxProseLength,
+  maxSentenceLength,
+  readSentence,
+  type Sentence,
+  splitAtBoundaries,
+  type TextFragment,
+} from "./split-sentences.ts";
 
 /** What is a description already. */
 const described = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
 
 /** The text with blanks in place of these parts. */
-function without(text: string, parts: readonly Part[]): string {
+function without(text: string, parts: readonly TextFragment[]): string {
   const pieces: string[] = [];
   let begin = 0;
   for (const { text: part, at } of parts) {
@@ -38,10 +46,10 @@ type ReadList = (list: string) => Description | undefined;
  *
  * @throws {InputError} where a sentence says what cannot be taken over
  */
-export function readExercise(text: string, file: string, readList: ReadList): Description | undefined {
+export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
   const plain = text.normalize("NFKC");
-  if (plain.length > longestExercise || described.test(plain)) return readList(text);
-  const sentences = withoutOutcomes(besideList(plain));
+  if (plain.length > maxProseLength || described.test(plain)) return readList(text);
+  const sentences = dropOutcomes(splitProseFromList(plain));
   const list = sentences.length > 0 ? listAmong(sentences, plain, readList) : undefined;
   if (list) return withSentences(list, sentences, plain, file);
   try {
@@ -58,24 +66,24 @@ export function readExercise(text: string, file: string, readList: ReadList): De
 /** The list without these sentences; undefined where the rest is none. */
 function listAmong(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
   // `Votes are written (sid, zxid)` may be needed to read them.
-  const others = sentences.filter(({ text: one }) => !headingIn(one));
+  const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? listIn(without(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : listIn(without(plain, sentences), readList);
 }
 
 /** @throws {InputError} for the first sentence without which the rest is a list */
-function refuseOdd(text: string, file: string, sentences: readonly Part[], readList: ReadList): void {
+function refuseOdd(text: string, file: string, sentences: readonly TextFragment[], readList: ReadList): void {
   const isOdd = ({ text: one, said }: Sentence) =>
-    isProse(one) && one.search(votePattern) === -1 && !said.facts.some(({ says }) => lists.has(says));
+    isProse(one) && one.search(votePattern) === -1 && !said.facts.some(({ says }) => listFactKinds.has(says));
   let next = 0;
-  const others = partsOf(text, 0, ends.sentence).filter((part) => {
+  const others = splitAtBoundaries(text, 0, boundaryPatterns.sentence).filter((part) => {
     while ((sentences[next]?.at ?? Infinity) < part.at) next++;
     const isKnown = (sentences[next]?.at ?? Infinity) < part.at + part.text.length;
-    return part.text.length <= longest && !isKnown;
+    return part.text.length <= maxSentenceLength && !isKnown;
   });
   const odd = others
-    .filter((part) => !isRow(part.text))
-    .map(read)
+    .filter((part) => !isTableRow(part.text))
+    .map(readSentence)
     .filter(isOdd);
   const [first] = odd;
   if (
@@ -103,17 +111,17 @@ function listIn(text: string, readList: ReadList): Description | undefined {
 
 /** The list with what the sentences say of its servers. */
 function withSentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
-  const facts = factsOf(sentences, text, file);
+  const facts = collectFacts(sentences, text, file);
   const whole = withOthers(list, facts);
   const known = knownIn(whole);
   refuseStrangers(sentences, known.sids, text, file);
-  const told = toldBy(sentences, facts, known);
+  const told = factsToFlags(sentences, facts, known);
   const unused = told?.unused ?? [];
   refuseIncomplete(sentences, unused[0], known.leader !== undefined || told?.flags.leader !== undefined, text, file);
   const unclear = findUnaccounted(sentences, unused);
   if (unclear) throw notUnderstood(unclear, text, file);
   if (!told || Object.values(told.flags).length === 0) return whole;
-  return { ...applyFlags(whole, told.flags), toldAs: [...(whole.toldAs ?? []), ...argumentsOf(told.flags, {})] };
+  return { ...applyFlags(whole, told.flags), toldAs: [...(whole.toldAs ?? []), ...flagsToArgv(told.flags, {})] };
 }
 
 /** @throws {InputError} if `fact` is an event that is understood, but the text does not say which servers it affects */
@@ -141,7 +149,7 @@ function refuseStrangers(sentences: readonly Sentence[], sids: readonly number[]
 }
 
 /** What the list says already, as far as sentences may build on it. */
-function knownIn({ data }: Description): Known {
+function knownIn({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
   const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
   const sids = all.map(({ sid }) => Number(sid));
@@ -165,7 +173,7 @@ function withOthers(list: Description, facts: readonly Fact[]): Description {
   const { sids, leader, down } = knownIn(list);
   if (!isMapping(data) || !Array.isArray(data["servers"]) || sids.length === 0) return list;
   const counts = facts.flatMap((fact) => (fact.says === "count" ? [fact.count] : []));
-  const count = Math.min(Math.max(0, ...counts), mostServers);
+  const count = Math.min(Math.max(0, ...counts), maxProseServers);
   const named = facts.flatMap((fact) => {
     if (fact.says === "leader" && !fact.isOutcome) return [fact.sid];
     return fact.says === "event" && fact.event === "fail" ? fact.who.sids : [];
@@ -175,7 +183,7 @@ function withOthers(list: Description, facts: readonly Fact[]): Description {
   const others = [...new Set(all)].filter((sid) => !sids.includes(sid));
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
-  if (others.length === 0 || others.length > mostServers) return list;
+  if (others.length === 0 || others.length > maxProseServers) return list;
   // Who leads at first, or fails under a leader, is up until then.
   const isLed = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
@@ -190,7 +198,7 @@ function withOthers(list: Description, facts: readonly Fact[]): Description {
     ...list,
     data: { ...data, servers, ...(steps.length > 0 && { steps }) },
     implied: [...(list.implied ?? []), "steps"],
-    toldAs: argumentsOf(
+    toldAs: flagsToArgv(
       { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: told },
       {},
     ),

@@ -3,13 +3,13 @@ import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { Fact } from "./parse-sentence.ts";
-import type { Part, Sentence } from "./split-sentences.ts";
+import type { Sentence, TextFragment } from "./split-sentences.ts";
 
 /** `quote` cuts off longer text, which could hide the part that was not understood. */
 const maxQuoted = 60;
 
 /** Returns the sentence if it is short. Otherwise returns its rest, from the clause that contains `offset`. */
-function partAt({ text, at }: Part, offset: number): Part {
+function partAt({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuoted) return { text, at };
   const clause = text.lastIndexOf(",", offset - 1) + 1;
   const from = offset - clause < maxQuoted - 15 ? clause : offset;
@@ -17,7 +17,7 @@ function partAt({ text, at }: Part, offset: number): Part {
 }
 
 /** Returns the first part of the text with a word that no fact accounts for, or with one of the `unused` facts. */
-export function findUnaccounted(sentences: readonly Sentence[], unused: readonly Fact[]): Part | undefined {
+export function findUnaccounted(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
   const hasFailure = sentences.some(({ said }) =>
     said.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
   );
@@ -36,7 +36,7 @@ export function findUnaccounted(sentences: readonly Sentence[], unused: readonly
 }
 
 /** Returns the error that quotes `part` of `text` as not understood. */
-export function notUnderstood(part: Part, text: string, file: string): InputError {
+export function notUnderstood(part: TextFragment, text: string, file: string): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
   return new InputError([{ file, ...position, fault: ["unclearSentence", quote(part.text.trim())] }]);
 }

@@ -1,18 +1,26 @@
 /** Which sentences of a text belong to no list of servers, but stand around it. */
-import type { Fault } from "../../../errors/error-codes.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
-import { sidNamed } from "../../model/server-names.ts";
-import { standingOf } from "../../model/server-states.ts";
-import { columnOf } from "../../values/field-names.ts";
+import { sidFromName } from "../../model/server-names.ts";
+import { parseStatusWords } from "../../model/server-states.ts";
+import { matchColumnName } from "../../values/field-names.ts";
 import { votePattern } from "../../values/vote-tuples.ts";
 import type { Fact } from "./parse-sentence.ts";
-import { whoAt } from "./parse-server-reference.ts";
-import { ends, longest, type Part, partsOf, read, readSpecific, type Sentence } from "./split-sentences.ts";
-import { simplified } from "./to-simplified-chinese.ts";
-import { wordsOf } from "./tokenize.ts";
+import { parseServerReference } from "./parse-server-reference.ts";
+import {
+  boundaryPatterns,
+  maxSentenceLength,
+  readSentence,
+  readSpecific,
+  type Sentence,
+  splitAtBoundaries,
+  type TextFragment,
+} from "./split-sentences.ts";
+import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
+import { tokenize } from "./tokenize.ts";
 
-export const lists: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
+export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
 
 /** Whether it has the length of a sentence, or is a title, and gives nothing a value. */
 export function isProse(text: string): boolean {
@@ -36,7 +44,7 @@ function isBeside({ text, said, general }: Sentence, isBesideVotes = false): boo
   const isAgain = (says: Fact["says"]) =>
     isStory && (isBesideVotes || (says === "members" && /下表|table|below/i.test(text)));
   return (
-    !facts.some(({ says }) => lists.has(says) && !isAgain(says)) &&
+    !facts.some(({ says }) => listFactKinds.has(says) && !isAgain(says)) &&
     (isAsked || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
   );
 }
@@ -45,24 +53,24 @@ const separators = [/[,;]/, /\s+/] as const;
 const number = /^(?:0x[\da-f]+|\d+(?:[:.-]\d+)?)$/i;
 
 /** Whether a line is a row of a table, or the names of its columns: its cells are names, numbers and states. */
-export function isRow(written: string): boolean {
+export function isTableRow(written: string): boolean {
   const line = written.trim();
   if (/[\t|│┃]/.test(written)) return true;
   return separators.some((separator) => {
     const cells = line.split(separator).map((cell) => cell.replace(/["'=*`_]/g, "").trim());
     if (cells.length < 2) return false;
-    const named = cells.filter((cell) => columnOf(cell)).length;
+    const named = cells.filter((cell) => matchColumnName(cell)).length;
     if (!/\d/.test(line)) return !/[.。!]$/.test(line) && named >= Math.max(2, cells.length / 2);
     const isCell = (cell: string) =>
       !/\d\s+\S|\d\p{Script=Han}/u.test(cell) &&
-      (!/\d/.test(cell) || sidNamed(cell) !== undefined || /^[\w.:+-]+$/.test(cell));
-    const isList = separator === separators[0] || cells.every((cell) => /\d/.test(cell) || standingOf(cell));
+      (!/\d/.test(cell) || sidFromName(cell) !== undefined || /^[\w.:+-]+$/.test(cell));
+    const isList = separator === separators[0] || cells.every((cell) => /\d/.test(cell) || parseStatusWords(cell));
     return isList && cells.some((cell) => number.test(cell)) && cells.every(isCell);
   });
 }
 
 /** Whether a part lies in a line of cells with semicolons between them. */
-function rowsOf(text: string): (part: Part) => boolean {
+function rowsOf(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
     if (!part.endsWith(";") && text[at - 1] !== ";") return false;
@@ -70,26 +78,26 @@ function rowsOf(text: string): (part: Part) => boolean {
       const from = text.lastIndexOf("\n", at - 1) + 1;
       const end = text.indexOf("\n", at);
       const to = end === -1 ? text.length : end;
-      line = { from, to, isRow: to - from <= longest && isRow(text.slice(from, to)) };
+      line = { from, to, isRow: to - from <= maxSentenceLength && isTableRow(text.slice(from, to)) };
     }
     return line.isRow;
   };
 }
 
 /** The sentences that belong to no list; of others the clauses at the end, up to the first that does. */
-export function besideList(text: string): readonly Sentence[] {
+export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = rowsOf(text);
   const isBesideVotes = text.search(votePattern) !== -1;
-  return partsOf(text, 0, ends.sentence).flatMap((part) => {
-    if (part.text.length > longest || isRow(part.text) || isInRow(part)) return [];
+  return splitAtBoundaries(text, 0, boundaryPatterns.sentence).flatMap((part) => {
+    if (part.text.length > maxSentenceLength || isTableRow(part.text) || isInRow(part)) return [];
     const hasVotes = part.text.search(votePattern) !== -1;
-    const whole = hasVotes ? undefined : read(part);
+    const whole = hasVotes ? undefined : readSentence(part);
     if (whole && isBeside(whole, isBesideVotes)) return [whole];
     if (!hasVotes && !whole?.said.facts.length) return [];
     const around = hasVotes ? aroundVotes(part) : [];
     if (around.length > 0) return around;
-    const clauses = partsOf(part.text, part.at, ends.clause).map((clause) => {
-      const sentence = clause.text.search(votePattern) === -1 ? read(clause) : undefined;
+    const clauses = splitAtBoundaries(part.text, part.at, boundaryPatterns.clause).map((clause) => {
+      const sentence = clause.text.search(votePattern) === -1 ? readSentence(clause) : undefined;
       return sentence && isBeside(sentence) ? sentence : undefined;
     });
     const from = clauses.lastIndexOf(undefined) + 1;
@@ -97,7 +105,7 @@ export function besideList(text: string): readonly Sentence[] {
     // Together they may say more.
     const trailing = first
       ? [
-          (whole?.said.names.length ? readSpecific : read)({
+          (whole?.said.names.length ? readSpecific : readSentence)({
             text: text.slice(first.at, part.at + part.text.length),
             at: first.at,
           }),
@@ -108,18 +116,18 @@ export function besideList(text: string): readonly Sentence[] {
 }
 
 /** Returns the clauses before the first number if they describe an event: "When it crashes, S1 has…". A list would skip them as its title. */
-function leadingEvent({ text, at }: Part): readonly Sentence[] {
+function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
   if (title === undefined) return [];
   const sentence = readSpecific({ text: title, at });
   const { facts, hasUnreadEvent } = sentence.said;
   const isEvent =
     hasUnreadEvent || facts.some(({ says }) => /^(?:event|start|absent|split|heal|unsupported)$/.test(says));
-  return isEvent && !facts.some(({ says }) => lists.has(says)) ? [sentence] : [];
+  return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
 }
 
 /** What begins with a name of its own behind the votes of a sentence, or asks for one of them; and what leads to them before. */
-function aroundVotes({ text, at }: Part): readonly Sentence[] {
+function aroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];
   const [first, last] = [votes[0], votes.at(-1)];
   const end = (last?.index ?? 0) + (last?.[0].length ?? 0);
@@ -127,11 +135,11 @@ function aroundVotes({ text, at }: Part): readonly Sentence[] {
   const [title = ""] = text.includes("?") ? [before] : (/^.*:/s.exec(before) ?? []);
   const behind = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
   const rest = text.slice(end + behind);
-  const isOwn = rest.includes("?") || whoAt(wordsOf(simplified(rest)), 0) !== undefined;
+  const isOwn = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
   const isEmpty = ({ said: { facts, hasUnreadEvent, names, hasNumbers } }: Sentence) =>
     facts.length + names.length === 0 && !hasUnreadEvent && !hasNumbers;
   return [{ text: title, at }, ...(isOwn ? [{ text: rest, at: at + end + behind }] : [])]
-    .map(read)
+    .map(readSentence)
     .filter((part) => part.text !== "" && (isBeside(part) || (text.includes("?") && isEmpty(part))));
 }
 
@@ -141,13 +149,13 @@ function aroundVotes({ text, at }: Part): readonly Sentence[] {
  * @param lines those of the table
  * @throws {InputError} for a sentence that may say more of its servers
  */
-export function refuseUnread(text: string, file: string, lines: ReadonlySet<number> = new Set()): void {
+export function rejectUnparsedProse(text: string, file: string, lines: ReadonlySet<number> = new Set()): void {
   for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {
     if (lines.has(index + 1) || line.trim() === "") continue;
-    for (const part of partsOf(line, 0, ends.sentence)) {
-      const said = part.text.length > longest ? undefined : read(part).said;
-      if (said && !said.hasUnreadEvent && said.facts.every(({ says }) => lists.has(says))) continue;
-      const fault: Fault = ["unclearSentence", quote(part.text.trim())];
+    for (const part of splitAtBoundaries(line, 0, boundaryPatterns.sentence)) {
+      const said = part.text.length > maxSentenceLength ? undefined : readSentence(part).said;
+      if (said && !said.hasUnreadEvent && said.facts.every(({ says }) => listFactKinds.has(says))) continue;
+      const fault: ErrorCode = ["unclearSentence", quote(part.text.trim())];
       throw new InputError([{ file, line: index + 1, column: part.at + part.text.search(/\S/) + 1, fault }]);
     }
   }

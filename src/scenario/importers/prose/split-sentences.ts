@@ -1,36 +1,36 @@
 /** A text as sentences, each with what it says. */
 
-import { isGeneral } from "./general-statements.ts";
-import { type Fact, factsIn, type Said } from "./parse-sentence.ts";
-import { simplified } from "./to-simplified-chinese.ts";
-import { wordsOf } from "./tokenize.ts";
+import { isGeneralStatement } from "./general-statements.ts";
+import { type Fact, type ParsedSentence, parseSentence } from "./parse-sentence.ts";
+import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
+import { tokenize } from "./tokenize.ts";
 
-export interface Part {
+export interface TextFragment {
   readonly text: string;
   readonly at: number;
 }
 
-export interface Sentence extends Part {
-  readonly said: Said;
+export interface Sentence extends TextFragment {
+  readonly said: ParsedSentence;
   /** What it says of elections in general. */
   readonly general?: readonly Fact[];
 }
 
 /** What ends a sentence, and what begins another part of it; what stands in brackets belongs to a server. */
-export const ends = {
+export const boundaryPatterns = {
   sentence: /[?!。;\n]|(?<!(?:^|[\n。;]|\p{L}:)\s?\d{1,2})\.(?=\s|$)/u,
   clause: /,|:(?=\s)|(?=\s(?:if|when|after|once)\s)/,
 } as const;
 
 /** No sentence is longer, in UTF-16 units. */
-export const longest = 1000;
+export const maxSentenceLength = 1000;
 
 /** No article is longer, and each sentence is read in several ways. */
-export const longestExercise = 100_000;
+export const maxProseLength = 100_000;
 
 /** Each with the sign behind it. */
-export function partsOf(text: string, from: number, end: RegExp): readonly Part[] {
-  const parts: Part[] = [];
+export function splitAtBoundaries(text: string, from: number, end: RegExp): readonly TextFragment[] {
+  const parts: TextFragment[] = [];
   let begin = 0;
   for (const { 0: found, index } of text.matchAll(new RegExp(String.raw`\([^()\n]*\)|${end.source}`, "gimu"))) {
     if (found.startsWith("(")) continue;
@@ -42,15 +42,15 @@ export function partsOf(text: string, from: number, end: RegExp): readonly Part[
 }
 
 /** Parses a clause that is known to be about these servers, even if it would be a general rule by itself. */
-export function readSpecific({ text, at }: Part): Sentence {
-  const plain = simplified(text);
-  return { text, at, said: factsIn(plain, wordsOf(plain)) };
+export function readSpecific({ text, at }: TextFragment): Sentence {
+  const plain = toSimplifiedChinese(text);
+  return { text, at, said: parseSentence(plain, tokenize(plain)) };
 }
 
-export function read({ text, at }: Part): Sentence {
-  const plain = simplified(text);
-  const words = wordsOf(plain);
-  const said = factsIn(plain, words);
+export function readSentence({ text, at }: TextFragment): Sentence {
+  const plain = toSimplifiedChinese(text);
+  const words = tokenize(plain);
+  const said = parseSentence(plain, words);
   // In "When it crashes, …", "it" is a server of an earlier sentence.
   const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
   const refersBack = subject?.text === "it" || subject?.text === "它";
@@ -58,7 +58,7 @@ export function read({ text, at }: Part): Sentence {
     said.isAsked ||
     (refersBack && said.facts.some(({ says }) => says === "event")) ||
     said.facts.some(isOfServers) ||
-    !isGeneral(plain, words)
+    !isGeneralStatement(plain, words)
   )
     return { text, at, said };
   return {

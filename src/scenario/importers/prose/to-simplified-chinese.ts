@@ -10,6 +10,6 @@ const simple = new Map([...characters.traditional].map((one, at) => [one, [...ch
 const known = new RegExp(`[${characters.traditional}]`, "gu");
 
 /** As long as before, so that places in it stay what they are. */
-export function simplified(text: string): string {
+export function toSimplifiedChinese(text: string): string {
   return text.replace(known, (one) => simple.get(one) ?? one);
 }

@@ -1,10 +1,10 @@
 /** The words with which exercises tell of an ensemble, in English and in Chinese: a text becomes a list of them. */
 
 /** Parts of speech, as far as they matter here. */
-export type Kind = keyof typeof lexicon | "letter" | "number" | "sign" | "word";
+export type TokenKind = keyof typeof lexicon | "letter" | "number" | "sign" | "word";
 
-export interface Word {
-  readonly kind: Kind;
+export interface Token {
+  readonly kind: TokenKind;
   /** In lower case. */
   readonly text: string;
   /** Where it begins. */
@@ -175,9 +175,9 @@ const digits = {
 } as const;
 
 /** Each kind with what it matches, in the order in which they are tried. */
-const forms: readonly (readonly [kind: Kind, form: string])[] = [
+const forms: readonly (readonly [kind: TokenKind, form: string])[] = [
   ...Object.entries(lexicon).map(
-    ([kind, [english, chinese]]) => [kind as Kind, `(?<![a-z\\d])(?:${english})(?![a-z\\d])|${chinese}`] as const,
+    ([kind, [english, chinese]]) => [kind as TokenKind, `(?<![a-z\\d])(?:${english})(?![a-z\\d])|${chinese}`] as const,
   ),
   [
     "number",
@@ -204,8 +204,8 @@ function matchesIn(text: string): readonly RegExpExecArray[] {
 }
 
 /** @param text with plain signs, as NFKC has them, and simplified characters */
-export function wordsOf(text: string): readonly Word[] {
-  return matchesIn(text.toLowerCase()).map((match): Word => {
+export function tokenize(text: string): readonly Token[] {
+  return matchesIn(text.toLowerCase()).map((match): Token => {
     const { 0: found, index } = match;
     const [kind] = forms[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };

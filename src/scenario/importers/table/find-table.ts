@@ -1,11 +1,11 @@
 /** Finds a table of servers in a text: CSV, what is copied from a spreadsheet, Markdown, or columns between blanks. */
-import type { Fault } from "../../../errors/error-codes.ts";
-import { InputError, type PlacedFault } from "../../../errors/input-error.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
-import { type Cell, type Row, rowOf, separators } from "../../../parsers/table-rows.ts";
+import { type Cell, parseRow, type Row, separators } from "../../../parsers/table-rows.ts";
 import type { Description } from "../../model/description.ts";
-import { cellValue, columnOf } from "../../values/field-names.ts";
-import { describeTable, sidAt, type Table } from "./rows-to-servers.ts";
+import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
+import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /** Titles may stand above the names of the columns: so many lines that are not empty are looked at. */
 const mostTitles = 20;
@@ -20,14 +20,17 @@ export function readTable(text: string, file: string): Description | undefined {
   const lines = text.split("\n");
   const begin = lines.flatMap((line, at) => (line.trim() === "" ? [] : [at])).slice(0, mostTitles);
   for (const separator of separators) {
-    const rowAt = (line: string, at: number) => rowOf(line, at + 1, separator);
+    const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
     // Their names may stand in a comment.
     const head = begin.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
-    if (table && (isSid(table) || (separator.isSure && header.cells.filter(({ text }) => columnOf(text)).length > 1))) {
-      const description = describeTable(table, file);
+    if (
+      table &&
+      (isSid(table) || (separator.isSure && header.cells.filter(({ text }) => matchColumnName(text)).length > 1))
+    ) {
+      const description = tableToDescription(table, file);
       const unclear = findUnclearComments(table, lines, rowAt).map((fault) => ({ file, ...fault }));
       return { ...description, faults: [...description.faults, ...unclear] };
     }
@@ -36,10 +39,10 @@ export function readTable(text: string, file: string): Description | undefined {
     const others = sids && below(sids.line);
     const isTable = separator.isSure || (sids && others && areFields(others, sids.cells.length));
     const turned = sids && others && isTable && turnedRound([sids, ...others]);
-    if (turned) return describeTable(turned, file);
+    if (turned) return tableToDescription(turned, file);
   }
   const stacked = cellsBelowEachOther(lines);
-  if (stacked) return describeTable(stacked, file);
+  if (stacked) return tableToDescription(stacked, file);
   checkNames(lines, file);
   return undefined;
 }
@@ -59,11 +62,11 @@ function findUnclearComments(
   { header, rows }: Table,
   lines: readonly string[],
   rowAt: (line: string, at: number) => Row,
-): PlacedFault[] {
-  const column = sidAt(header);
-  const sidOf = ({ cells }: Row) => cellValue("sid", cells[column]?.text ?? "");
+): LocatedError[] {
+  const column = findSidColumn(header);
+  const sidOf = ({ cells }: Row) => parseCellValue("sid", cells[column]?.text ?? "");
   const sids = new Set(rows.map(sidOf));
-  return lines.flatMap((line, at): PlacedFault[] => {
+  return lines.flatMap((line, at): LocatedError[] => {
     if (at < header.line || !/^\s*#\d/.test(line)) return [];
     const row = rowAt(line, at);
     const sid = sidOf(row);
@@ -84,38 +87,38 @@ function withoutComments(lines: readonly string[], from: number): readonly strin
 /** Whether these are names of columns, most of them of a server's fields. */
 function isHeader({ cells }: Row): boolean {
   if (cells.length < 2 || !cells.every(({ text }) => /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u.test(text))) return false;
-  const known = cells.flatMap(({ text }) => columnOf(text)?.column ?? []);
+  const known = cells.flatMap(({ text }) => matchColumnName(text)?.column ?? []);
   return known.includes("sid") && known.length * 2 >= cells.length;
 }
 
 function isSid(table: Table): boolean {
-  return typeof cellValue("sid", table.rows[0]?.cells[sidAt(table.header)]?.text ?? "") === "number";
+  return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
 }
 
 /** Whether these are sids behind nothing, or behind a name for them: the first row where a column is a server. */
 function areSids({ cells: [first, ...others] }: Row): boolean {
-  const isName = first?.text === "" || columnOf(first?.text ?? "")?.column === "sid";
-  return isName && others.length > 1 && others.every(({ text }) => typeof cellValue("sid", text) === "number");
+  const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
+  return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
 /** Sids between blanks alone, with the empty cell before them that blanks do not show. */
 function cornered(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
-  const isSidAlone = first !== undefined && typeof cellValue("sid", first.text) === "number";
+  const isSidAlone = first !== undefined && typeof parseCellValue("sid", first.text) === "number";
   return isSidAlone ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
 }
 
 /** Whether every row names a field of a server, and has as many cells: between blanks, a sentence has cells, too. */
 function areFields(rows: readonly Row[], length: number): boolean {
   const written = rows.filter(({ cells }) => cells.length > 0);
-  return written.every(({ cells }) => cells.length === length && columnOf(cells[0]?.text ?? "") !== undefined);
+  return written.every(({ cells }) => cells.length === length && matchColumnName(cells[0]?.text ?? "") !== undefined);
 }
 
 /** The same table with a row for each server; undefined where the rows have no names of fields. */
 function turnedRound(rows: readonly Row[]): Table | undefined {
   const named = rows.filter(({ cells, isSeparated }) => isSeparated && cells.length > 0);
-  if (!named.slice(1).some(({ cells }) => columnOf(cells[0]?.text ?? ""))) return undefined;
+  if (!named.slice(1).some(({ cells }) => matchColumnName(cells[0]?.text ?? ""))) return undefined;
   const [first] = named;
   const nothing = ({ line }: Row): Cell => ({ text: "", line, column: 1 });
   const columnAt = (at: number): Row => {
@@ -146,7 +149,7 @@ function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
     });
     const [header, ...servers] = rows;
     // Names that follow belong to them.
-    if (columnOf(cells[count]?.text ?? "")) continue;
+    if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && isSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };
   }
@@ -156,13 +159,13 @@ function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
 /** @throws {InputError} for rows of numbers whose columns have no names */
 function checkNames(lines: readonly string[], file: string): void {
   for (const separator of separators) {
-    const rows = lines.map((line, at) => rowOf(line, at + 1, separator)).filter(({ cells }) => cells.length > 0);
+    const rows = lines.map((line, at) => parseRow(line, at + 1, separator)).filter(({ cells }) => cells.length > 0);
     const [first, second] = rows;
     const isNumbers = ({ cells }: Row) =>
       cells.length > 1 && cells.every(({ text }) => /^(?:s?\d+|0x[\da-f]+)$/i.test(text));
     if (!first || !second || !isNumbers(first) || !rows.every(isNumbers)) continue;
     const found = lines[first.line - 1]?.trim() ?? "";
-    const fault: Fault = ["expected", ["columnNames", "sid,zxid"], ["written", quote(found)]];
+    const fault: ErrorCode = ["expected", ["columnNames", "sid,zxid"], ["written", quote(found)]];
     throw new InputError([{ file, line: first.line, column: 1, fault }]);
   }
 }

@@ -1,16 +1,22 @@
 /** What a table says of servers: a row is one of them, and a column a field, or an answer to a question. */
-import type { Fault } from "../../../errors/error-codes.ts";
-import type { PlacedFault } from "../../../errors/input-error.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
+import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import type { Cell, Row } from "../../../parsers/table-rows.ts";
-import { unknownWord } from "../../../text/did-you-mean.ts";
-import { stepGiven } from "../../flags/parse-flags.ts";
-import { type Description, placeOfPath } from "../../model/description.ts";
-import { letteredAmong, sidNamed } from "../../model/server-names.ts";
-import { answerOf } from "../../model/server-states.ts";
-import { type Column, cellValue, columnFields, columnOf, remarks } from "../../values/field-names.ts";
-import { describeTold, isQuestion, tellServer } from "../../values/server-fields.ts";
-import { numbersOf, withVotesSpread } from "../../values/vote-tuples.ts";
+import { unknownNameErrorCode } from "../../../text/did-you-mean.ts";
+import { parseStepFlag } from "../../flags/parse-flags.ts";
+import { type Description, pathToLocation } from "../../model/description.ts";
+import { findLetteredServers, sidFromName } from "../../model/server-names.ts";
+import { parseStatusCell } from "../../model/server-states.ts";
+import {
+  type Column,
+  columnFields,
+  ignoredColumnPattern,
+  matchColumnName,
+  parseCellValue,
+} from "../../values/field-names.ts";
+import { buildServerFromFields, isStatusColumn, serversToDescription } from "../../values/server-fields.ts";
+import { expandVoteColumns, parseVoteTuple } from "../../values/vote-tuples.ts";
 
 export interface Table {
   /** The names of the columns. */
@@ -23,7 +29,7 @@ export interface Table {
 type Columns = readonly (Column | undefined)[];
 
 function columnsOf({ cells }: Row): Columns {
-  const found = cells.map(({ text }) => columnOf(text));
+  const found = cells.map(({ text }) => matchColumnName(text));
   return found.map((one, at) => {
     const isBetter = (other: typeof one, index: number) =>
       other?.column === one?.column && (other?.rank ?? 0) * cells.length + index < (one?.rank ?? 0) * cells.length + at;
@@ -32,24 +38,24 @@ function columnsOf({ cells }: Row): Columns {
 }
 
 /** Which column has the sids. */
-export function sidAt(header: Row): number {
+export function findSidColumn(header: Row): number {
   return columnsOf(header).indexOf("sid");
 }
 
-export function describeTable(written: Table, file: string): Description {
-  const table = withVotesSpread(written, sidAt(written.header));
+export function tableToDescription(written: Table, file: string): Description {
+  const table = expandVoteColumns(written, findSidColumn(written.header));
   const { header } = table;
   const columns = usable(columnsOf(header), table);
-  const faults: PlacedFault[] = [];
-  const report = ({ line, column }: Cell, fault: Fault) => faults.push({ file, line, column, fault });
+  const faults: LocatedError[] = [];
+  const report = ({ line, column }: Cell, fault: ErrorCode) => faults.push({ file, line, column, fault });
   const unread: string[] = [];
   for (const [at, cell] of header.cells.entries()) {
-    const isAgain = columnOf(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
+    const isAgain = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isAgain) report(cell, ["givenTwice", quote(cell.text)]);
-    const known = columnOf(cell.text)?.column;
+    const known = matchColumnName(cell.text)?.column;
     // Another column may say the same better.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
-    const fault = known ? undefined : unknownWord("field", cell.text, columnFields);
+    const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
     else if (!columns.includes("zxid") && !columns.includes("counter") && mayBeZxids(table, at)) {
       report(cell, ["maybeZxids", quote(cell.text)]);
@@ -61,7 +67,7 @@ export function describeTable(written: Table, file: string): Description {
     // The first column may only count the rows.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
     if (spare) report(spare, other(spare));
-    return tellServer(
+    return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !mustHave(column, isUsed[at]))) return [];
@@ -71,14 +77,14 @@ export function describeTable(written: Table, file: string): Description {
     );
   });
   const leader = told.findIndex(({ standing }) => standing.role === "leader");
-  const data = describeTold(told);
+  const data = serversToDescription(told);
   return {
     data,
     faults,
     ...(data.steps && { implied: ["steps"] }),
     ...(unread.length > 0 && { unread }),
     ...(otherNames(header, rows, columns.indexOf("sid")) ??
-      letteredAmong(rows.map(({ cells }) => cells[columns.indexOf("sid")]?.text))),
+      findLetteredServers(rows.map(({ cells }) => cells[columns.indexOf("sid")]?.text))),
     isTable: true,
     tableLines: new Set([header, ...rows].flatMap(({ cells }) => cells.map(({ line }) => line))),
     place: (path) => {
@@ -88,7 +94,7 @@ export function describeTable(written: Table, file: string): Description {
       const at = columns.indexOf((isLeader ? "role" : (name ?? "sid")) as Column);
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
-      if (!row) return { ...place, ...placeOfPath(path) };
+      if (!row) return { ...place, ...pathToLocation(path) };
       // Of a cell people know the column; what is wrong with a sid says so itself.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
@@ -99,17 +105,17 @@ export function describeTable(written: Table, file: string): Description {
 /** Whether a column that has another name has nothing but numbers, or votes, and may so hold what decides the election. */
 function mayBeZxids({ header, rows }: Table, at: number): boolean {
   const given = rows.flatMap(({ cells }) => cells[at]?.text || []);
-  const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || numbersOf(text) !== undefined;
-  return given.length > 0 && given.every(isNumber) && !remarks.test(header.cells[at]?.text ?? "");
+  const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || parseVoteTuple(text) !== undefined;
+  return given.length > 0 && given.every(isNumber) && !ignoredColumnPattern.test(header.cells[at]?.text ?? "");
 }
 
 /** The servers that a column beside the one with the sids calls by names of other numbers, or of letters; undefined where none does. */
 function otherNames(header: Row, rows: readonly Row[], sidAt: number): Pick<Description, "lettered"> | undefined {
-  const at = header.cells.findIndex(({ text }, index) => index !== sidAt && columnOf(text)?.column === "sid");
+  const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
   const named = rows.flatMap(({ cells }) => {
     const { text: name = "" } = cells[at] ?? {};
-    const sid = sidNamed(cells[sidAt]?.text ?? "");
-    const meant = sidNamed(name);
+    const sid = sidFromName(cells[sidAt]?.text ?? "");
+    const meant = sidFromName(name);
     return meant === undefined || sid === undefined || meant === sid ? [] : [{ name, sid }];
   });
   return named.length > 0 ? { lettered: named } : undefined;
@@ -118,7 +124,7 @@ function otherNames(header: Row, rows: readonly Row[], sidAt: number): Pick<Desc
 /** A row for each of the servers that one is for: `S1-S3`, `1、2`. */
 function forEach(row: Row, at: number): readonly Row[] {
   const { text = "" } = row.cells[at] ?? {};
-  const [sids] = typeof cellValue("sid", text) === "number" ? [] : (stepGiven("fail", text) ?? []);
+  const [sids] = typeof parseCellValue("sid", text) === "number" ? [] : (parseStepFlag("fail", text) ?? []);
   if (!Array.isArray(sids)) return [row];
   const ofOne = (sid: unknown) =>
     row.cells.map((cell, index) => (index === at ? { ...cell, text: String(sid) } : cell));
@@ -135,12 +141,12 @@ function usable(columns: Columns, { rows }: Table): Columns {
   const isHalf = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
     if (column === "counter") return isHalf ? column : undefined;
-    if (!isQuestion(column)) return column;
+    if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
     // Where others say no, an empty cell may mean anything.
     const isOpen =
-      column === "isUp" && given.includes("") && given.some((text) => text && answerOf(column, text)?.isDown);
-    return !isOpen && given.every((text) => answerOf(column, text)) ? column : undefined;
+      column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
+    return !isOpen && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
   });
 }
 
@@ -148,14 +154,14 @@ function usable(columns: Columns, { rows }: Table): Columns {
 const summary = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
 /** The rows that are servers; what else was to be read is reported. */
-function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: Fault) => void): readonly Row[] {
+function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
   const sid = columns.indexOf("sid");
-  const second = rows.findIndex(({ cells }) => columnOf(cells[sid]?.text ?? "")?.column === "sid");
+  const second = rows.findIndex(({ cells }) => matchColumnName(cells[sid]?.text ?? "")?.column === "sid");
   const [cell] = rows[second]?.cells ?? [];
   if (cell) report(cell, ["secondTable"]);
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summary.test(text))) return false;
-    if (row.isSeparated || typeof cellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
+    if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
     // A sentence below the table, or something that was to be read.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, other(first));
@@ -163,6 +169,6 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   });
 }
 
-function other({ text }: Cell): Fault {
+function other({ text }: Cell): ErrorCode {
   return ["expected", ["tableRow"], ["written", quote(text)]];
 }

@@ -1,5 +1,5 @@
-import { statesBefore } from "../../../trace/cluster/initial-states.ts";
-import { withMembers } from "../../../trace/cluster/members.ts";
+import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
+import { applyMembershipToCluster } from "../../../trace/cluster/members.ts";
 import type {
   DecideEvent,
   Header,
@@ -10,23 +10,23 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 import { NetworkSplit } from "../../../trace/trackers/network-split.ts";
-import { type At, VoteHolder } from "./vote-tracker.ts";
+import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
 /** An election that was won: who stood where when the leader decided, and who came too late for it. */
-export interface Won {
+export interface WonElection {
   /** The ensemble with those who were its members. */
   readonly cluster: TraceCluster;
-  readonly decide: At<DecideEvent>;
-  readonly standings: ReadonlyMap<number, VoteHolder>;
-  readonly reach: Reach;
+  readonly decide: EventAtLine<DecideEvent>;
+  readonly standings: ReadonlyMap<number, VoteTracker>;
+  readonly reach: NetworkReach;
   /** First votes that servers cast for themselves after it. */
-  readonly later: ReadonlyMap<number, At<VoteEvent>>;
+  readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
   /** The leader was gone since, came back, and heard that it still leads. */
-  readonly returned?: At<DecideEvent>;
+  readonly returned?: EventAtLine<DecideEvent>;
 }
 
 /** Who can reach whom, as far as the scenario's steps say. */
-export interface Reach {
+export interface NetworkReach {
   /** Groups of a partition in effect; null when there is none. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
@@ -37,8 +37,8 @@ export interface Reach {
   readonly paused: ReadonlyMap<number, number>;
 }
 
-interface Election extends Won {
-  readonly later: Map<number, At<VoteEvent>>;
+interface Election extends WonElection {
+  readonly later: Map<number, EventAtLine<VoteEvent>>;
   /** Whether the leader itself has decided. */
   readonly certain: boolean;
 }
@@ -49,12 +49,12 @@ interface Election extends Won {
  */
 export class ElectionTracker {
   #header: Header;
-  readonly #standings = new Map<number, VoteHolder>();
+  readonly #standings = new Map<number, VoteTracker>();
   /** By leader: the election of its present term, and that of the one before. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
-  #reach: Reach;
-  #result: At<ResultEvent> | undefined;
+  #reach: NetworkReach;
+  #result: EventAtLine<ResultEvent> | undefined;
   #hasElected = false;
   #hasVotes = false;
   #lastDecision = 0;
@@ -63,7 +63,8 @@ export class ElectionTracker {
     this.#header = header;
     const links = NetworkSplit.atFirst(header.cluster);
     this.#reach = { groups: null, partitioned: 0, links, linksCut: 0, paused: new Map() };
-    for (const [sid, state] of statesBefore(header.cluster)) this.#standings.set(sid, new VoteHolder(sid, state));
+    for (const [sid, state] of initialServerStates(header.cluster))
+      this.#standings.set(sid, new VoteTracker(sid, state));
   }
 
   /** With those who are members now. */
@@ -71,15 +72,15 @@ export class ElectionTracker {
     return this.#header;
   }
 
-  get standings(): ReadonlyMap<number, VoteHolder> {
+  get standings(): ReadonlyMap<number, VoteTracker> {
     return this.#standings;
   }
 
-  get reach(): Reach {
+  get reach(): NetworkReach {
     return this.#reach;
   }
 
-  get result(): At<ResultEvent> | undefined {
+  get result(): EventAtLine<ResultEvent> | undefined {
     return this.#result;
   }
 
@@ -98,14 +99,14 @@ export class ElectionTracker {
     return this.#lastDecision;
   }
 
-  electionOf(leader: number): Won | undefined {
+  electionOf(leader: number): WonElection | undefined {
     return this.#elections.get(leader);
   }
 
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") return;
     if (event.type === "members") {
-      this.#header = { ...this.#header, cluster: withMembers(this.#header.cluster, event) };
+      this.#header = { ...this.#header, cluster: applyMembershipToCluster(this.#header.cluster, event) };
     }
     if (event.type === "step") this.#reach = reachAfter(this.#reach, event.action, line);
     if (!("sid" in event)) return;
@@ -121,8 +122,8 @@ export class ElectionTracker {
     this.#result = { event, line };
   }
 
-  #standing(sid: number): VoteHolder {
-    const standing = this.#standings.get(sid) ?? new VoteHolder(sid, "DOWN");
+  #standing(sid: number): VoteTracker {
+    const standing = this.#standings.get(sid) ?? new VoteTracker(sid, "DOWN");
     this.#standings.set(sid, standing);
     return standing;
   }
@@ -132,7 +133,7 @@ export class ElectionTracker {
   }
 
   /** A leader's own decision is what counts; another's only where that is not in the trace, or not yet. */
-  #decided(decide: At<DecideEvent>): void {
+  #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
     this.#lastDecision = decide.line;
     if (via === "quorum") this.#hasElected = true;
@@ -162,7 +163,7 @@ export class ElectionTracker {
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }
 
-  #won(decide: At<DecideEvent>, certain: boolean): void {
+  #won(decide: EventAtLine<DecideEvent>, certain: boolean): void {
     const standings = new Map([...this.#standings].map(([sid, standing]) => [sid, standing.copy()]));
     const { leader } = decide.event;
     const { cluster } = this.#header;
@@ -176,7 +177,7 @@ export class ElectionTracker {
   }
 }
 
-function reachAfter(reach: Reach, action: StepAction, line: number): Reach {
+function reachAfter(reach: NetworkReach, action: StepAction, line: number): NetworkReach {
   const { partition, heal, cut, pause, resume, fail } = action;
   const links = reach.links.after(action);
   if (heal === true) return { ...reach, groups: null, links, linksCut: 0 };

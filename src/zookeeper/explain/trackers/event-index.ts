@@ -6,17 +6,17 @@ import type {
   Vote,
   VoteEvent,
 } from "../../../trace/format/events.ts";
-import { isBetter, sameVote } from "./vote-comparison.ts";
+import { isBetterVote, sameVote } from "./vote-comparison.ts";
 
 /** A moment of one server: how long it had waited in vain, or when it began to look. */
-export interface Wait {
+export interface WaitState {
   readonly sid: number;
   readonly ms: number;
   readonly line: number;
 }
 
 /** A vote for which a server had a quorum and which it gave up before it decided. */
-export interface Broken {
+export interface AbandonedQuorum {
   readonly tally: TallyEvent;
   readonly by: ReceiveEvent | undefined;
 }
@@ -26,9 +26,9 @@ export interface Broken {
  * for how long nothing came before a decision.
  */
 export class EventIndex {
-  readonly waits: Wait[] = [];
+  readonly waits: WaitState[] = [];
   /** By server: when it began to look, in ms. */
-  readonly looked = new Map<number, Wait[]>();
+  readonly looked = new Map<number, WaitState[]>();
   /** By server: its votes. */
   readonly votes = new Map<number, { readonly line: number }[]>();
   sends = 0;
@@ -37,7 +37,7 @@ export class EventIndex {
   readonly heardFrom = new Set<number>();
   readonly seen = new Set<number>();
   readonly #lines: Map<object, number> | WeakMap<object, number>;
-  readonly #broken = new WeakMap<VoteEvent, Broken>();
+  readonly #broken = new WeakMap<VoteEvent, AbandonedQuorum>();
   /** By leader: the vote with which it was elected last. */
   readonly #elected = new Map<number, Vote>();
   readonly #electedAt = new WeakMap<object, Vote>();
@@ -95,7 +95,7 @@ export class EventIndex {
   }
 
   /** What a vote broke off: a wait for which there was a quorum already. */
-  brokenBy(cast: VoteEvent): Broken | undefined {
+  brokenBy(cast: VoteEvent): AbandonedQuorum | undefined {
     return this.#broken.get(cast);
   }
 
@@ -191,7 +191,7 @@ export class EventIndex {
     const tally = this.#reached.get(sid);
     // A newer election may have brought it back to its own vote, which nobody sent.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
-    if (tally && isBetter(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
+    if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);
   }
 

@@ -10,7 +10,7 @@ interface LastWrite {
  * The last transaction that each server has, at any moment. A zxid whose counter is 0 begins an epoch and is no
  * transaction: who got it with a snapshot has what the leader had.
  */
-export function lastWritesOf(view: TraceView): ServerTimeline<LastWrite> {
+export function trackLastWrites(view: TraceView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
   const set = (sid: number, zxid: bigint) => {
     now.set(sid, zxid);

@@ -4,7 +4,7 @@ interface OrderedFact {
 }
 
 /** How many of these, which are in the order of their lines, stand before a line. */
-export function countBefore(items: readonly OrderedFact[], line: number): number {
+export function countBeforeLine(items: readonly OrderedFact[], line: number): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
@@ -16,9 +16,9 @@ export function countBefore(items: readonly OrderedFact[], line: number): number
 }
 
 /** The last of these before a line. */
-export function lastBefore<Item extends OrderedFact>(
+export function lastBeforeLine<Item extends OrderedFact>(
   items: readonly Item[] | undefined,
   line: number,
 ): Item | undefined {
-  return items?.[countBefore(items, line) - 1];
+  return items?.[countBeforeLine(items, line) - 1];
 }

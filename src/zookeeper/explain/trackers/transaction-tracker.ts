@@ -1,4 +1,4 @@
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type {
   CommitEvent,
   DecideEvent,
@@ -11,14 +11,14 @@ import type {
 import { counterOf } from "../../../zxid.ts";
 import type { Fate, KeptFact, ZabFact } from "../../facts/zab-facts.ts";
 import type { Batch } from "../../rounds/batch.ts";
-import { History } from "../../rounds/history-tracker.ts";
-import { disksBefore, holders, mayBeConfirmed } from "../../rounds/initial-history.ts";
+import { HistoryTracker } from "../../rounds/history-tracker.ts";
+import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-history.ts";
 import type { ZxidSet } from "../../rounds/zxid-set.ts";
-import type { At } from "./vote-tracker.ts";
+import type { EventAtLine } from "./vote-tracker.ts";
 
 /** What was not settled when a leader was elected, and what was committed last. */
 interface Term {
-  readonly decide: At<DecideEvent>;
+  readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
   /** Those of them that were proposed in the trace, or that servers have got from a leader that was before. */
   readonly passedOn: readonly ZxidRange[];
@@ -39,14 +39,14 @@ interface Quorum {
 export class TransactionTracker {
   /** In the order of the lines in which they come about. */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
-  readonly #history: History;
+  readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
   /** By leader: its last election. */
   readonly #terms = new Map<number, Term>();
   /** By server: how it was last brought up to date; by leader and epoch: who has written that. */
-  readonly #brought = new Map<number, At<PhaseEvent>>();
+  readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
   readonly #proposed = new WeakMap<object, number>();
   /** What servers have got in synchronizations. */
@@ -54,9 +54,9 @@ export class TransactionTracker {
   #committed: Quorum | undefined = undefined;
 
   constructor(header: Header) {
-    this.#history = new History(header);
+    this.#history = new HistoryTracker(header);
     this.#cluster = header.cluster;
-    this.#atFirst = disksBefore(header.cluster);
+    this.#atFirst = buildInitialDisks(header.cluster);
     this.#tells = header.source === "simulation";
   }
 
@@ -108,11 +108,11 @@ export class TransactionTracker {
       if (kind === "survived") return [{ kind, range, leader: sid, sids, dropped: [], left: [], events }];
       const here = batches.filter(({ range: [first, last] }) => first >= range[0] && last <= range[1]);
       const dropped = here.flatMap((batch) => batch.dropped.map((phase) => phase.sid));
-      const left = ascending(here.flatMap(({ servers }) => servers));
-      const inTree = ascending(here.flatMap((batch) => batch.inTree));
-      const where = { dropped: ascending(dropped), left, ...(inTree.length > 0 && { inTree }) };
+      const left = sortUnique(here.flatMap(({ servers }) => servers));
+      const inTree = sortUnique(here.flatMap((batch) => batch.inTree));
+      const where = { dropped: sortUnique(dropped), left, ...(inTree.length > 0 && { inTree }) };
       if (kind === "undone") return [{ kind, range, leader: sid, sids, ...where, events }];
-      const had = ascending([...sids, ...dropped, ...left, ...this.#hadAtFirst(range)]);
+      const had = sortUnique([...sids, ...dropped, ...left, ...this.#hadAtFirst(range)]);
       const doubt = fact.mayBeConfirmed && { mayBeConfirmed: fact.mayBeConfirmed };
       return [{ kind, range, leader: sid, sids, ...where, had, ...doubt, events }];
     });
@@ -141,7 +141,7 @@ export class TransactionTracker {
     this.facts.push({ line, fact: { kind: "snapshot-vote", sid, leader: sender, zxid, events } });
   }
 
-  #decided(decide: At<DecideEvent>): void {
+  #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via } = decide.event;
     if (sid !== leader || via !== "quorum") return;
     const open = this.#history
@@ -161,7 +161,7 @@ export class TransactionTracker {
   #noteWritten({ sid, leader, epoch }: Extract<TraceEvent, { type: "epoch" }>, line: number): void {
     const key = `${leader} ${epoch}`;
     const { sids, lines } = this.#written.get(key) ?? { sids: [], lines: [] };
-    this.#written.set(key, { zxid: 0n, sids: ascending([...sids, sid]), lines: [...lines, line] });
+    this.#written.set(key, { zxid: 0n, sids: sortUnique([...sids, sid]), lines: [...lines, line] });
   }
 
   #noteCommitted({ zxid, servers }: CommitEvent, line: number): void {
@@ -198,7 +198,7 @@ export class TransactionTracker {
       const { zxid, sids, lines } = committed;
       this.#settle(event, line, decide, sids, (settled) => ({
         kind: "kept",
-        ...{ zxid, ...settled, events: ascending([...lines, ...settled.events]) },
+        ...{ zxid, ...settled, events: sortUnique([...lines, ...settled.events]) },
       }));
     }
     this.#settleOpen(term, event, line);
@@ -213,7 +213,7 @@ export class TransactionTracker {
       // What all along nobody has called into question is no news.
       const isNews = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
-      const doubt = fate.lost && !fate.proposed && mayBeConfirmed(this.#cluster, this.#hadAtFirst(range));
+      const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));
       const more = doubt && { mayBeConfirmed: doubt };
       if (isNews) this.#settle(event, line, decide, servers, (settled) => ({ kind, range, ...settled, ...more }));
       if (fate.lost || range[1] <= (this.#committed?.zxid ?? -1n)) continue;
@@ -223,13 +223,13 @@ export class TransactionTracker {
   }
 
   #hadAtFirst(range: ZxidRange): number[] {
-    return holders(this.#atFirst, range);
+    return findServersWithRange(this.#atFirst, range);
   }
 
   #settle(
     { sid, t }: PhaseEvent,
     line: number,
-    { event: { supporters }, line: decided }: At<DecideEvent>,
+    { event: { supporters }, line: decided }: EventAtLine<DecideEvent>,
     sids: readonly number[],
     make: (settled: Omit<KeptFact, "kind" | "zxid">) => ZabFact,
   ): void {

@@ -12,7 +12,7 @@ export function firstDifference(a: Vote, b: Vote): "peerEpoch" | "zxid" | "sid" 
 }
 
 /** Whether the first vote is the better one, by these numbers alone. */
-export function isBetter(a: Vote, b: Vote): boolean {
+export function isBetterVote(a: Vote, b: Vote): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
   return (a.leader ?? -1) > (b.leader ?? -1);

@@ -9,29 +9,31 @@ import type {
 } from "../../../trace/format/events.ts";
 
 /** An event and its line in the trace. */
-export interface At<Event> {
+export interface EventAtLine<Event> {
   readonly event: Event;
   readonly line: number;
 }
 
 /** A server's vote for itself; null for an observer's, which is none. */
-export function ownVote(initial: At<VoteEvent> | undefined): Vote | null {
+export function ownVote(initial: EventAtLine<VoteEvent> | undefined): Vote | null {
   return initial && initial.event.vote.leader !== null ? initial.event.vote : null;
 }
 
 /** What one server has come to while the events go by: of each kind only the last one, so it never grows. */
-export class VoteHolder {
+export class VoteTracker {
   readonly sid: number;
   state: ServerState;
   /** The event that made it what it is; undefined for what it was from the beginning. */
-  changed: At<StateEvent> | undefined;
+  changed: EventAtLine<StateEvent> | undefined;
   /** In its present search for a leader: its vote for itself, its vote now, how far that is supported. */
-  initial: At<VoteEvent> | undefined;
-  vote: At<VoteEvent> | undefined;
-  tally: At<TallyEvent> | undefined;
-  decision: At<DecideEvent> | undefined;
+  initial: EventAtLine<VoteEvent> | undefined;
+  vote: EventAtLine<VoteEvent> | undefined;
+  tally: EventAtLine<TallyEvent> | undefined;
+  decision: EventAtLine<DecideEvent> | undefined;
   /** Of its search before this one: its vote for itself, and its last vote. */
-  before: { readonly initial: At<VoteEvent> | undefined; readonly vote: At<VoteEvent> | undefined } | undefined;
+  before:
+    | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
+    | undefined;
   /** To whom a vote of its present search was lost, and where the trace says so first. */
   lost: ReadonlyMap<number, number> = new Map();
 
@@ -70,8 +72,8 @@ export class VoteHolder {
   }
 
   /** As it is now, whatever happens to it later. */
-  copy(): VoteHolder {
-    return Object.assign(new VoteHolder(this.sid, this.state), this);
+  copy(): VoteTracker {
+    return Object.assign(new VoteTracker(this.sid, this.state), this);
   }
 
   #forget(): void {

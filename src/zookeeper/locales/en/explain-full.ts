@@ -1,16 +1,16 @@
 import { en as frame } from "../../../locales/en/explanation.ts";
 import {
-  amount,
-  capital,
-  form,
-  inWords,
+  capitalize,
+  explainUnknownQuorum,
+  formatSupport,
   list,
   plural,
+  pluralForm,
   servers,
   span,
-  unknownNeed,
+  spellOutCount,
 } from "../../../locales/en/grammar.ts";
-import { type Span, spanText } from "../../../locales/shared/numbers.ts";
+import { formatSpan, type Span } from "../../../locales/shared/numbers.ts";
 import { maxOf } from "../../../trace/cluster/extremes.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
@@ -18,7 +18,7 @@ import type { Criterion, Field, Loss, ReportedFact } from "../../facts/explanati
 import { zab } from "./explain-phases.ts";
 
 /** A vote, and the comparison that it won or lost, as "zxid 8 > 7"; without one where the numbers are not known. */
-export interface Judged {
+export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
@@ -27,7 +27,7 @@ export interface Judged {
 }
 
 /** The numbers that a sentence about the winner needs. */
-export interface Winner {
+export interface WinnerNumbers {
   readonly leader: number;
   /** What the leader had counted when it decided. */
   readonly support: Support;
@@ -41,7 +41,7 @@ export interface Winner {
 }
 
 /** One server's loss, with its numbers as they are written: "7 < 8". */
-export interface Lost {
+export interface LossNumbers {
   readonly loss: Loss;
   /** The two numbers that decided, or would have: own first. */
   readonly sign: string;
@@ -54,7 +54,7 @@ export interface Lost {
   readonly better: boolean;
 }
 
-const pausedText = (paused: number) => (paused === 0 ? "" : `, ${paused} ${form(paused, "is", "are")} paused`);
+const pausedText = (paused: number) => (paused === 0 ? "" : `, ${paused} ${pluralForm(paused, "is", "are")} paused`);
 
 function votes({ have, of, unit, guessed }: Support): string {
   if (guessed) return plural(have, "vote");
@@ -75,13 +75,13 @@ function groupsText(groups: readonly GroupSupport[] | undefined): string {
 
 const ahead = { zxid: "its higher zxid does not matter", sid: "its larger sid does not matter" };
 
-function judged({ vote, by, sign, to }: Judged): string {
+function judged({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `${vote} loses to ${to}` : `${vote} loses`;
   if (by === "weight") return `${loses}, its weight is 0`;
   return sign === "" ? loses : `${loses}, ${sign}`;
 }
 
-function whyBest({ leader, field, epoch, zxid }: Winner, by: "peerEpoch" | "zxid" | "sid"): string {
+function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
   const { sids, highestEpoch, highestZxid, everybody } = field;
   const up =
     field.unable.length === 0 ? "of the servers that were up" : "of the servers that were up and can be elected";
@@ -103,34 +103,35 @@ function whyBest({ leader, field, epoch, zxid }: Winner, by: "peerEpoch" | "zxid
 }
 
 /** "S1, S2 and S4 vote for it, 3 of 5", "all five vote for it; 3 were enough" */
-function votedText({ voters, voted, support: { need } }: Winner): string {
-  if (voted.guessed) return `${servers(voters)} ${form(voters, "votes", "vote")} for it`;
+function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
+  if (voted.guessed) return `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
   const enough = voted.unit === "votes" && voted.have > need ? `; ${need} were enough` : "";
   if (voted.unit === "votes" && voted.have === voted.of && voted.of > 2)
-    return `all ${inWords(voted.of)} vote for it${enough}`;
-  return `${servers(voters)} ${form(voters, "votes", "vote")} for it, ${amount(voted)}${enough}`;
+    return `all ${spellOutCount(voted.of)} vote for it${enough}`;
+  return `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it, ${formatSupport(voted)}${enough}`;
 }
 
 const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost: number | null) => string>> = {
-  start: (sids) => `${servers(sids)} ${form(sids, "starts", "start")}`,
-  restart: (sids) => `${servers(sids)} ${form(sids, "restarts", "restart")}`,
+  start: (sids) => `${servers(sids)} ${pluralForm(sids, "starts", "start")}`,
+  restart: (sids) => `${servers(sids)} ${pluralForm(sids, "restarts", "restart")}`,
   "leader-lost": (sids, lost) =>
-    `${servers(sids)} ${form(sids, "loses", "lose")} ${lost === null ? form(sids, "its leader", "their leader") : `leader S${lost}`}`,
+    `${servers(sids)} ${pluralForm(sids, "loses", "lose")} ${lost === null ? pluralForm(sids, "its leader", "their leader") : `leader S${lost}`}`,
   "leader-silent": (sids, lost) =>
-    `${servers(sids)} ${form(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} for syncLimit ticks`,
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} for syncLimit ticks`,
   "leader-unreachable": (sids, lost) =>
     `${servers(sids)} cannot connect to ${lost === null ? "the leader" : `leader S${lost}`}`,
-  "quorum-lost": (sids) => `${servers(sids)}, leading, no longer ${form(sids, "has", "have")} a quorum of followers`,
+  "quorum-lost": (sids) =>
+    `${servers(sids)}, leading, no longer ${pluralForm(sids, "has", "have")} a quorum of followers`,
   "quorum-never": (sids) => `${servers(sids)}, elected, did not get a quorum of followers within initLimit ticks`,
   "sync-timeout": (sids) =>
-    `${servers(sids)} ${form(sids, "is", "are")} not up to date with ${form(sids, "its", "their")} leader in time`,
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} not up to date with ${pluralForm(sids, "its", "their")} leader in time`,
   "leader-behind": (sids, lost) =>
-    `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, which is behind ${form(sids, "it", "them")},`,
+    `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, which is behind ${pluralForm(sids, "it", "them")},`,
   "zxid-rollover": (sids) =>
-    `${servers(sids)}, leading, ${form(sids, "has", "have")} no counter left for a zxid of this epoch`,
-  left: (sids) => `${servers(sids)} ${form(sids, "gives", "give")} up`,
+    `${servers(sids)}, leading, ${pluralForm(sids, "has", "have")} no counter left for a zxid of this epoch`,
+  left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   heard: (sids) =>
-    `${servers(sids)}, whose ${form(sids, "log is", "logs are")} not here, ${form(sids, "is", "are")} heard,`,
+    `${servers(sids)}, whose ${pluralForm(sids, "log is", "logs are")} not here, ${pluralForm(sids, "is", "are")} heard,`,
 };
 
 const cutOff: Record<NonNullable<Loss["how"]>, string> = {
@@ -141,7 +142,7 @@ const cutOff: Record<NonNullable<Loss["how"]>, string> = {
   away: "it was not looking for a leader then, and was out of reach",
 };
 
-function lossText({ loss, sign, ahead: number, votes: best, since, better }: Lost): string {
+function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
   const aside = number ? `; ${ahead[number]}` : "";
   const texts: Record<Criterion, () => string> = {
     down: () =>
@@ -182,7 +183,7 @@ function shortText(best: Support): string {
 function lateText({ began = 0, decided, latency }: Loss): string {
   if (decided === undefined) return "when it began to look, the leader had decided";
   if (latency && began < decided) {
-    return `it took ${spanText(latency, " to ")} ms to the leader, which had decided by then, at ${decided} ms`;
+    return `it took ${formatSpan(latency, " to ")} ms to the leader, which had decided by then, at ${decided} ms`;
   }
   return began >= decided
     ? `when it began to look, at ${began} ms, the leader had decided`
@@ -191,9 +192,9 @@ function lateText({ began = 0, decided, latency }: Loss): string {
 
 /** A server of a log decided, though its supporters are no quorum of the members that are known. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
-  const decides = `${servers(sids)} ${form(sids, "decides", "decide")} for ${vote}`;
+  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} for ${vote}`;
   if (supporters.length === 0) return `${decides}; the trace does not show whose votes made a quorum.`;
-  const takes = `${servers(sids)} ${form(sids, "takes", "take")} ${votes(support)} for ${vote}, ${form(supporters, "that", "those")} of ${servers(supporters)}, for a quorum`;
+  const takes = `${servers(sids)} ${pluralForm(sids, "takes", "take")} ${votes(support)} for ${vote}, ${pluralForm(supporters, "that", "those")} of ${servers(supporters)}, for a quorum`;
   return support.guessed ? `${takes}.` : `${takes}; by the members known here it is none.`;
 }
 
@@ -215,17 +216,19 @@ export const en = {
   paragraph: frame.sentences,
   sentence: (text: string) => `${text}.`,
 
-  leads: (winner: Winner, by: "peerEpoch" | "zxid" | "sid" | "only" | null, inOffice: boolean) => {
+  leads: (winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid" | "only" | null, inOffice: boolean) => {
     const who = inOffice ? `S${winner.leader} leads` : `S${winner.leader} is elected`;
     if (winner.supporters.length === 0) return `${who}; the trace does not show who voted for it.`;
     const count = `${who}: ${votedText(winner)}`;
     if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
     if (winner.support.have < winner.support.need) return `${count}, which by the members known here are no quorum.`;
     if (by === null) return `${count}; the trace does not show all their votes.`;
-    return by === "only" ? `${count}; nobody else could be voted for.` : `${count}. ${capital(whyBest(winner, by))}.`;
+    return by === "only"
+      ? `${count}; nobody else could be voted for.`
+      : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
   leadsAgain: (leader: number, told: readonly number[]) =>
-    `S${leader} leads: it restarted, and ${servers(told)} still ${form(told, "follows", "follow")} it.`,
+    `S${leader} leads: it restarted, and ${servers(told)} still ${pluralForm(told, "follows", "follow")} it.`,
   /** @param ofLog what was before the trace is not known */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
@@ -239,38 +242,38 @@ export const en = {
   nobodyUp: "Nobody leads: no server that may vote is up.",
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
-      ? `Nobody leads: only ${support.have} of ${support.of} voting servers ${form(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `Nobody leads: the servers up (${servers(up)}) make ${amount(support)}, and ${support.need} are needed${groupsText(groups)}.`,
+      ? `Nobody leads: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
+      : `Nobody leads: the servers up (${servers(up)}) make ${formatSupport(support)}, and ${support.need} are needed${groupsText(groups)}.`,
   /** @param tied all that have so many, where they are known */
   nobodyShort: (tied: readonly string[], support: Support) =>
-    `Nobody leads: ${list(tied)} ${form(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
+    `Nobody leads: ${list(tied)} ${pluralForm(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
   /** Of logs that do not tell how many servers there are. */
   nobodyKnown: (votesFor: readonly string[], support: Support) =>
-    `Nobody leads: ${list(votesFor)} ${form(votesFor, "has", "each have")} ${votes(support)}; how many are needed the logs do not say.`,
+    `Nobody leads: ${list(votesFor)} ${pluralForm(votesFor, "has", "each have")} ${votes(support)}; how many are needed the logs do not say.`,
   nobodyYet: (vote: string, support: Support) =>
     `Nobody leads yet: ${vote} has ${votes(support)}, a quorum, but the wait for a better vote is not over.`,
   nobody: (looking: readonly number[]) =>
     looking.length === 0
       ? "Nobody leads, and no server is looking."
-      : `Nobody leads: ${servers(looking)} ${form(looking, "is", "are")} LOOKING.`,
+      : `Nobody leads: ${servers(looking)} ${pluralForm(looking, "is", "are")} LOOKING.`,
 
   crashed: (leader: number | undefined, others: readonly number[]) => {
-    if (leader === undefined) return `${servers(others)} ${form(others, "fails", "fail")}.`;
+    if (leader === undefined) return `${servers(others)} ${pluralForm(others, "fails", "fail")}.`;
     return others.length === 0
       ? `Leader S${leader} fails.`
       : `Leader S${leader} fails, and ${servers(others)} with it.`;
   },
   /** QuorumPeer.loadDataBase. */
   unable: (sids: readonly number[]) =>
-    `${servers(sids)} ${form(sids, "does", "do")} not start: ${form(sids, "its", "their")} currentEpoch is older than the epoch of ${form(sids, "its", "their")} last zxid, and a server that finds that ends at once.`,
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid, and a server that finds that ends at once.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
-    `${servers(sids)} ${form(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
+    `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
   /** Parts of a log that say the same as the one before. */
   repeated: (times: number, until: string) =>
     times === 1 ? `The same once more, at ${until}.` : `The same ${times} times more, until ${until}.`,
   /** The heading has said why. `epoch`: "election epoch 2", with its other names where it is mentioned first. */
   goesLooking: (sids: readonly number[], epoch: string) =>
-    `${servers(sids)} ${form(sids, "goes", "go")} LOOKING: ${epoch}.`,
+    `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
   looking: (
     sids: readonly number[],
     reason: StateReason,
@@ -279,40 +282,40 @@ export const en = {
     afterMs: Span,
     detail: string,
   ) => {
-    const goes = `${form(sids, "goes", "go")} LOOKING${afterMs[1] > 0 ? ` after ${span(afterMs)} ms` : ""}`;
+    const goes = `${pluralForm(sids, "goes", "go")} LOOKING${afterMs[1] > 0 ? ` after ${span(afterMs)} ms` : ""}`;
     const why = lookingBecause[reason]?.(sids, lost);
     return why === undefined
       ? `${servers(sids)} ${goes} (${reason}): ${epoch}.`
       : `${why} and ${goes}: ${epoch}.${detail && ` The log says: ${detail}.`}`;
   },
   stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
-    `${servers(sids)} ${form(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, for ${vote}`}.`,
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, for ${vote}`}.`,
   /** @param paused how many are paused, beside those that are up */
   needed: ({ need, of, unit, guessed }: Support, up: number, paused: number) => {
-    if (guessed) return unknownNeed(of, guessed);
+    if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `A quorum is ${need} of ${of} groups, each by more than half of its weight.`;
     const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
-    return `${of} ${form(of, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${form(up, "is", "are")} up${pausedText(paused)}.`;
+    return `${of} ${pluralForm(of, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}.`;
   },
   up: ({ need, of, unit, guessed }: Support, up: number, paused: number) =>
     unit === "groups" || guessed
       ? ""
-      : `${up} of ${of} ${form(up, "is", "are")} up${pausedText(paused)}; ${need} ${form(need, "is", "are")} needed.`,
+      : `${up} of ${of} ${pluralForm(up, "is", "are")} up${pausedText(paused)}; ${need} ${pluralForm(need, "is", "are")} needed.`,
   epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the one of the last leader.`,
 
   ownVoteEach: (sids: readonly number[]) =>
-    `${servers(sids)} each ${form(sids, "votes", "vote")} for ${form(sids, "itself", "themselves")}.`,
+    `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
   ownVotes: (cast: readonly { readonly sids: readonly number[]; readonly vote: string }[]) =>
-    `${cast.map(({ sids, vote }) => `${servers(sids)} ${form(sids, "votes", "vote")} ${vote}`).join(", ")}.`,
+    `${cast.map(({ sids, vote }) => `${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}`).join(", ")}.`,
   noVote: (sids: readonly number[]) =>
-    `${servers(sids)} ${form(sids, "is an observer and has", "are observers and have")} no vote.`,
-  changes: (sids: readonly number[], steps: readonly Judged[], behind: "zxid" | "sid" | undefined) => {
+    `${servers(sids)} ${pluralForm(sids, "is an observer and has", "are observers and have")} no vote.`,
+  changes: (sids: readonly number[], steps: readonly ComparedVote[], behind: "zxid" | "sid" | undefined) => {
     const [first, ...rest] = steps;
     if (!first) return "";
-    const verb = first.sign ? `${form(sids, "changes", "change")} to` : form(sids, "takes", "take");
+    const verb = first.sign ? `${pluralForm(sids, "changes", "change")} to` : pluralForm(sids, "takes", "take");
     const who = `${servers(sids)} ${verb}`;
     const aside = behind
-      ? ` ${form(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "larger sid"} does not matter.`
+      ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "larger sid"} does not matter.`
       : "";
     if (rest.length === 0 && first.by === "sid")
       return `${who} ${first.vote}: epoch and zxid are equal, ${first.sign}.${aside}`;
@@ -320,30 +323,31 @@ export const en = {
     const each = steps.map(({ vote, sign }) => `${vote}${sign ? `, ${sign}` : ""}`);
     return `${who} ${each.join(first.sign ? "; then to " : "; then ")}.${aside}`;
   },
-  keeps: (sids: readonly number[], vote: string, lost: readonly Judged[]) =>
-    `${servers(sids)} ${form(sids, "keeps", "keep")} ${vote}: ${lost.map(judged).join("; ")}.`,
-  alsoLost: (lost: readonly Judged[]) => `${lost.map(judged).join("; ")}.`,
+  keeps: (sids: readonly number[], vote: string, lost: readonly ComparedVote[]) =>
+    `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} ${vote}: ${lost.map(judged).join("; ")}.`,
+  alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(judged).join("; ")}.`,
   agrees: (sids: readonly number[], from: readonly number[], vote: string) =>
-    `${servers(sids)} ${form(sids, "hears", "hear")} that ${servers(from)} ${form(from, "votes", "vote")} ${vote}, too.`,
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} ${pluralForm(from, "votes", "vote")} ${vote}, too.`,
   electionJoined: (
     sids: readonly number[],
     from: number,
     epoch: number,
-    received: Judged,
+    received: ComparedVote,
     vote: string,
     wins: boolean,
   ) => {
-    const own = form(sids, "its own", "their own");
+    const own = pluralForm(sids, "its own", "their own");
     const sign = received.sign ? `, ${received.sign}` : "";
-    const joins = `${servers(sids)} ${form(sids, "joins", "join")} S${from}'s election epoch ${epoch}, newer than ${own}: ${form(sids, "it forgets what it has", "they forget what they have")} counted, and ${form(sids, "sends its", "send their")} vote to all again.`;
-    if (received.by === "equal") return `${joins} ${servers(sids)} ${form(sids, "votes", "vote")} ${vote}, as before.`;
-    const held = `Held against ${own} first ${form(sids, "vote", "votes")}, ${received.vote}`;
+    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} S${from}'s election epoch ${epoch}, newer than ${own}: ${pluralForm(sids, "it forgets what it has", "they forget what they have")} counted, and ${pluralForm(sids, "sends its", "send their")} vote to all again.`;
+    if (received.by === "equal")
+      return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}, as before.`;
+    const held = `Held against ${own} first ${pluralForm(sids, "vote", "votes")}, ${received.vote}`;
     return wins
       ? `${joins} ${held} wins${sign}.`
-      : `${joins} ${held} loses${sign}: ${servers(sids)} ${form(sids, "votes", "vote")} ${vote}.`;
+      : `${joins} ${held} loses${sign}: ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
-    `${servers(sids)} ${form(sids, "does", "do")} not count ${servers(from)}, still in election epoch ${epoch}${answered ? `, but ${form(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count ${servers(from)}, still in election epoch ${epoch}${answered ? `, but ${pluralForm(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
   notCounted: (
     sids: readonly number[],
     from: readonly number[],
@@ -351,11 +355,11 @@ export const en = {
     answered: boolean,
   ) => {
     const why = {
-      observer: form(from, "an observer", "observers"),
+      observer: pluralForm(from, "an observer", "observers"),
       member: "not between voting members",
       "zxid-unknown": "with an unknown zxid",
     };
-    return `${servers(sids)} ${form(sids, "does", "do")} not count ${servers(from)}, ${why[reason]}${answered ? `, but ${form(sids, "answers", "answer")}` : ""}.`;
+    return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count ${servers(from)}, ${why[reason]}${answered ? `, but ${pluralForm(sids, "answers", "answer")}` : ""}.`;
   },
   reported: (
     sids: readonly number[],
@@ -365,11 +369,11 @@ export const en = {
       readonly leader: number | null;
     }[],
   ) =>
-    `${servers(sids)} ${form(sids, "hears", "hear")} that ${list(
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${list(
       states.map(({ from, state, leader }) =>
         state === "LEADING"
           ? `${servers(from)} is LEADING`
-          : `${servers(from)} ${form(from, "is", "are")} ${state} ${leader === null ? "nobody" : `S${leader}`}`,
+          : `${servers(from)} ${pluralForm(from, "is", "are")} ${state} ${leader === null ? "nobody" : `S${leader}`}`,
       ),
     )}.`,
   notYet: (reason: ReportedFact["reason"]): string => {
@@ -377,7 +381,7 @@ export const en = {
     return reason === "leader" ? "The leader itself has not said so." : "";
   },
   reached: (sids: readonly number[], vote: string, support: Support) =>
-    `${servers(sids)} ${form(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
     `${servers(sids)} had a quorum for ${vote}, but ${waited} ms into the wait ${better} came and was better: that is what the wait is for.`,
 
@@ -388,25 +392,25 @@ export const en = {
     const twice = rest.length === 1 ? `then for ${longest} ms` : `then twice as long each time, up to ${longest} ms`;
     const more = doubled ? twice : `then ${rest.length} times more, up to ${longest} ms`;
     const wait = rest.length === 0 ? `for ${first} ms` : `for ${first} ms, ${more}`;
-    return `${servers(sids)} ${form(sids, "hears", "hear")} nothing new ${wait}, and each time ${form(sids, "tries", "try")} again to reach the others.`;
+    return `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing new ${wait}, and each time ${pluralForm(sids, "tries", "try")} again to reach the others.`;
   },
   counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
     if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
-      return `${servers(sids)} ${form(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${amount(support)}, a quorum.`;
-    const whose = support.unit === "groups" ? "by the votes" : form(supporters, "that", "those");
-    return `${servers(sids)} ${form(sids, "counts", "count")} ${votes(support)} for ${vote}, ${whose} of ${servers(supporters)}: a quorum.`;
+      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${formatSupport(support)}, a quorum.`;
+    const whose = support.unit === "groups" ? "by the votes" : pluralForm(supporters, "that", "those");
+    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, ${whose} of ${servers(supporters)}: a quorum.`;
   },
   /** More voted so than each of them has counted. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
-    `${servers(voters)} vote ${vote}: ${amount(voted)}${voted.guessed ? "" : `; ${voted.need} were enough`}.`,
+    `${servers(voters)} vote ${vote}: ${formatSupport(voted)}${voted.guessed ? "" : `; ${voted.need} were enough`}.`,
   /** Who stopped at which votes, since they are a quorum. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     const [first, ...rest] = counts.map(({ sids, supporters }) => ({ sids, at: servers(supporters) }));
     if (!first) return "";
     const others = rest.map(({ sids, at }) => `, ${servers(sids)} at ${at}`);
-    return `${servers(first.sids)} ${form(first.sids, "stops", "stop")} counting at the votes of ${first.at}${others.join("")}.`;
+    return `${servers(first.sids)} ${pluralForm(first.sids, "stops", "stop")} counting at the votes of ${first.at}${others.join("")}.`;
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${vote}: a quorum.`,
@@ -416,27 +420,27 @@ export const en = {
   /** What is said of one of several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   waitsOut: (sids: readonly number[], ms: Span) =>
-    `${form(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none comes.`,
+    `${pluralForm(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none comes.`,
   joins: (sids: readonly number[], leader: number, told: readonly number[], isQuorum: boolean) => {
-    const joins = `${servers(sids)} ${form(sids, "joins", "join")} leader S${leader}`;
+    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`;
     if (told.length === 0) return `${joins}; the trace does not show who reported it.`;
     if (!isQuorum)
-      return `${joins}, as ${servers(told)} ${form(told, "reports", "report")} it; by the members known here that is no quorum.`;
+      return `${joins}, as ${servers(told)} ${pluralForm(told, "reports", "report")} it; by the members known here that is no quorum.`;
     const among = told.includes(leader) ? " and the leader itself among them" : "";
-    return `${joins}: ${servers(told)} ${form(told, "reports", "report")} it, a quorum${among}; there is no new election.`;
+    return `${joins}: ${servers(told)} ${pluralForm(told, "reports", "report")} it, a quorum${among}; there is no new election.`;
   },
   wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
     `S${sid}'s own vote ${vote} beats ${elected}, which elected S${leader}, but was not counted in time.`,
   short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `${vote} has ${votes(support)}${groupsText(groups)}, ${missing(support)}: ${servers(sids)} ${form(sids, "stays", "stay")} LOOKING.`,
+    `${vote} has ${votes(support)}${groupsText(groups)}, ${missing(support)}: ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: string, support: Support) =>
     support.guessed
       ? `${vote} has ${votes(support)}; how many are needed the logs do not say.`
       : `${vote} has ${votes(support)}, a quorum; the wait for a better vote is not over.`,
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
-      ? `With ${have} voting ${form(have, "server", "servers")} up no vote can get ${need}.`
-      : `The servers that are up can carry ${have} ${form(have, "group", "groups")}, and ${need} are needed.`,
+      ? `With ${have} voting ${pluralForm(have, "server", "servers")} up no vote can get ${need}.`
+      : `The servers that are up can carry ${have} ${pluralForm(have, "group", "groups")}, and ${need} are needed.`,
 
   loss: lossText,
   zab,

@@ -1,15 +1,23 @@
 import { en as frame } from "../../../locales/en/explanation.ts";
-import { amount, capital, form, list, plural, shortServers, unknownNeed } from "../../../locales/en/grammar.ts";
+import {
+  capitalize,
+  explainUnknownQuorum,
+  formatSupport,
+  list,
+  plural,
+  pluralForm,
+  shortServers,
+} from "../../../locales/en/grammar.ts";
 import { en as service } from "../../../locales/en/outages.ts";
-import { grouped, spanText } from "../../../locales/shared/numbers.ts";
-import type { Patience } from "../../../locales/shared/outages.ts";
-import { written } from "../../../locales/shared/steps.ts";
+import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
+import type { SyncTimeout } from "../../../locales/shared/outages.ts";
+import { parseWriteStep } from "../../../locales/shared/steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 
 /** By which number the winner's vote was the best; `first`: who shared the numbers before it. */
-export type Best =
+export type WinReason =
   | { readonly by: "peerEpoch"; readonly epoch: number }
   /** `isWrite`: whether a write has that zxid. */
   | { readonly by: "zxid"; readonly zxid: string; readonly isWrite: boolean }
@@ -23,7 +31,7 @@ export type Best =
   | { readonly by: "only" };
 
 /** Why one server did not win. Numbers are as they are written: own first. */
-export interface Why {
+export interface LossReason {
   readonly criterion:
     | "down"
     | "observer"
@@ -68,7 +76,7 @@ export interface Why {
   readonly side?: Support;
 }
 
-function whyText(why: Why, servers: number): string {
+function whyText(why: LossReason, servers: number): string {
   const { criterion, own, winner, isWrite, ahead, better, latency, isEarly, side } = why;
   const [it, its] = servers === 1 ? ["it", "its"] : ["them", "their"];
   const sign = own === undefined || winner === undefined ? "" : ` (${own} < ${winner})`;
@@ -91,7 +99,7 @@ function whyText(why: Why, servers: number): string {
     case "late":
       if (isEarly) return "voted too early: the others still had a leader, and counted no votes";
       if (latency)
-        return `had a better vote, but it took ${spanText(latency, " to ")} ms: the leader was decided by then`;
+        return `had a better vote, but it took ${formatSpan(latency, " to ")} ms: the leader was decided by then`;
       return better === undefined
         ? "came when the leader was decided"
         : `${betterText(better, isWrite)}${sign.replace("<", ">")}, but came when the leader was decided`;
@@ -100,7 +108,7 @@ function whyText(why: Why, servers: number): string {
     case "partition":
       return `cut off: the others could not hear ${it}`;
     case "side":
-      return `${its} side of the network has only ${side ? amount(side) : "some"}${side?.unit === "groups" ? "" : " votes"}`;
+      return `${its} side of the network has only ${side ? formatSupport(side) : "some"}${side?.unit === "groups" ? "" : " votes"}`;
     case "link":
       return `${its} messages to the leader did not arrive`;
     case "pause":
@@ -126,7 +134,7 @@ function whyText(why: Why, servers: number): string {
   }
 }
 
-function betterText(better: NonNullable<Why["better"]>, isWrite: boolean): string {
+function betterText(better: NonNullable<LossReason["better"]>, isWrite: boolean): string {
   if (better === "peerEpoch") return "higher epoch";
   const write = isWrite ? "last write" : "zxid";
   return better === "zxid" ? `${isWrite ? "newer" : "higher"} ${write}` : `same ${write}, larger id`;
@@ -144,9 +152,9 @@ export const en = {
         ? "it votes for itself"
         : `${all ? `all ${voters.length}` : shortServers(voters)} vote for it`;
     const enough = support.have > support.need && !support.guessed ? `; ${support.need} were enough` : "";
-    return `S${leader} leads: ${who}${all || support.guessed ? "" : `, ${amount(support)}`}${enough}.`;
+    return `S${leader} leads: ${who}${all || support.guessed ? "" : `, ${formatSupport(support)}`}${enough}.`;
   },
-  best: (best: Best) => {
+  best: (best: WinReason) => {
     switch (best.by) {
       case "peerEpoch":
         return `It had the highest epoch, ${best.epoch}.`;
@@ -171,7 +179,7 @@ export const en = {
   tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
   nobody: ({ have, need, of, unit }: Support) =>
     unit === "votes"
-      ? `Nobody leads: ${need} of ${of} votes are needed, and only ${have} ${form(have, "server is", "servers are")} up.`
+      ? `Nobody leads: ${need} of ${of} votes are needed, and only ${have} ${pluralForm(have, "server is", "servers are")} up.`
       : `Nobody leads: ${need} of ${of} groups are needed, and only ${have} can agree.`,
   nobodyYet: "Nobody leads.",
   nobodyAtCut: "Nobody leads where the trace breaks off.",
@@ -191,46 +199,46 @@ export const en = {
 
   /** @param write as the step has it */
   writes: (write: unknown, leader: number | undefined) => {
-    const { count, reach } = written(write);
+    const { count, reach } = parseWriteStep(write);
     const writes = plural(count, "write");
     if (leader === undefined) return `Clients send ${writes}, but nobody leads: nothing is written.`;
     if (!reach)
-      return `Clients send ${writes}, and S${leader} passes ${form(count, "it", "them")} on to those that follow.`;
+      return `Clients send ${writes}, and S${leader} passes ${pluralForm(count, "it", "them")} on to those that follow.`;
     return reach.length === 0
-      ? `S${leader} logs ${writes}, and no other server gets ${form(count, "it", "them")}.`
-      : `S${leader} logs ${writes}; only ${shortServers(reach)} ${form(reach, "gets", "get")} ${form(count, "it", "them")}.`;
+      ? `S${leader} logs ${writes}, and no other server gets ${pluralForm(count, "it", "them")}.`
+      : `S${leader} logs ${writes}; only ${shortServers(reach)} ${pluralForm(reach, "gets", "get")} ${pluralForm(count, "it", "them")}.`;
   },
-  step: (text: string) => `${capital(text)}.`,
+  step: (text: string) => `${capitalize(text)}.`,
   /** @param text of a leader that falls silent */
   becauseSilent: (text: string) => `${text}: the others hear nothing from it.`,
   /** @param text of a leader that loses its majority */
   becauseUnheard: (text: string, silent: readonly number[]) =>
-    `${text}: it hears nothing from ${shortServers(silent)}, which ${form(silent, "is", "are")} frozen or cut off.`,
+    `${text}: it hears nothing from ${shortServers(silent)}, which ${pluralForm(silent, "is", "are")} frozen or cut off.`,
   /** Of logs without a single vote. */
   noVotes: "Nobody votes in these logs, and they do not show who leads.",
   /** What they show of servers, as they end. */
   seen: (sids: readonly number[], state: ServerState) => {
-    if (state === "LOOKING") return `${shortServers(sids)} ${form(sids, "looks", "look")} for a leader.`;
-    if (state === "DOWN") return `${shortServers(sids)} ${form(sids, "stops", "stop")}.`;
-    return `${shortServers(sids)} ${form(sids, "follows", "follow")} a leader; which one is not said.`;
+    if (state === "LOOKING") return `${shortServers(sids)} ${pluralForm(sids, "looks", "look")} for a leader.`;
+    if (state === "DOWN") return `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}.`;
+    return `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} a leader; which one is not said.`;
   },
   diagnose: "zk-elect diagnose tells what else they say, and what is wrong.",
   later: (ms: string, sids: readonly number[]) =>
-    `${capital(ms)} ${shortServers(sids)} ${form(sids, "looks", "look")} for a leader.`,
+    `${capitalize(ms)} ${shortServers(sids)} ${pluralForm(sids, "looks", "look")} for a leader.`,
   /** @param known whether it has been told why */
   ahead: (sids: readonly number[], leader: number | undefined, known: boolean) => {
     const [who, whom] = [shortServers(sids), leader === undefined ? "the leader" : `S${leader}`];
     return known
       ? `Again ${who} cannot follow.`
-      : `But ${who} ${form(sids, "has", "have")} accepted a newer epoch than that of ${whom}, and cannot follow: ${form(sids, "it looks", "they look")} again, and so on for as long as ${whom} leads.`;
+      : `But ${who} ${pluralForm(sids, "has", "have")} accepted a newer epoch than that of ${whom}, and cannot follow: ${pluralForm(sids, "it looks", "they look")} again, and so on for as long as ${whom} leads.`;
   },
   /** @param others whether there are some that run, and that nobody hears */
   needed: ({ need, of, unit, guessed }: Support, up: number, others: boolean) => {
-    if (guessed) return unknownNeed(of, guessed);
+    if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `The votes of ${need} of ${of} groups are needed.`;
     if (of === 1) return "Only one server is configured: its own vote is enough.";
     const count = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
-    const left = others ? `${count} ${form(up, "votes", "vote")}` : `${count} ${form(up, "is", "are")} up`;
+    const left = others ? `${count} ${pluralForm(up, "votes", "vote")}` : `${count} ${pluralForm(up, "is", "are")} up`;
     return `${of} servers are configured, so ${need} votes are needed; ${left}.`;
   },
   firstVotes: (votes: readonly { readonly sid: number; readonly text: string }[]) => {
@@ -247,7 +255,7 @@ export const en = {
     known: boolean,
     isWrite: boolean,
   ) => {
-    const who = `${shortServers(sids)} ${form(sids, "changes", "change")} to ${vote ?? "the better votes"}`;
+    const who = `${shortServers(sids)} ${pluralForm(sids, "changes", "change")} to ${vote ?? "the better votes"}`;
     const why = {
       peerEpoch: "higher epoch",
       zxid: isWrite ? "newer last write" : "higher zxid",
@@ -259,12 +267,12 @@ export const en = {
   },
   /** @param servers how many are configured */
   waits: (ms: number, servers: number) =>
-    `${form(servers, "It waits", "They wait")} ${grouped(ms)} ms for a better vote; none comes.`,
+    `${pluralForm(servers, "It waits", "They wait")} ${formatThousands(ms)} ms for a better vote; none comes.`,
   broken: (ms: number) =>
-    `A majority agreed already, but ${grouped(ms)} ms into the wait a better vote came: that is what the wait is for.`,
+    `A majority agreed already, but ${formatThousands(ms)} ms into the wait a better vote came: that is what the wait is for.`,
   /** @param looksAgain whether they have given up waiting for it */
   astray: (sids: readonly number[], leader: number, looksAgain: boolean) =>
-    `${shortServers(sids)} ${form(sids, "has", "have")} counted a majority for S${leader}, which does not lead: ${looksAgain ? `${form(sids, "it looks", "they look")} again` : `${form(sids, "it waits", "they wait")} for it`}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "has", "have")} counted a majority for S${leader}, which does not lead: ${looksAgain ? `${pluralForm(sids, "it looks", "they look")} again` : `${pluralForm(sids, "it waits", "they wait")} for it`}.`,
   elected: (leader: number) => `S${leader} leads.`,
   /** @param known whether it has been told what joining takes */
   startsAndJoins: (subject: string, servers: number, leader: number | undefined, known: boolean) => {
@@ -275,19 +283,19 @@ export const en = {
       : `${subject}, ${hears} that ${whom} leads, and ${follows} it: there is no new election.`;
   },
   joins: (sids: readonly number[], leader: number | undefined) =>
-    `${shortServers(sids)} ${form(sids, "hears", "hear")} that ${leader === undefined ? "there is a leader" : `S${leader} leads`}, and ${form(sids, "follows", "follow")} it: there is no new election.`,
+    `${shortServers(sids)} ${pluralForm(sids, "hears", "hear")} that ${leader === undefined ? "there is a leader" : `S${leader} leads`}, and ${pluralForm(sids, "follows", "follow")} it: there is no new election.`,
   /** A reconfiguration; `leader`: who takes over with it. */
   members: (at: string | undefined, sids: readonly number[], leader: number | undefined) =>
     `${at === undefined ? "Then" : `At ${at}`} the members change to ${shortServers(sids)}${leader === undefined ? "" : `, and S${leader} takes over as leader`}.`,
   tooFew: (support: Support) =>
     support.guessed
-      ? `The best vote has ${amount(support)}: nobody is elected.`
-      : `${amount(support)} ${form(support.have, "is", "are")} not enough: nobody is elected.`,
-  outage: (outage: Outage, patience: Patience | undefined) => `${capital(service.outage(outage, patience))}.`,
+      ? `The best vote has ${formatSupport(support)}: nobody is elected.`
+      : `${formatSupport(support)} ${pluralForm(support.have, "is", "are")} not enough: nobody is elected.`,
+  outage: (outage: Outage, patience: SyncTimeout | undefined) => `${capitalize(service.outage(outage, patience))}.`,
   /** A leader that was paused came back before anybody looked for another. */
-  inTime: (outage: Outage, { syncLimit, tickTime }: Patience) =>
-    `${capital(service.noService([outage]))}. Nobody looked for another leader: followers do after ${grouped(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
+  inTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
+    `${capitalize(service.noService([outage]))}. Nobody looked for another leader: followers do after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
   why: whyText,
 };
 
-export type StoryWords = typeof en;
+export type ShortExplanationMessages = typeof en;

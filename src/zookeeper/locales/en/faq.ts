@@ -91,4 +91,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type AskedTexts = typeof en;
+export type FaqMessages = typeof en;

@@ -31,4 +31,4 @@ export const texts = {
 };
 
 /** What a language must provide. */
-export type ZookeeperTexts = typeof texts;
+export type ZooKeeperMessages = typeof texts;

@@ -7,7 +7,7 @@ interface LessonText {
 }
 
 /** What a language must provide. */
-export interface LessonsTexts {
+export interface LessonMessages {
   readonly title: string;
   readonly heading: (number: number, of: number, title: string) => string;
   /** Several remarks on a lesson as one. */
@@ -24,7 +24,7 @@ export interface LessonsTexts {
 }
 
 /** The lessons, in English. */
-export const en: LessonsTexts = {
+export const en: LessonMessages = {
   title: "How ZooKeeper elects its leader, in thirteen short lessons",
   heading: (number, of, title) => `Lesson ${number} of ${of}: ${title}`,
   /** Behind a lesson that somebody has been through. */

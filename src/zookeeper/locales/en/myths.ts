@@ -158,7 +158,7 @@ export const en = {
 };
 
 /** What a language must provide. */
-export interface MythsTexts {
+export interface MythMessages {
   readonly title: string;
   readonly note: string;
   readonly which: string;

@@ -1,11 +1,11 @@
-import { amount, capital, form, list, plural, servers } from "../../../locales/en/grammar.ts";
+import { capitalize, formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 
 const transactions = (count: number) => plural(count, "transaction", "transactions");
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
 const needed = (support: Support) => `${support.need}${groups(support)} needed`;
-const are = (count: number) => form(count, "is", "are");
+const are = (count: number) => pluralForm(count, "is", "are");
 
 /** Texts about what follows an election, in English: discovery, synchronization, broadcast. */
 export const en = {
@@ -71,7 +71,7 @@ export const en = {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
     if (!support) return `${says}.`;
-    return `${says}: ${amount(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
+    return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
   },
   /** @param same whether they are those that the sentence before is about */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
@@ -85,24 +85,24 @@ export const en = {
   lostHere: "lost",
   /** Sentences, of which the first words are zxids. */
   carriedOn: (zxids: string, count: number, leader: number) =>
-    `${zxids} ${are(count)} committed now: leader S${leader} has ${form(count, "it", "them")} in its history.`,
+    `${zxids} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${are(count)} lost: leader S${leader} serves without ${form(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${form(on, "has", "have")} ${form(count, "it", "them")}`}.`,
+    `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   /** The same of what had been committed. */
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${form(count, "was", "were")} committed and ${are(count)} lost: leader S${leader} serves without ${form(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${form(on, "has", "have")} ${form(count, "it", "them")}`}.`,
+    `${zxids} ${pluralForm(count, "was", "were")} committed and ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
-    `${servers(sids)} ${form(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
+    `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
   /** Of a TRUNC, which leaves that in the tree. */
   logOnly: (zxid: string) => `${zxid}, off its log`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
-    `${servers(sids)} ${form(sids, "cuts", "cut")} ${zxids} off ${form(sids, "its log", "their logs")} (TRUNC), but ${form(sids, "keeps", "keep")} ${form(count, "it", "them")} in ${form(sids, "its tree", "their trees")}: the last snapshot has ${form(count, "it", "them")}.`,
+    `${servers(sids)} ${pluralForm(sids, "cuts", "cut")} ${zxids} off ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its tree", "their trees")}: the last snapshot has ${pluralForm(count, "it", "them")}.`,
   sendsSnapshot: (leader: number, sids: readonly number[]) =>
     `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
   onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
-    `${capital(transactions(count))} ${are(count)} only logged, on ${servers(sids)}: ${amount(support)}, ${needed(support)}; nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} only logged, on ${servers(sids)}: ${formatSupport(support)}, ${needed(support)}; nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
-    `${capital(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${amount(support)}), but leader S${leader} has not heard so; nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${formatSupport(support)}), but leader S${leader} has not heard so; nothing is committed.`,
   /** What became of all that was proposed: how many, and the zxids of what is lost or open. */
   fates: (
     proposed: number,
@@ -115,7 +115,7 @@ export const en = {
       `${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`,
       ...(undone.count > 0
         ? [
-            `${undone.count} ${form(undone.count, "was", "were")} committed and ${are(undone.count)} lost (${undone.zxids})`,
+            `${undone.count} ${pluralForm(undone.count, "was", "were")} committed and ${are(undone.count)} lost (${undone.zxids})`,
           ]
         : []),
       ...(lost.count > 0 ? [`${lost.count} ${are(lost.count)} lost (${lost.zxids})`] : []),
@@ -129,4 +129,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type ZabMessages = typeof en;
+export type PhaseMessages = typeof en;

@@ -1,7 +1,7 @@
-import { duration, form, list, plural, servers } from "../../../locales/en/grammar.ts";
+import { duration, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Fate, Mistake, Moment } from "../../teaching/questions/question.ts";
+import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/questions/question.ts";
 
 /** A vote that comes, written out; `election`: where its sender is in another one than who hears it. */
 interface HeardText {
@@ -19,7 +19,7 @@ function heardTexts(heard: readonly HeardText[]): string {
     const [{ election }] = group;
     const votes = list(group.map(({ from, vote }) => `${vote} from S${from}`));
     if (!election) return votes;
-    return `${votes}, which ${form(group, "is", "are")} ${election.isNewer ? "already" : "still"} in election ${election.epoch}`;
+    return `${votes}, which ${pluralForm(group, "is", "are")} ${election.isNewer ? "already" : "still"} in election ${election.epoch}`;
   });
   return texts.join("; ");
 }
@@ -42,7 +42,7 @@ export const en = {
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;
   },
   needed: (voters: number, up: number) =>
-    `${plural(voters, "server")} ${form(voters, "is", "are")} configured, ${up} of them ${form(up, "is", "are")} up. How many votes does a leader need?`,
+    `${plural(voters, "server")} ${pluralForm(voters, "is", "are")} configured, ${up} of them ${pluralForm(up, "is", "are")} up. How many votes does a leader need?`,
   decision: (sid: number, { have, of, unit }: Support) =>
     `S${sid} counts the votes of ${have} of ${of} ${unit === "votes" ? "servers" : "groups"} for itself. When does it become the leader?`,
   epoch: (leader: number, accepted: number) =>
@@ -64,13 +64,13 @@ export const en = {
     `When leader S${failed} failed, the last write was ${list(writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`))}. Which is the last one when S${leader} leads?`,
 
   nobody: "nobody",
-  moment: (moment: Moment, of: number, waitMs: number) =>
+  moment: (moment: DecisionTiming, of: number, waitMs: number) =>
     ({
       "at-once": "at once",
       "after-wait": `${duration(waitMs)} later, if no better vote comes`,
       "all-voted": `when all ${of} have voted`,
     })[moment],
-  fate: (fate: Fate, sid: number, leader: number) =>
+  fate: (fate: LearnerDataOutcome, sid: number, leader: number) =>
     ({
       gets: "it gets the writes that it lacks",
       copies: "it gets a copy of everything (a snapshot)",
@@ -109,7 +109,7 @@ export const en = {
     elected: (winner: string) => `${winner} is the best vote of those who look for a leader`,
     enough: (leader: number) => `more than half come to vote for S${leader}`,
     unheard: (leader: number, sids: readonly number[]) =>
-      `S${leader} has enough votes; the better ${form(sids, "vote", "votes")} of ${servers(sids)} ${form(sids, "does", "do")} not get through in time`,
+      `S${leader} has enough votes; the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not get through in time`,
     needed: (need: number, of: number) => `more than half of ${of} is ${need}, whoever is up`,
     decision: (waitMs: number) =>
       `it has enough votes, and still waits ${duration(waitMs)}, since a better one may be on its way`,
@@ -118,7 +118,7 @@ export const en = {
       newer
         ? "a server that hears of a newer election goes over to it"
         : "it goes up by one when a server begins to look, and not with its votes",
-    data: (fate: Fate, leader: number) =>
+    data: (fate: LearnerDataOutcome, leader: number) =>
       fate === "drops"
         ? `only the log of leader S${leader} counts, and who follows cuts off what it alone has`
         : fate === "copies"
@@ -169,4 +169,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type QuizWords = typeof en;
+export type QuizMessages = typeof en;

@@ -1,8 +1,8 @@
 /** What follows from counts of servers: the words. */
-import { form, plural } from "../../../locales/en/grammar.ts";
+import { plural, pluralForm } from "../../../locales/en/grammar.ts";
 
 /** Of so many servers, so many are needed and may fail; one or the other, or both, are given. */
-export interface Counts {
+export interface QuorumCounts {
   /** All that have a vote. */
   readonly servers: number;
   /** More than half of them. */
@@ -23,7 +23,7 @@ interface Told {
 /** In English. */
 export const en = {
   /** What becomes of an ensemble, of which some servers fail; or how many may. */
-  told(counts: Counts): Told {
+  told(counts: QuorumCounts): Told {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
     if (isSought) {
@@ -47,14 +47,14 @@ export const en = {
   },
 };
 
-function afterFailures({ servers, needed, mayFail }: Counts, failed: number): Told {
+function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: number): Told {
   const up = servers - failed;
-  const left = up === 0 ? "None is left" : `${up} ${form(up, "is", "are")} left`;
-  const why = `${left}, and ${needed} ${form(needed, "is", "are")} needed: more than half of ${servers}.`;
+  const left = up === 0 ? "None is left" : `${up} ${pluralForm(up, "is", "are")} left`;
+  const why = `${left}, and ${needed} ${pluralForm(needed, "is", "are")} needed: more than half of ${servers}.`;
   return failed <= mayFail
     ? { answer: `With ${failed} of ${plural(servers, "server")} down, the others go on`, why }
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };
 }
 
 /** What a language must provide. */
-export type CountedTexts = typeof en;
+export type QuorumAnswerMessages = typeof en;

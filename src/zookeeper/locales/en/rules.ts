@@ -293,4 +293,4 @@ export const en = {
 };
 
 /** What a language must provide. */
-export type RulesTexts = typeof en;
+export type RulesMessages = typeof en;

@@ -1,5 +1,5 @@
-import type { Branch } from "../../explain/java-branches.ts";
-import type { StepId } from "../../teaching/content/source-tour.ts";
+import type { JavaBranch } from "../../explain/java-branches.ts";
+import type { TourStepId } from "../../teaching/content/source-tour.ts";
 
 /** The walk through ZooKeeper's source, in English. */
 export const en = {
@@ -28,7 +28,7 @@ export const en = {
     following: "makeFollower(), followLeader(): until it loses the leader",
     leading: "makeLeader(), with a LeaderZooKeeperServer; Leader.lead(): until too few follow; setLeader(null)",
     observing: "makeObserver(), observeLeader(): a server without a vote",
-  } satisfies Record<StepId, string>,
+  } satisfies Record<TourStepId, string>,
 
   /** Turns of its loop. */
   branches: {
@@ -45,8 +45,8 @@ export const en = {
     decide: "none came: it is LEADING if the vote is for itself, else FOLLOWING (setPeerState)",
     report:
       "from a server that has decided: goes into recvset or outofelection. Once a majority names one leader, and that one says LEADING (checkLeader), it joins",
-  } satisfies Record<Branch, string>,
+  } satisfies Record<JavaBranch, string>,
 };
 
 /** What a language must provide. */
-export type SourceTexts = typeof en;
+export type SourceTourMessages = typeof en;

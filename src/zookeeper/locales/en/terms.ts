@@ -14,7 +14,7 @@ interface TermText {
 }
 
 /** What a language must provide. */
-export interface TermsTexts {
+export interface GlossaryMessages {
   readonly labels: {
     readonly not: string;
     readonly java: string;
@@ -27,7 +27,7 @@ export interface TermsTexts {
 }
 
 /** The glossary, in English. */
-export const en: TermsTexts = {
+export const en: GlossaryMessages = {
   labels: { not: "not", java: "Java", names: "also", run: "see", between: ", " },
 
   terms: {

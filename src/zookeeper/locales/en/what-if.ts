@@ -1,4 +1,4 @@
-import { capital, form, list, servers } from "../../../locales/en/grammar.ts";
+import { capitalize, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { NoChange } from "../../what-if/facts.ts";
 
@@ -119,20 +119,20 @@ export const en = {
   leads: (sid: number) => `S${sid} did win.`,
   lostTo: (leader: number, round: number | undefined, loss: string) =>
     `It lost to S${leader}${round === undefined ? "" : ` in round ${round}`}: ${loss}.`,
-  lost: (loss: string) => `It did not win. ${capital(loss)}.`,
+  lost: (loss: string) => `It did not win. ${capitalize(loss)}.`,
   wasDown: "It was down.",
   cameBack: (leader: number) =>
     `It was down when S${leader} was elected. S${leader} led already when it came back, and a leader stays until it fails or loses its majority.`,
 
   smallest: "Smallest change",
   changes: (changes: readonly ChangeText[]) => `It wins if ${list(changes.map(changeText))}.`,
-  moreUp: (count: number) => `${count} more ${form(count, "server", "servers")} must be up.`,
+  moreUp: (count: number) => `${count} more ${pluralForm(count, "server", "servers")} must be up.`,
   each: "Each of these is needed.",
   lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
-    `${capital(lesserText(change, instead))}, ${leads(leader)}.`,
+    `${capitalize(lesserText(change, instead))}, ${leads(leader)}.`,
   none: (reason: NoChange) => noChange[reason],
   tried: (changes: readonly ChangeText[], loss: string) =>
-    `Even if ${list(changes.map(changeText))}, it does not win. ${capital(loss)}.`,
+    `Even if ${list(changes.map(changeText))}, it does not win. ${capitalize(loss)}.`,
 
   /** Who leads with the changes, and who as it is. */
   outcome: (changes: string, before: number | null, after: number | null) => {
@@ -147,7 +147,7 @@ export const en = {
     votes: (is: string, was: string) => `votes ${is}, not ${was}`,
     by: (is: string, was: string) => `decided by ${is}, not ${was}`,
     state: (sids: readonly number[], is: ServerState, was: ServerState) =>
-      `${servers(sids)} ${form(sids, "ends", "end")} ${is}, not ${was}`,
+      `${servers(sids)} ${pluralForm(sids, "ends", "end")} ${is}, not ${was}`,
     rounds: (is: string, was: string) => `${is} ${is === "1" ? "round" : "rounds"}, not ${was}`,
     ms: (is: string, was: string) => `${is} ms to elect, not ${was}`,
     noWrites: "No write is lost or left open.",

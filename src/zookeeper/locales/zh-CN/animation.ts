@@ -1,7 +1,7 @@
 import { duration, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { FilmWords } from "../en/animation.ts";
+import type { AnimationMessages } from "../en/animation.ts";
 
-export const zhCN: FilmWords = {
+export const zhCN: AnimationMessages = {
   first(leader, { behind, ahead, isSame, write }) {
     if (isSame) return `S${leader} 是 Leader，各服务器的写入相同。`;
     const lack = behind.length > 0 ? `${servers(behind)} 还没有它的最后一次写入 ${write}。` : "";

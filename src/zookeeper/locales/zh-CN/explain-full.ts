@@ -1,11 +1,11 @@
-import { spanText } from "../../../locales/shared/numbers.ts";
+import { formatSpan } from "../../../locales/shared/numbers.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
-import { amount, list, servers, unknownNeed } from "../../../locales/zh-CN/grammar.ts";
+import { explainUnknownQuorum, formatSupport, list, servers } from "../../../locales/zh-CN/grammar.ts";
 import { maxOf } from "../../../trace/cluster/extremes.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Loss } from "../../facts/explanation.ts";
-import type { ExplainMessages, Judged, Lost, Winner } from "../en/explain-full.ts";
+import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "../en/explain-full.ts";
 import { zab } from "./explain-phases.ts";
 
 const unitOf = ({ unit }: Support) => (unit === "votes" ? "票" : "组");
@@ -28,13 +28,13 @@ function groupsText(groups: readonly GroupSupport[] | undefined): string {
   return `（${texts.join("；")}）`;
 }
 
-function judged({ vote, by, sign, to }: Judged): string {
+function judged({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `${vote} 输给 ${to}` : `${vote} 落败`;
   if (by === "weight") return `${loses}，权重为 0`;
   return sign === "" ? loses : `${loses}，${sign}`;
 }
 
-function whyBest({ leader, field, epoch, zxid }: Winner, by: "peerEpoch" | "zxid" | "sid"): string {
+function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
   const { sids, highestEpoch, highestZxid, everybody } = field;
   const up = field.unable.length === 0 ? "当时在线的服务器中" : "当时在线、可以当选的服务器中";
   const scope = everybody ? up : "投它的服务器中";
@@ -54,7 +54,7 @@ function whyBest({ leader, field, epoch, zxid }: Winner, by: "peerEpoch" | "zxid
 }
 
 /** 「5 台都投给它，3 票即过半」 */
-function votedText({ voters, voted, support: { need } }: Winner): string {
+function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
   if (voted.guessed) return `${servers(voters)} 投给它`;
   if (voted.unit === "groups") return `${servers(voters)} 投给它，${votes(voted)}`;
   const enough = voted.have > need ? `，${need} 票即过半` : "";
@@ -95,7 +95,7 @@ const cutOff: Record<NonNullable<Loss["how"]>, string> = {
   away: "当时它没有在找 Leader，也联系不上",
 };
 
-function lossText({ loss, sign, ahead, votes: best, since, better }: Lost): string {
+function lossText({ loss, sign, ahead, votes: best, since, better }: LossNumbers): string {
   const aside = ahead ? `；${undecisive[ahead]}` : "";
   const texts: Record<Criterion, () => string> = {
     down: () => (since === undefined ? "已宕机" : since === "unstarted" ? "未启动" : "选举时已宕机，后来重新启动"),
@@ -130,7 +130,7 @@ function shortText(best: Support): string {
 function lateText({ began = 0, decided, latency }: Loss): string {
   if (decided === undefined) return "它开始寻找 Leader 时，Leader 已经选定";
   if (latency && began < decided) {
-    return `送到 Leader 需要 ${spanText(latency, " 至 ")} ms，而 Leader 已在 ${decided} ms 选定`;
+    return `送到 Leader 需要 ${formatSpan(latency, " 至 ")} ms，而 Leader 已在 ${decided} ms 选定`;
   }
   return began >= decided
     ? `它在 ${began} ms 开始寻找 Leader 时，Leader 已经选定`
@@ -140,7 +140,7 @@ function lateText({ began = 0, decided, latency }: Loss): string {
 /** A server of a log decided, though its supporters are no quorum of the members that are known. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   if (supporters.length === 0) return `${servers(sids)} 选定 ${vote}，但 trace 中看不出是谁的选票凑成过半。`;
-  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${amount(support)} 当作过半`;
+  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${formatSupport(support)} 当作过半`;
   return support.guessed ? `${takes}。` : `${takes}；按这里已知的成员，尚未过半。`;
 }
 
@@ -186,7 +186,7 @@ export const zhCN: ExplainMessages = {
   tooFewUp: (up, support, groups) =>
     support.unit === "votes"
       ? `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`
-      : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${amount(support)}，需要 ${support.need} 组${groupsText(groups)}。`,
+      : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${formatSupport(support)}，需要 ${support.need} 组${groupsText(groups)}。`,
   nobodyShort: (tied, support) =>
     `没有 Leader：${list(tied)} ${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
   nobodyKnown: (tied, support) =>
@@ -201,18 +201,18 @@ export const zhCN: ExplainMessages = {
   },
   unable: (sids) =>
     `${servers(sids)} 无法启动：它的 currentEpoch 比最后一个 zxid 的 epoch 旧，服务器发现这一点就会立即退出。`,
-  crashedLater: (sids, afterMs) => `选定之后 ${spanText(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
+  crashedLater: (sids, afterMs) => `选定之后 ${formatSpan(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
   repeated: (times, until) =>
     times === 1 ? `同样的经过又重复了一次（${until}）。` : `同样的经过又重复了 ${times} 次，直到 ${until}。`,
   goesLooking: (sids, epoch) => `${servers(sids)} 进入 LOOKING，${epoch}。`,
   looking: (sids, reason, lost, epoch, afterMs, detail) => {
     const why = lookingBecause[reason]?.(lost);
-    return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `${spanText(afterMs, " 至 ")} ms 之后` : ""}进入 LOOKING，${epoch}。${detail && `日志写道：${detail}。`}`;
+    return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `${formatSpan(afterMs, " 至 ")} ms 之后` : ""}进入 LOOKING，${epoch}。${detail && `日志写道：${detail}。`}`;
   },
   stillLooking: (sids, vote, epoch) =>
     `${servers(sids)} 仍在 LOOKING（选举轮次 ${epoch}）${vote === undefined ? "" : `，投 ${vote}`}。`,
   needed: ({ need, of, unit, guessed }, up, paused) => {
-    if (guessed) return unknownNeed(of, guessed);
+    if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `共 ${of} 组，过半为 ${need} 组，每组都要有过半的权重。`;
     const there = up < need ? `只有 ${up} 台` : up === need ? `正好 ${up} 台` : `${up} 台`;
     return `${of} 台服务器有投票权，过半需要 ${need} 票；${there}在线${pausedText(paused)}。`;
@@ -290,20 +290,20 @@ export const zhCN: ExplainMessages = {
     if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     const all = supporters.length === 1 ? "投" : "都投";
-    const result = `${vote}：${amount(support)}，过半。`;
+    const result = `${vote}：${formatSupport(support)}，过半。`;
     return same
       ? `${servers(sids)} ${all} ${result}`
       : `${servers(sids)} 统计到 ${servers(supporters)} ${all} ${result}`;
   },
   voted: (voters, vote, voted) =>
-    `${servers(voters)} 都投 ${vote}：${amount(voted)}${voted.guessed ? "" : `；${voted.need} 票即过半`}。`,
+    `${servers(voters)} 都投 ${vote}：${formatSupport(voted)}${voted.guessed ? "" : `；${voted.need} 票即过半`}。`,
   stopped: (counts) =>
     `${counts.map(({ sids, supporters }) => `${servers(sids)} 计到 ${servers(supporters)} 的选票`).join("，")}，就不再计票。`,
   countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
   toldObserver: "对观察者，服务器答复的是当前的选票，而不是在 LOOKING 中提议的。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
   waitsOut: (sids, ms) =>
-    `${sids.length === 1 ? "再等" : "各等"} ${spanText(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
+    `${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
   joins: (sids, leader, told, isQuorum) => {
     if (told.length === 0) return `${servers(sids)} 加入 Leader S${leader}；trace 中看不出是谁答复的。`;
     if (!isQuorum)

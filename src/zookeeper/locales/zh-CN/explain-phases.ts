@@ -1,26 +1,26 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import type { Brought, ZabMessages, Zxids } from "../en/explain-phases.ts";
+import type { ExplainPhasesMessages, SyncDescription, ZxidListText } from "../en/explain-phases.ts";
 
 function quorum({ have, need, of, unit }: Support): string {
   const ofAll = unit === "groups" ? `${have}/${of} 组` : `${have}/${of}`;
   return have >= need ? `${ofAll}，已过半` : `${ofAll}，需要 ${need}`;
 }
 
-function transactions({ count, zxids }: Zxids): string {
+function transactions({ count, zxids }: ZxidListText): string {
   if (count <= 2) return `事务 ${list(zxids)}`;
   return `事务 ${zxids[0]} 到 ${zxids.at(-1)}（共 ${count} 个）`;
 }
 
-const it = ({ count }: Zxids) => (count === 1 ? "它" : "它们");
+const it = ({ count }: ZxidListText) => (count === 1 ? "它" : "它们");
 
 /** Before a word: a blank follows a number. */
-function spaced(what: Zxids): string {
+function spaced(what: ZxidListText): string {
   return what.count <= 2 ? `${transactions(what)} ` : transactions(what);
 }
 
 /** What happens after the vote, in simplified Chinese. */
-export const zab: ZabMessages = {
+export const zab: ExplainPhasesMessages = {
   epochSkipped: (epoch, highest, most) =>
     `新的 epoch 是 ${epoch}：${servers(highest)} 已经接受过 epoch ${most}，而同一个 epoch 不会提出两次。`,
   epochRaised: (epoch, heard, most) => `${servers(heard)} 接受过的 epoch 最大是 ${most}，所以新的 epoch 是 ${epoch}。`,
@@ -49,7 +49,7 @@ export const zab: ZabMessages = {
       ? `${servers(sids)} 有${transactions(discarded)}，Leader S${leader} 从来没有，于是${cuts}${gets}。${keeps}`
       : `${servers(sids)} ${cuts}${gets}，与 Leader S${leader} 一致。${keeps}`;
   },
-  snapshot: ({ sids, leader, from, to, discarded, inTree }: Brought, why) => {
+  snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why) => {
     const ends = from === undefined ? "" : ` 是 ${from}`;
     const reasons: Record<string, string> = {
       "too-far": `${servers(sids)} 的最后一个 zxid${ends}，早于 Leader S${leader} 能逐个补发的最早事务`,

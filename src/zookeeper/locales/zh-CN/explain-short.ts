@@ -1,15 +1,15 @@
-import { grouped, spanText } from "../../../locales/shared/numbers.ts";
-import { written } from "../../../locales/shared/steps.ts";
+import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
+import { parseWriteStep } from "../../../locales/shared/steps.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
-import { list, servers, unknownNeed } from "../../../locales/zh-CN/grammar.ts";
+import { explainUnknownQuorum, list, servers } from "../../../locales/zh-CN/grammar.ts";
 import { zhCN as service } from "../../../locales/zh-CN/outages.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import type { StoryWords, Why } from "../en/explain-short.ts";
+import type { LossReason, ShortExplanationMessages } from "../en/explain-short.ts";
 
 const votes = ({ have, of, unit, guessed }: Support) =>
   guessed ? `${have} 票` : unit === "votes" ? `${of} 票中的 ${have} 票` : `${of} 组中的 ${have} 组`;
 
-function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEarly, side }: Why): string {
+function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEarly, side }: LossReason): string {
   const sign = own === undefined || winner === undefined ? "" : `（${own} < ${winner}）`;
   const aside = ahead ? `；${ahead === "sid" ? "ID 再大" : "写入再新"}也不比较` : "";
   switch (criterion) {
@@ -29,7 +29,7 @@ function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEa
       return `${isWrite ? "写入" : "zxid "}相同，ID 较小${sign}`;
     case "late":
       if (isEarly) return "投得太早：其他服务器还有 Leader，不统计选票";
-      if (latency) return `选票更优，但途中用了 ${spanText(latency, " 至 ")} ms，那时 Leader 已选出`;
+      if (latency) return `选票更优，但途中用了 ${formatSpan(latency, " 至 ")} ms，那时 Leader 已选出`;
       return better === undefined
         ? "来时 Leader 已选出"
         : `${betterText(better, isWrite)}${sign.replace("<", ">")}，但来时 Leader 已选出`;
@@ -64,14 +64,14 @@ function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEa
   }
 }
 
-function betterText(better: NonNullable<Why["better"]>, isWrite: boolean): string {
+function betterText(better: NonNullable<LossReason["better"]>, isWrite: boolean): string {
   if (better === "peerEpoch") return "epoch 更大";
   if (better === "zxid") return isWrite ? "写入较新" : "zxid 更大";
   return `${isWrite ? "写入" : "zxid "}相同，ID 更大`;
 }
 
 /** The words of a short explanation, in simplified Chinese. */
-export const zhCN: StoryWords = {
+export const zhCN: ShortExplanationMessages = {
   ...frame,
   leftOut: (steps) => `此处略去 ${steps} 步；--step 可按编号查看一步，--full 可查看全部。`,
 
@@ -122,7 +122,7 @@ export const zhCN: StoryWords = {
     "剩下的服务器无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
 
   writes: (write, leader) => {
-    const { count, reach } = written(write);
+    const { count, reach } = parseWriteStep(write);
     if (leader === undefined) return `客户端发来 ${count} 次写入，但没有 Leader，什么也没有写入。`;
     if (!reach) return `客户端发来 ${count} 次写入，S${leader} 转发给跟随它的服务器。`;
     return reach.length === 0
@@ -145,7 +145,7 @@ export const zhCN: StoryWords = {
     return `但 ${servers(sids)} 接受过比 ${whom} 更新的 epoch，不能跟随它，于是重新寻找；只要 ${whom} 还是 Leader，就一直如此。`;
   },
   needed: ({ need, of, unit, guessed }, up, others) => {
-    if (guessed) return unknownNeed(of, guessed);
+    if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `${of} 组中需要 ${need} 组的票。`;
     if (of === 1) return "只配置了一台服务器，它自己的一票就够了。";
     const count = `${up < need ? "只" : up === need ? "正好" : ""}有 ${up} 台`;
@@ -167,8 +167,8 @@ export const zhCN: StoryWords = {
     }[rule];
     return `${servers(sids)} 改投 ${vote ?? "更优的选票"}：${why}${sign === undefined || known ? "" : `，${sign}`}。`;
   },
-  waits: (ms, count) => `${count === 1 ? "它" : "它们"}等待 ${grouped(ms)} ms，没有收到更优的选票。`,
-  broken: (ms) => `选票本已过半，但等待了 ${grouped(ms)} ms 后来了更优的选票：等待正是为此。`,
+  waits: (ms, count) => `${count === 1 ? "它" : "它们"}等待 ${formatThousands(ms)} ms，没有收到更优的选票。`,
+  broken: (ms) => `选票本已过半，但等待了 ${formatThousands(ms)} ms 后来了更优的选票：等待正是为此。`,
   astray: (sids, leader, looksAgain) =>
     `${servers(sids)} 统计到 S${leader} 过半，但 S${leader} 不是 Leader，${looksAgain ? "于是重新寻找" : "只好等它"}。`,
   elected: (leader) => `S${leader} 成为 Leader。`,
@@ -185,6 +185,6 @@ export const zhCN: StoryWords = {
     support.guessed ? `得票最多的有 ${votes(support)}，无人当选。` : `${votes(support)}不够，无人当选。`,
   outage: (outage, patience) => `${service.outage(outage, patience)}。`,
   inTime: (outage, { syncLimit, tickTime }) =>
-    `${service.noService([outage])}。没有服务器去找新的 Leader：要 ${grouped(syncLimit * tickTime)} ms 没有消息才会（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
+    `${service.noService([outage])}。没有服务器去找新的 Leader：要 ${formatThousands(syncLimit * tickTime)} ms 没有消息才会（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
   why: whyText,
 };

@@ -1,5 +1,5 @@
 /** What ZooKeeper says about itself, in simplified Chinese. */
-import type { ZookeeperTexts } from "../en/index.ts";
+import type { ZooKeeperMessages } from "../en/index.ts";
 import { zhCN as film } from "./animation.ts";
 import { zhCN as explain } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
@@ -14,7 +14,7 @@ import { zhCN as source } from "./source-tour.ts";
 import { zhCN as terms } from "./terms.ts";
 import { zhCN as whatIf } from "./what-if.ts";
 
-export const texts: ZookeeperTexts = {
+export const texts: ZooKeeperMessages = {
   asked,
   counted,
   explain,

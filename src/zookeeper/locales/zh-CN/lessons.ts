@@ -1,7 +1,7 @@
-import type { LessonsTexts } from "../en/lessons.ts";
+import type { LessonMessages } from "../en/lessons.ts";
 
 /** The lessons, in simplified Chinese. */
-export const zhCN: LessonsTexts = {
+export const zhCN: LessonMessages = {
   title: "十三节短课：ZooKeeper 怎样选出 Leader",
   heading: (number, of, title) => `第 ${number}/${of} 课：${title}`,
   notes: (texts) => texts.join("；"),

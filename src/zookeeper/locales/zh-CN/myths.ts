@@ -1,7 +1,7 @@
-import type { MythsTexts } from "../en/myths.ts";
+import type { MythMessages } from "../en/myths.ts";
 
 /** Misunderstandings beside those on the page of rules, in simplified Chinese. */
-export const zhCN: MythsTexts = {
+export const zhCN: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",
   which: "哪种说法是对的？",

@@ -1,6 +1,6 @@
-import { amount, list, servers } from "../../../locales/zh-CN/grammar.ts";
+import { formatSupport, list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import type { ZabMessages } from "../en/phases.ts";
+import type { PhaseMessages } from "../en/phases.ts";
 
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " 组");
 const needed = (support: Support) => `需要 ${support.need}${groups(support)}`;
@@ -9,7 +9,7 @@ const number = (count: number | undefined) => (count === undefined ? "" : ` ${co
 const it = (count: number) => (count === 1 ? "它" : "它们");
 
 /** Texts about what follows an election, in simplified Chinese. */
-export const zhCN: ZabMessages = {
+export const zhCN: PhaseMessages = {
   phases: { discovery: "发现", synchronization: "同步", broadcast: "广播" },
   columns: {
     lastZxid: "最后的 zxid",
@@ -60,7 +60,7 @@ export const zhCN: ZabMessages = {
   acknowledged: (sids, epoch, support, isQuorum) => {
     const says = `${servers(sids)} 写入 currentEpoch ${epoch} 并确认 NEWLEADER`;
     if (!support) return `${says}。`;
-    return `${says}：${amount(support)}，${isQuorum ? "过半" : needed(support)}。`;
+    return `${says}：${formatSupport(support)}，${isQuorum ? "过半" : needed(support)}。`;
   },
   serving: (sids, epoch, same) =>
     `${same ? (sids.length > 1 ? "它们" : "它") : `${servers(sids)} `}开始${epoch === undefined ? "" : `在 epoch ${epoch} 中`}服务。`,
@@ -80,9 +80,9 @@ export const zhCN: ZabMessages = {
     `${servers(sids)} 从日志中截掉 ${zxids}（TRUNC），但数据树里还留着：最近的快照里有${it(count)}。`,
   sendsSnapshot: (leader, sids) => `Leader S${leader} 把快照发给 ${servers(sids)}（SNAP）。`,
   onlyLoggedBy: (count, sids, support) =>
-    `${count} 个事务只写入了 ${servers(sids)} 的日志：${amount(support)}，${needed(support)}；什么也没有提交。`,
+    `${count} 个事务只写入了 ${servers(sids)} 的日志：${formatSupport(support)}，${needed(support)}；什么也没有提交。`,
   unheardBy: (count, sids, support, leader) =>
-    `${count} 个事务已写入过半 ${servers(sids)} 的日志（${amount(support)}），但 Leader S${leader} 尚未得知；什么也没有提交。`,
+    `${count} 个事务已写入过半 ${servers(sids)} 的日志（${formatSupport(support)}），但 Leader S${leader} 尚未得知；什么也没有提交。`,
   fates: (proposed, committed, lost, open, undone) => {
     const parts = [
       `${committed} 个已提交`,

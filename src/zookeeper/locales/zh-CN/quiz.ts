@@ -1,8 +1,8 @@
-import { before, duration, list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { QuizWords } from "../en/quiz.ts";
+import { duration, list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { QuizMessages } from "../en/quiz.ts";
 
 /** Everything that the quiz says, in simplified Chinese. */
-export const zhCN: QuizWords = {
+export const zhCN: QuizMessages = {
   progress: (number, of, right) =>
     `第 ${number} 题${of === undefined ? "" : `（共 ${of} 题）`}${right === undefined ? "" : `，已答对 ${right} 题`}`,
   board: "到目前为止",
@@ -12,7 +12,7 @@ export const zhCN: QuizWords = {
     const already = hasQuorum ? "，这张选票已过半，它还在等待更优的选票" : "";
     const texts = heard.map(({ from, vote, election: other }) => {
       const place = other === undefined ? "" : `（${other.isNewer ? "已在" : "仍在"}选举轮次 ${other.epoch}）`;
-      return `${before(`S${from}${place}`)}的 ${vote}`;
+      return `${padBeforeChinese(`S${from}${place}`)}的 ${vote}`;
     });
     return `S${sid} 持有 ${holds}${where}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 投谁？`;
   },
@@ -61,7 +61,8 @@ export const zhCN: QuizWords = {
   more: "更多题目，每次不同：zk-elect quiz --random",
 
   reasons: (texts) => texts.join("；"),
-  wins: (winner, over) => `${before(winner ?? "它")}胜过 ${list(over.map(({ vote, sign }) => `${vote}（${sign}）`))}`,
+  wins: (winner, over) =>
+    `${padBeforeChinese(winner ?? "它")}胜过 ${list(over.map(({ vote, sign }) => `${vote}（${sign}）`))}`,
   older: (sid) => `S${sid} 忽略较旧选举的选票，也不改投不更优的选票`,
   anew: (sid, election, initial) => `选举轮次 ${election} 较新，S${sid} 从自己最初的选票 ${initial} 重新开始`,
   because: {

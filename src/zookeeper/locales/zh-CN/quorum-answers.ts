@@ -1,7 +1,7 @@
-import type { CountedTexts, Counts } from "../en/quorum-answers.ts";
+import type { QuorumAnswerMessages, QuorumCounts } from "../en/quorum-answers.ts";
 
 /** What follows from counts of servers, in simplified Chinese. */
-export const zhCN: CountedTexts = {
+export const zhCN: QuorumAnswerMessages = {
   told(counts) {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
@@ -26,7 +26,7 @@ export const zhCN: CountedTexts = {
   },
 };
 
-function afterFailures({ servers, needed, mayFail }: Counts, failed: number) {
+function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: number) {
   const why = `还剩 ${servers - failed} 台，需要 ${needed} 台（${servers} 台的过半）。`;
   return failed <= mayFail
     ? { answer: `${servers} 台中宕机 ${failed} 台，其余的继续服务`, why }

@@ -1,7 +1,7 @@
-import type { RulesTexts } from "../en/rules.ts";
+import type { RulesMessages } from "../en/rules.ts";
 
 /** Every text of the page of rules, in simplified Chinese. */
-export const zhCN: RulesTexts = {
+export const zhCN: RulesMessages = {
   title: "ZooKeeper 选举 Leader 的规则",
   source: "FastLeaderElection，以 3.8 版的服务器为准",
   quoted: (claim) => `“${claim}”`,

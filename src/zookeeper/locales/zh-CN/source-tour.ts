@@ -1,7 +1,7 @@
-import type { SourceTexts } from "../en/source-tour.ts";
+import type { SourceTourMessages } from "../en/source-tour.ts";
 
 /** The walk through ZooKeeper's source, in simplified Chinese. */
-export const zhCN: SourceTexts = {
+export const zhCN: SourceTourMessages = {
   title: "从启动到选举：ZooKeeper 源码导读",
   version: "3.8.0 版，按执行顺序",
   loop: "FastLeaderElection.lookForLeader",

@@ -1,7 +1,7 @@
-import type { TermsTexts } from "../en/terms.ts";
+import type { GlossaryMessages } from "../en/terms.ts";
 
 /** The glossary, in simplified Chinese. */
-export const zhCN: TermsTexts = {
+export const zhCN: GlossaryMessages = {
   labels: { not: "不是", java: "Java", names: "也叫", run: "演示", between: "、" },
 
   terms: {

@@ -1,4 +1,4 @@
-import { after, servers } from "../../../locales/zh-CN/grammar.ts";
+import { padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { NoChange } from "../../what-if/facts.ts";
 import type { ActionText, ChangeText, PlaceText, WhatIfMessages } from "../en/what-if.ts";
 
@@ -104,7 +104,7 @@ export const zhCN: WhatIfMessages = {
   changes: (changes) => `如果${changes.map(changeText).join("，并且")}，它就能当选。`,
   moreUp: (count) => `还需要 ${count} 台服务器在线。`,
   each: "这些缺一不可。",
-  lesser: (change, instead, leader) => `${lesserText(change, instead)}，则${after(leads(leader))}。`,
+  lesser: (change, instead, leader) => `${lesserText(change, instead)}，则${padAfterChinese(leads(leader))}。`,
   none: (reason) => noChange[reason],
   tried: (changes, loss) => `即使${changes.map(changeText).join("，并且")}，它仍不能当选：${loss}。`,
 
@@ -142,6 +142,6 @@ export const zhCN: WhatIfMessages = {
   parting: (place, sid, here, there) =>
     `从${placeText(place)}开始不同：S${sid} ${actionText(here)}；改动之后，它${actionText(there)}。`,
   otherLeader: (here, there) =>
-    `每台服务器的投票和决定都相同，但原来${after(leads(here))}，改动之后${after(leads(there))}。`,
+    `每台服务器的投票和决定都相同，但原来${padAfterChinese(leads(here))}，改动之后${padAfterChinese(leads(there))}。`,
   same: "没有不同：每台服务器的投票和决定都和原来一样。",
 };

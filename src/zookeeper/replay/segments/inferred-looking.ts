@@ -1,4 +1,4 @@
-import type { Timed } from "../../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed.ts";
 
 /** The votes of an election may be heard for so long after a server has decided, in ms. */
 const lateMs = 1000;
@@ -6,13 +6,13 @@ const lateMs = 1000;
 const againMs = 65_000;
 
 /** A server without a log is heard to look for a leader that others have, for the first time or again. */
-export type HeardLook = "first" | "again";
+export type InferredLooking = "first" | "again";
 
 /**
  * Finds out when servers without a log look for a leader that others have already: they were started again, or have lost sight of
  * it. What they say then is no vote in the election before.
  */
-export class HeardLooks {
+export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
   /** By sid: when it found a leader, by its own log; Infinity while it has none. */
   readonly #decided = new Map<number, number>();
@@ -25,7 +25,7 @@ export class HeardLooks {
   }
 
   /** Whether the next record shows that. */
-  take({ record: { sid, entry }, ms, claimant, died }: Timed): HeardLook | undefined {
+  take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#looked.delete(gone);
     if (claimant > 0) return undefined;
     if (entry.kind === "look" || entry.kind === "start") this.#decided.set(sid, Number.POSITIVE_INFINITY);

@@ -1,5 +1,5 @@
-import type { Timed } from "../../../logs/timeline/timed.ts";
-import { type HeardLook, HeardLooks } from "./inferred-looking.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed.ts";
+import { type InferredLooking, InferredLookingTracker } from "./inferred-looking.ts";
 
 /** Longer stretches are handed on in pieces. */
 const idlePiece = 1000;
@@ -9,14 +9,14 @@ const longestPiece = 50_000;
 const togetherMs = 1000;
 
 /** A record, and whether it shows that a server without a log looks for a leader that others have. */
-export interface Placed extends Timed {
-  readonly heard?: HeardLook;
+export interface AnnotatedRecord extends TimedRecord {
+  readonly heard?: InferredLooking;
 }
 
 /** Takes the stretches that logs are cut into. */
 export interface SegmentSink {
   /** Records in the order of time: a stretch, or a piece of a long one. */
-  piece(records: readonly Placed[]): void;
+  piece(records: readonly AnnotatedRecord[]): void;
   /** What comes now is another stretch. */
   cut(): void;
 }
@@ -25,13 +25,13 @@ export interface SegmentSink {
  * Cuts the records of all servers into stretches of one election each: from when a server looks for a leader, or loses
  * the one it had, while all others have theirs, to when that happens again.
  */
-export class Segments {
+export class Segmenter {
   readonly #to: SegmentSink;
-  #records: Placed[] = [];
+  #records: AnnotatedRecord[] = [];
   readonly #looking = new Set<number>();
   /** Whose log has told since its last start what it is. */
   readonly #known = new Set<number>();
-  readonly #heard: HeardLooks;
+  readonly #heard: InferredLookingTracker;
   /** When the stretch began, if it did with a server that was heard to look for a leader. */
   #heardMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
@@ -41,10 +41,10 @@ export class Segments {
   /** @param logged sids of the servers whose own logs are read */
   constructor(to: SegmentSink, logged: ReadonlySet<number>) {
     this.#to = to;
-    this.#heard = new HeardLooks(logged);
+    this.#heard = new InferredLookingTracker(logged);
   }
 
-  add(timed: Timed): void {
+  add(timed: TimedRecord): void {
     const heard = this.#heard.take(timed);
     const opens = this.#opens(timed);
     if (!this.#isOpen && (opens || heard === "first")) {
@@ -74,7 +74,7 @@ export class Segments {
   }
 
   /** Whether it begins an election, or leads to one. */
-  #opens({ record: { sid, entry }, died, claimant }: Timed): boolean {
+  #opens({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
     if (claimant > 0) return false;
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
@@ -88,7 +88,7 @@ export class Segments {
   }
 
   /** Keeps account of who is LOOKING; a process that only claims a sid is no part of it. */
-  #follow({ record: { sid, entry }, claimant, died }: Timed): void {
+  #follow({ record: { sid, entry }, claimant, died }: TimedRecord): void {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
     if (claimant === 0) {
@@ -108,7 +108,7 @@ export class Segments {
 }
 
 /** Whether a replay makes anything of the record. */
-function matters({ record: { entry }, died }: Timed): boolean {
+function matters({ record: { entry }, died }: TimedRecord): boolean {
   switch (entry.kind) {
     case "broken":
     case "unreachable":

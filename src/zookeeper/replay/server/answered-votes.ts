@@ -1,5 +1,5 @@
 import type { Entry } from "../../../logs/model/record.ts";
-import type { Timed } from "../../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed.ts";
 import { sameVote } from "../../election/vote.ts";
 import type { Ballot } from "./context.ts";
 import { ballotOf } from "./lookahead.ts";
@@ -14,7 +14,7 @@ const soonMs = 1000;
 export class AnsweredVotes {
   #kept: readonly { readonly heard: Heard; readonly ms: number }[] = [];
 
-  add(heard: Heard, { ms }: Timed): void {
+  add(heard: Heard, { ms }: TimedRecord): void {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - mostKept), { heard, ms }];
   }
 

@@ -1,20 +1,20 @@
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { PeerState, ServerState, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { QuorumVerifier } from "../../election/quorum.ts";
-import type { Self } from "../../election/server-state.ts";
+import type { ServerConfig } from "../../election/server-state.ts";
 import { sameVote } from "../../election/vote.ts";
 import type { Divergence } from "./divergence.ts";
 
 /** What the processes that are replayed have in common. */
-export interface World {
+export interface ReplayContext {
   /** Of those who are members now. */
   verifier: QuorumVerifier;
   /** Whose votes a server counts, and whether it has one: who is no member yet, or no more, takes itself for one. */
-  electorateOf(sid: number): Pick<Self, "verifier" | "votes">;
-  readonly timing: Waits;
+  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes">;
+  readonly timing: ElectionTimeouts;
   /** State of every server, as the trace has it so far. */
   readonly states: Map<number, ServerState>;
-  readonly casts: Casts;
+  readonly casts: CastVoteRegistry;
   /** By leader: the epoch that it has established. */
   readonly established: Map<number, number>;
   /** A server has decided. */
@@ -32,7 +32,7 @@ export interface World {
 }
 
 /** Waits in ms, as FastLeaderElection names them. */
-export interface Waits {
+export interface ElectionTimeouts {
   readonly minNotificationInterval: number;
   readonly maxNotificationInterval: number;
   readonly finalizeWait: number;
@@ -90,7 +90,7 @@ class Ballots {
 }
 
 /** Which votes were cast by whom, when, and in which round of their election: the wire does not carry it. */
-export class Casts {
+export class CastVoteRegistry {
   readonly #cast = new Ballots(false);
   readonly #decided = new Ballots(true);
 

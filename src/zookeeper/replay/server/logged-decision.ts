@@ -1,11 +1,11 @@
 import type { PeerState } from "../../../trace/format/events.ts";
-import type { Effect } from "../../election/inputs-and-effects.ts";
+import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
 import type { ServerState } from "../../election/server-state.ts";
 import type { Vote } from "../../election/vote.ts";
 import type { VoteSet } from "../../election/vote-set.ts";
 import type { Ballot } from "./context.ts";
 
-export type Decided = Extract<Effect, { kind: "decided" }>;
+export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
  * What a server decided by its log, where by the protocol it would not have decided, or otherwise: its own last vote, or,
@@ -15,14 +15,14 @@ export type Decided = Extract<Effect, { kind: "decided" }>;
  * @param leading who leads by its own log; undefined where nobody does
  * @param hasVotes whether its log has any vote of this election: else whom it counted is not known
  */
-export function decisionByLog(
+export function inferLoggedDecision(
   sid: number,
   before: ServerState,
   peerState: PeerState,
   told: Ballot | null,
   leading: number | undefined,
   hasVotes: boolean,
-): { readonly state: ServerState; readonly decided: Decided } {
+): { readonly state: ServerState; readonly decided: DecidedEffect } {
   const { proposal, logicalClock, round, outofelection } = before;
   const isAstray = peerState !== "LEADING" && (proposal.leader === sid || proposal.leader === null);
   const joins = isAstray && told !== null;

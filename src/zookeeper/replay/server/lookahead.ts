@@ -1,19 +1,19 @@
 import type { Entry } from "../../../logs/model/record.ts";
-import type { Placed } from "../segments/segments.ts";
+import type { AnnotatedRecord } from "../segments/segments.ts";
 import type { Ballot } from "./context.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
 /** What a server's own log says next, as far as the logs have been read. */
-export class Ahead {
-  readonly #records: readonly Placed[];
+export class Lookahead {
+  readonly #records: readonly AnnotatedRecord[];
   #at = 0;
 
-  constructor(records: readonly Placed[]) {
+  constructor(records: readonly AnnotatedRecord[]) {
     this.#records = records;
   }
 
-  get head(): Placed | undefined {
+  get head(): AnnotatedRecord | undefined {
     return this.#records[this.#at];
   }
 
@@ -63,7 +63,7 @@ export class Ahead {
     return false;
   }
 
-  *#rest(): Generator<Placed> {
+  *#rest(): Generator<AnnotatedRecord> {
     for (let at = this.#at + 1; at < this.#records.length; at++) {
       const timed = this.#records[at];
       if (timed) yield timed;

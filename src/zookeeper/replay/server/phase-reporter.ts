@@ -5,7 +5,7 @@ type Phase = PhaseEvent["phase"];
 type Mode = PhaseEvent["detail"]["mode"];
 
 /** Tells each phase after an election once, with what the log says of it: some lines come before, some after it. */
-export class Phases {
+export class PhaseReporter {
   readonly #sid: number;
   readonly #emit: (event: TraceEvent) => void;
   readonly #told = new Set<Phase>();

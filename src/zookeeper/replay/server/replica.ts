@@ -1,22 +1,22 @@
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
-import type { Timed } from "../../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
-import { step } from "../../election/fast-leader-election.ts";
-import type { Effect } from "../../election/inputs-and-effects.ts";
+import { stepElection } from "../../election/fast-leader-election.ts";
+import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
 import type { Notification } from "../../election/notification.ts";
 import { reportRules } from "../../election/release-rules.ts";
-import { newServer, proposalOf, type Self, type ServerState } from "../../election/server-state.ts";
+import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../../election/server-state.ts";
 import { compareVotes, sameVote } from "../../election/vote.ts";
 import { AnsweredVotes } from "./answered-votes.ts";
-import type { Ballot, World } from "./context.ts";
+import type { Ballot, ReplayContext } from "./context.ts";
 import type { Act } from "./divergence.ts";
 import { ExpectedVotes } from "./expected-votes.ts";
-import { reasonOf } from "./leave-reason.ts";
-import { type Decided, decisionByLog } from "./logged-decision.ts";
-import { type Ahead, ballotOf } from "./lookahead.ts";
-import { Phases } from "./phase-reporter.ts";
+import { findLeaveReason } from "./leave-reason.ts";
+import { type DecidedEffect, inferLoggedDecision } from "./logged-decision.ts";
+import { ballotOf, type Lookahead } from "./lookahead.ts";
+import { PhaseReporter } from "./phase-reporter.ts";
 import { ServerReporter } from "./server-reporter.ts";
 
 type Heard = Extract<Entry, { kind: "notification" }>;
@@ -27,7 +27,7 @@ type Heard = Extract<Entry, { kind: "notification" }>;
  */
 export class Replica {
   readonly sid: number;
-  self: Self;
+  self: ServerConfig;
   /** Its election; null while nothing is known of the process. */
   fle: ServerState | null = null;
   /** The vote it decided on last, as it decided. */
@@ -35,22 +35,22 @@ export class Replica {
   currentEpoch: number | undefined;
   /** Last logged zxid, as it began to look. */
   zxid: bigint | undefined;
-  readonly #world: World;
+  readonly #world: ReplayContext;
   readonly #reporter: ServerReporter;
   readonly #votes = new ExpectedVotes();
-  readonly #phases: Phases;
+  readonly #phases: PhaseReporter;
   /** Whether its logical clock is known: it was seen to start, or to vote. */
   #clockKnown = false;
   /** It is in lookForLeader. */
   #looking = false;
   /** By its own rules it has joined a leader; its log is yet to say so. */
-  #joined: Decided | null = null;
+  #joined: DecidedEffect | null = null;
   /** Why it is on its way to a new election. */
   #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
   /** The last report of a leader that it heard while it was looking. */
   #toldLeader: Ballot | null = null;
   /** Heard before it began to look, and kept until then (FastLeaderElection.recvqueue). */
-  #early: Timed[] = [];
+  #early: TimedRecord[] = [];
   readonly #answered = new AnsweredVotes();
   /** When it was last given a notification, in ms since 1970. */
   #heardMs = Number.NEGATIVE_INFINITY;
@@ -70,15 +70,15 @@ export class Replica {
   #isSynchronized = false;
 
   /** @param silent whether it only claims the sid of another server: then nothing but what it hears is told */
-  constructor(sid: number, world: World, silent: boolean) {
+  constructor(sid: number, world: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#world = world;
     this.self = { sid, ...world.electorateOf(sid), ...world.timing };
     this.#reporter = new ServerReporter(sid, world, silent);
-    this.#phases = new Phases(sid, (event) => this.#reporter.event(event));
+    this.#phases = new PhaseReporter(sid, (event) => this.#reporter.event(event));
   }
 
-  handle(timed: Timed, ahead: Ahead): void {
+  handle(timed: TimedRecord, ahead: Lookahead): void {
     const { record, ms } = timed;
     this.#reporter.at = record;
     const { entry } = record;
@@ -123,7 +123,7 @@ export class Replica {
         if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
           const { cause = "" } = record;
           this.#leaving = {
-            reason: reasonOf(entry, cause, this.#phases.isServing),
+            reason: findLeaveReason(entry, cause, this.#phases.isServing),
             detail: maskSecrets(cause || entry.reason),
           };
         }
@@ -172,7 +172,7 @@ export class Replica {
     this.#clockKnown = true;
   }
 
-  #look(logged: bigint | null, ms: number, ahead: Ahead): void {
+  #look(logged: bigint | null, ms: number, ahead: Lookahead): void {
     this.#isMute = logged === null;
     const zxid = logged ?? this.zxid ?? 0n;
     const initial = ahead.initialVote(this.sid);
@@ -188,7 +188,7 @@ export class Replica {
     this.#reporter.forget(this);
     this.zxid = this.self.votes && !this.#isMute ? zxid : undefined;
     this.currentEpoch = currentEpoch;
-    const { state, effects } = step(before, { kind: "look", zxid, currentEpoch });
+    const { state, effects } = stepElection(before, { kind: "look", zxid, currentEpoch });
     this.fle = state;
     this.#looking = true;
     this.#joined = null;
@@ -214,7 +214,7 @@ export class Replica {
     return this.decided ? "restart" : "start";
   }
 
-  #hear(timed: Timed, entry: Heard, ahead: Ahead): void {
+  #hear(timed: TimedRecord, entry: Heard, ahead: Lookahead): void {
     this.#learnRules(entry);
     this.#hasVotes = true;
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
@@ -236,7 +236,7 @@ export class Replica {
   }
 
   /** Whether its last wait was over before it could read this one, which would have changed its vote. */
-  #hasDecided({ vote, state }: Heard, ahead: Ahead): boolean {
+  #hasDecided({ vote, state }: Heard, ahead: Lookahead): boolean {
     if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
     const index = this.self.verifier.indexOf(vote.leader);
     const weight = index === undefined ? 0 : this.self.verifier.weightOf(index);
@@ -259,7 +259,7 @@ export class Replica {
   }
 
   /** Gives the notification to the protocol. */
-  #feed({ ms }: Timed, entry: Heard): void {
+  #feed({ ms }: TimedRecord, entry: Heard): void {
     const notification = this.#notificationOf(entry);
     const before = this.fle;
     this.#heardMs = ms;
@@ -268,7 +268,7 @@ export class Replica {
       this.#answer(ms, entry);
       return;
     }
-    const { state, effects } = step(before, { kind: "receive", notification });
+    const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
     this.#joined = effects.find((effect) => effect.kind === "decided") ?? this.#joined;
     const others = this.#joined ? effects.filter((effect) => effect.kind !== "decided") : effects;
@@ -290,11 +290,11 @@ export class Replica {
     return { from, state, round, vote: ballot.vote, electionEpoch: ballot.electionEpoch };
   }
 
-  #perform(ms: number, before: ServerState, effects: readonly Effect[], notification?: Notification): void {
+  #perform(ms: number, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
     this.#reporter.effects(ms, this, before, effects, notification);
     for (const { kind } of effects) {
       if (!this.fle || kind !== "broadcast") continue;
-      const proposal = proposalOf(this.fle);
+      const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
         // It may answer itself, about its vote of the earlier election, before it has made up its mind in the newer one
@@ -316,7 +316,7 @@ export class Replica {
     const late = this.#answered.take(own, ms);
     if (!late) return;
     const notification = this.#notificationOf(late);
-    const { state, effects } = step(before, { kind: "receive", notification });
+    const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
     // That it was heard is told already.
     this.#perform(
@@ -327,12 +327,12 @@ export class Replica {
   }
 
   /** It has decided, and has no use for it. */
-  #ignore({ ms }: Timed, entry: Heard): void {
+  #ignore({ ms }: TimedRecord, entry: Heard): void {
     this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
   }
 
   /** Holds the vote that the log shows against the one that the protocol has it cast. */
-  #checkVote({ record, ms }: Timed, entry: Heard): void {
+  #checkVote({ record, ms }: TimedRecord, entry: Heard): void {
     const ballot = ballotOf(entry);
     if (!this.fle || this.fle.round === 0) return;
     this.#hearLate(ballot, ms);
@@ -371,10 +371,10 @@ export class Replica {
       this.fle = { ...this.fle, notTimeout: next / 2 };
     }
     const before = this.fle;
-    const { state, effects } = step(before, { kind: "timeout", delivered: false });
+    const { state, effects } = stepElection(before, { kind: "timeout", delivered: false });
     this.fle = { ...state, finalizing: isLate };
     this.#perform(ms, before, effects);
-    if (this.self.votes) this.#votes.add(proposalOf(state), true);
+    if (this.self.votes) this.#votes.add(proposalNotification(state), true);
   }
 
   #takeState(state: PeerState, ms: number): void {
@@ -443,7 +443,7 @@ export class Replica {
     if (!before) return;
     let decided = this.#joined;
     if (!decided && before.finalizing) {
-      const result = step(before, { kind: "timeout", delivered: true });
+      const result = stepElection(before, { kind: "timeout", delivered: true });
       this.fle = result.state;
       decided = result.effects.find((effect) => effect.kind === "decided") ?? null;
     }
@@ -457,7 +457,7 @@ export class Replica {
         this.#reconfigured || !this.#hasVotes,
       );
       const leading = this.#world.leaderBesides(this.sid, ms);
-      const forced = decisionByLog(this.sid, before, state, this.#toldLeader, leading, this.#hasVotes);
+      const forced = inferLoggedDecision(this.sid, before, state, this.#toldLeader, leading, this.#hasVotes);
       this.fle = forced.state;
       decided = forced.decided;
     }
@@ -506,7 +506,7 @@ export class Replica {
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;
     // QuorumPeer.updateElectionVote came with 3.4.6.
-    if (this.#release !== "3.4.0") this.fle = step(this.fle, { kind: "established", epoch }).state;
+    if (this.#release !== "3.4.0") this.fle = stepElection(this.fle, { kind: "established", epoch }).state;
   }
 }
 

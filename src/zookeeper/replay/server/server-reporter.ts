@@ -1,10 +1,10 @@
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
 import type { ReceiveEvent, ServerState, StateReason, TraceEvent } from "../../../trace/format/events.ts";
-import type { Effect } from "../../election/inputs-and-effects.ts";
+import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
 import type { Notification } from "../../election/notification.ts";
 import type { ServerState as Election } from "../../election/server-state.ts";
-import { type ReportedServer, Reporter } from "../../simulation/trace-reporter.ts";
-import type { World } from "./context.ts";
+import { type ReportedServer, TraceReporter } from "../../simulation/trace-reporter.ts";
+import type { ReplayContext } from "./context.ts";
 import type { Divergence } from "./divergence.ts";
 
 /** Tells what one server's log shows, each event with the record that shows it. */
@@ -14,14 +14,14 @@ export class ServerReporter {
   /** Whether it only claims the sid of another server: then nothing but what it hears is told. */
   readonly silent: boolean;
   readonly #sid: number;
-  readonly #world: World;
-  readonly #reporter: Reporter;
+  readonly #world: ReplayContext;
+  readonly #reporter: TraceReporter;
 
-  constructor(sid: number, world: World, silent: boolean) {
+  constructor(sid: number, world: ReplayContext, silent: boolean) {
     this.#sid = sid;
     this.#world = world;
     this.silent = silent;
-    this.#reporter = new Reporter((event) => this.event(event));
+    this.#reporter = new TraceReporter((event) => this.event(event));
   }
 
   /** What the trace says the server is. */
@@ -40,7 +40,7 @@ export class ServerReporter {
     t: number,
     node: ReportedServer,
     before: Election,
-    effects: readonly Effect[],
+    effects: readonly ElectionEffect[],
     notification?: Notification,
   ): void {
     this.#reporter.effects(t, node, before, effects, notification);

@@ -4,7 +4,7 @@ import type { Mistake, Question } from "../questions/question.ts";
 import type { MythId } from "./myths.ts";
 
 /** Questions about an election, of these kinds; or which of two statements is right. */
-export type Ask =
+export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;
       readonly kinds: readonly Question["kind"][];
@@ -18,7 +18,7 @@ interface Lesson {
   readonly shows: string;
   /** What to type to see more of it. */
   readonly more: string;
-  readonly asks: readonly Ask[];
+  readonly asks: readonly LessonQuiz[];
 }
 
 /** S2 leads and fails; S3 has the newest write of those that are left, and not the largest id. */
@@ -111,6 +111,6 @@ export const lessons = {
 export type LessonId = keyof typeof lessons;
 export const lessonIds = Object.keys(lessons) as readonly LessonId[];
 
-export function lessonCalled(id: LessonId): Lesson {
+export function getLesson(id: LessonId): Lesson {
   return lessons[id];
 }

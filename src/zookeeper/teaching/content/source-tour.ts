@@ -2,7 +2,7 @@
  * The way through ZooKeeper's source from its start to the end of an election, in the order in which it runs. The words are in `source.ts`
  * of each language; a test holds the names against those of the real classes.
  */
-import type { Branch } from "../../explain/java-branches.ts";
+import type { JavaBranch } from "../../explain/java-branches.ts";
 
 interface Step {
   /** As it is printed. */
@@ -63,10 +63,10 @@ const steps = {
   },
 } as const satisfies Record<string, Step>;
 
-export type StepId = keyof typeof steps;
+export type TourStepId = keyof typeof steps;
 
 /** The branches of lookForLeader: where they begin in version 3.8.0, and what they call. */
-export const branchSteps: Record<Branch, { readonly line: number; readonly java: readonly string[] }> = {
+export const branchSteps: Record<JavaBranch, { readonly line: number; readonly java: readonly string[] }> = {
   begin: {
     line: 942,
     java: [
@@ -93,7 +93,7 @@ export const branchSteps: Record<Branch, { readonly line: number; readonly java:
 };
 
 /** The methods in which the steps stand. */
-export const walk: readonly { readonly method: string; readonly steps: readonly StepId[] }[] = [
+export const sourceTour: readonly { readonly method: string; readonly steps: readonly TourStepId[] }[] = [
   { method: "QuorumPeerMain", steps: ["main", "initializeAndRun", "runFromConfig"] },
   {
     method: "QuorumPeer.start",
@@ -105,33 +105,33 @@ export const walk: readonly { readonly method: string; readonly steps: readonly 
   { method: "QuorumPeer.run", steps: ["looking", "following", "leading", "observing"] },
 ];
 
-export function stepOf(id: StepId): Step {
+export function getTourStep(id: TourStepId): Step {
   return steps[id];
 }
 
 /** Every name of the source that the walk speaks of. */
-export const walkedNames: readonly string[] = [
+export const sourceTourNames: readonly string[] = [
   ...Object.values(steps).flatMap(({ java }) => [...java]),
   ...Object.values(branchSteps).flatMap(({ java }) => [...java]),
 ];
 
 /** A place of the walk: a step before the loop of lookForLeader, one of its branches, or all of them. */
-export type Place = { readonly step: StepId } | { readonly branch: Branch } | "loop";
+export type TourStop = { readonly step: TourStepId } | { readonly branch: JavaBranch } | "loop";
 
 /** Where a class or a member is spoken of, by its own name or with its class before it. */
-export function walkedAt(name: string): Place | undefined {
+export function findTourStop(name: string): TourStop | undefined {
   const asked = name.replace(/\(\)$/, "").toLowerCase();
   if (asked.endsWith("lookforleader")) return "loop";
   const fits = (java: readonly string[]) =>
     java.some((one) => one.toLowerCase() === asked || one.toLowerCase().endsWith(`.${asked}`));
   const isOwn = (one: string) => one.toLowerCase() === asked;
-  const ids = Object.keys(steps) as StepId[];
-  const step = ids.find((id) => isOwn(stepOf(id).name)) ?? ids.find((id) => fits(stepOf(id).java));
+  const ids = Object.keys(steps) as TourStepId[];
+  const step = ids.find((id) => isOwn(getTourStep(id).name)) ?? ids.find((id) => fits(getTourStep(id).java));
   if (step) return { step };
   const isClass = ({ java }: { readonly java: readonly string[] }) =>
     java.some((one) => one.toLowerCase().startsWith(`${asked}.`));
-  const branch = (Object.keys(branchSteps) as Branch[]).find((one) => fits(branchSteps[one].java));
+  const branch = (Object.keys(branchSteps) as JavaBranch[]).find((one) => fits(branchSteps[one].java));
   if (branch) return { branch };
-  const ofClass = ids.find((id) => isClass(stepOf(id)));
+  const ofClass = ids.find((id) => isClass(getTourStep(id)));
   return ofClass && { step: ofClass };
 }

@@ -346,7 +346,7 @@ export function termOf(id: TermId): Term {
 }
 
 /** As people type a name: case, blanks, dashes and brackets do not matter. */
-export function plain(name: string): string {
+export function normalizeTermName(name: string): string {
   return name
     .toLowerCase()
     .replace(/\(\)$/, "")
@@ -358,7 +358,7 @@ export function plain(name: string): string {
  * What may be meant by a phrase that is copied from a text or from source code, the whole first: `sid (myid)`,
  * `leader / follower`, `new LeaderZooKeeperServer().lead()`, `什么是脑裂`.
  */
-export function namesIn(phrase: string): string[] {
+export function extractCandidateNames(phrase: string): string[] {
   const parts = phrase.replaceAll("#", ".").split(/[(),/|，、（）]+/);
   const names = parts.flatMap((part) => {
     const identifiers = part.match(/[A-Za-z_][\w.]*/g) ?? [];

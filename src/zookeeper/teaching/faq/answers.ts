@@ -1,12 +1,12 @@
 /** Which card answers what is asked, by what the words of a question mean. */
-import type { RulesTexts } from "../../locales/en/rules.ts";
+import type { RulesMessages } from "../../locales/en/rules.ts";
 import type { MythId } from "../content/myths.ts";
 
-export type QuestionId = keyof RulesTexts["questions"];
-export type MisunderstandingId = keyof RulesTexts["misunderstandings"];
+export type QuestionId = keyof RulesMessages["questions"];
+export type MisunderstandingId = keyof RulesMessages["misunderstandings"];
 
 /** What can answer a question. */
-export type Card =
+export type FaqEntry =
   | { readonly question: QuestionId }
   | { readonly misunderstanding: MisunderstandingId }
   | { readonly myth: MythId }
@@ -15,14 +15,14 @@ export type Card =
 
 /** Meanings are the names of lists in `asked.ts` of each language, and ids of terms; a blank stands between them. */
 interface Answer {
-  readonly card: Card;
+  readonly card: FaqEntry;
   /** All meanings of one of these are in the question; a bar stands between those of which one is enough. */
   readonly asked: readonly string[];
   /** What the question may speak of besides, since the card answers that, too. */
   readonly besides?: string;
 }
 
-export const answers: readonly Answer[] = [
+export const faqAnswers: readonly Answer[] = [
   {
     card: { question: "majority" },
     asked: ["why|purpose majority", "howMany vote|tally", "majority split-brain"],

@@ -1,11 +1,11 @@
 /** Finds the card that answers a question, by what its words mean. */
-import { type AskedTexts, en } from "../../locales/en/faq.ts";
-import type { Counts } from "../../locales/en/quorum-answers.ts";
+import { en, type FaqMessages } from "../../locales/en/faq.ts";
+import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import type { TermId } from "../content/terms.ts";
-import { answers, type Card } from "./answers.ts";
-import type { Word } from "./tokenize.ts";
+import { type FaqEntry, faqAnswers } from "./answers.ts";
+import type { Token } from "./tokenize.ts";
 
-type Aspect = keyof AskedTexts;
+type Aspect = keyof FaqMessages;
 type Meaning = Aspect | TermId | "epoch";
 
 /** In every question, and it changes nothing. */
@@ -24,8 +24,11 @@ const general: readonly (readonly string[])[] = [
 type Parts = readonly (readonly string[])[];
 
 /** The card of which most is in a question, among those that answer something in it. */
-function bestOf(words: readonly Word[], fits: (parts: Parts, besides: readonly string[]) => boolean): Card | undefined {
-  const fitting = answers.flatMap(({ card, asked, besides = "" }) =>
+function bestOf(
+  words: readonly Token[],
+  fits: (parts: Parts, besides: readonly string[]) => boolean,
+): FaqEntry | undefined {
+  const fitting = faqAnswers.flatMap(({ card, asked, besides = "" }) =>
     asked
       .map((one) => one.split(" ").map((part) => part.split("|")))
       .filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))))
@@ -37,7 +40,7 @@ function bestOf(words: readonly Word[], fits: (parts: Parts, besides: readonly s
 }
 
 /** The card that answers all that is asked; undefined where none does. */
-export function answerTo(words: readonly Word[]): Card | undefined {
+export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ means }) => means.size === 0)) return undefined;
   const best = bestOf(words, (parts, besides) =>
     words.every((word) => canMean(word, [...parts.flat(), ...besides, ...anywhere])),
@@ -54,11 +57,11 @@ const asksForCounts: readonly Meaning[] = ["howMany", "majority", "fails", "work
  *
  * @param card what answers the question without them, if anything does
  */
-export function cardOfCounts(
-  card: Card | undefined,
-  counts: readonly Counts[],
-  words: readonly Word[],
-): Card | undefined {
+export function findQuorumFaqEntry(
+  card: FaqEntry | undefined,
+  counts: readonly QuorumCounts[],
+  words: readonly Token[],
+): FaqEntry | undefined {
   const id = card && ("question" in card ? card.question : "myth" in card ? card.myth : "");
   const isAsked = words.some((word) => canMean(word, asksForCounts)) && !words.some((word) => canMean(word, ["who"]));
   if (card ? !aboutCounts.includes(id ?? "") : !isAsked) return undefined;
@@ -70,10 +73,10 @@ export function cardOfCounts(
  * What comes nearest to a question that nothing answers: the card that speaks of most that is in it, or else the terms
  * that it names; undefined where it is no question, or names none.
  */
-export function nearestTo(words: readonly Word[]): Card | undefined {
+export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (!words.some((word) => canMean(word, asking))) return undefined;
   const best = bestOf(words, (parts) => parts.length > 1 || isTelling(parts));
-  const terms = [...new Set(subjectsOf(words).flatMap(({ means }) => termsAmong(means)))];
+  const terms = [...new Set(findSubjectTerms(words).flatMap(({ means }) => termsAmong(means)))];
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, mostTerms) } : undefined);
 }
 
@@ -101,28 +104,28 @@ const asking: readonly Aspect[] = [
 ];
 
 /** The terms whose meaning is asked for, where nothing else is. */
-function definition(words: readonly Word[]): Card | undefined {
-  const subjects = subjectsOf(words);
-  const isAsked = (word: Word) => subjects.includes(word) || canMean(word, [...meaning, ...general.flat()]);
+function definition(words: readonly Token[]): FaqEntry | undefined {
+  const subjects = findSubjectTerms(words);
+  const isAsked = (word: Token) => subjects.includes(word) || canMean(word, [...meaning, ...general.flat()]);
   const terms = [...new Set(subjects.map(({ means }) => termsAmong(means).join(" ")))];
   if (terms.length === 0 || (terms.length > 1 && !isList(words)) || !words.every(isAsked)) return undefined;
   return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
 }
 
 /** The terms that a phrase is about: of those in it the ones that say most. */
-export function subjectsOf(words: readonly Word[]): readonly Word[] {
+export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   const named = words.filter(({ means }) => termsAmong(means).length > 0);
   const tests = [
-    (word: Word) => !canMean(word, meaning),
+    (word: Token) => !canMean(word, meaning),
     ...(isList(words) ? general.slice(0, 1) : general).map(
-      (ids) => (word: Word) => !termsAmong(word.means).every((id) => ids.includes(id)),
+      (ids) => (word: Token) => !termsAmong(word.means).every((id) => ids.includes(id)),
     ),
   ];
   return tests.reduce((left, says) => (left.some(says) ? left.filter(says) : left), named);
 }
 
 /** Whether several terms are asked about together: `leader / follower`, `zxid 和 epoch 的区别`. */
-function isList(words: readonly Word[]): boolean {
+function isList(words: readonly Token[]): boolean {
   return words.every(({ means }) => termsAmong(means).length > 0) || words.some((w) => canMean(w, ["differ", "and"]));
 }
 
@@ -130,6 +133,6 @@ function termsAmong(means: ReadonlySet<string>): string[] {
   return [...means].filter((one) => !Object.hasOwn(en, one));
 }
 
-function canMean({ means }: Word, meanings: readonly string[]): boolean {
+function canMean({ means }: Token, meanings: readonly string[]): boolean {
   return meanings.some((one) => means.has(one));
 }

@@ -2,10 +2,10 @@
  * Other systems that elect. The name of one in a question decides: its other words mean what they mean there, and
  * nothing of ZooKeeper's own answers it.
  */
-import type { AskedTexts } from "../../locales/en/faq.ts";
+import type { FaqMessages } from "../../locales/en/faq.ts";
 import type { TermId } from "../content/terms.ts";
-import type { Card, QuestionId } from "./answers.ts";
-import { dictionaryOf, type Entry, wordsIn } from "./tokenize.ts";
+import type { FaqEntry, QuestionId } from "./answers.ts";
+import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 
 export interface OtherSystem {
   readonly names: readonly string[];
@@ -51,7 +51,7 @@ const systems: readonly OtherSystem[] = [
 ];
 
 /** What a question may speak of besides, since its terms answer that, too: not how long it takes, nor what becomes of data. */
-const answered: readonly (keyof AskedTexts | TermId)[] = [
+const answered: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
   ...(["elects", "joins", "fails", "handles", "prevents"] as const),
   ...(["election", "server", "ensemble", "leader", "follower", "role", "vote", "majority", "split-brain"] as const),
@@ -62,7 +62,7 @@ const untold =
   /\b(?:redis|sentinel|nacos|eureka|hbase|hadoop|hdfs|namenode|yarn|spark|flink|storm|solr|mongo(?:db)?|mysql|mariadb|galera|postgres(?:ql)?|patroni|cassandra|rocketmq|rabbitmq|activemq|pulsar|nats|dubbo|kubernetes|k8s|vault|nomad|cockroach(?:db)?|tidb|tikv|clickhouse|doris|chubby|ceph|akka|hazelcast|ignite|bookkeeper)\b/i;
 
 /** Whether a phrase is about a system of which nothing is told here. */
-export function isUntold(phrase: string): boolean {
+export function isAboutUncoveredSystem(phrase: string): boolean {
   return untold.test(phrase);
 }
 
@@ -72,9 +72,9 @@ export function isOtherSystem(name: string): boolean {
 }
 
 /** The systems that a phrase names. */
-export function systemsIn(phrase: string): readonly OtherSystem[] {
+export function findOtherSystems(phrase: string): readonly OtherSystem[] {
   const names = systems.flatMap((system) => system.names.map((name) => [name, system.elects.join()] as const));
-  const named = wordsIn(phrase, dictionaryOf(names, [])).flatMap(({ means }) => [...means]);
+  const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ means }) => [...means]);
   return systems.filter(({ elects }) => named.includes(elects.join()));
 }
 
@@ -84,20 +84,20 @@ export function systemsIn(phrase: string): readonly OtherSystem[] {
  * @param termNames what each term is called
  * @param others all other words that are known
  */
-export function answerAbout(
+export function answerSystemQuestion(
   asked: readonly OtherSystem[],
   phrase: string,
-  termNames: readonly Entry[],
-  others: readonly Entry[],
-): Card | undefined {
+  termNames: readonly DictionaryEntry[],
+  others: readonly DictionaryEntry[],
+): FaqEntry | undefined {
   const terms = Object.assign({}, ...asked.map((system) => system.terms)) as OtherSystem["terms"];
-  const own: Entry[] = [
+  const own: DictionaryEntry[] = [
     ...asked.flatMap(({ names }) => names.map((name) => [name, "filler"] as const)),
     ...["zookeeper", "zk", "zab", "paxos"].map((name) => [name, "Zab"] as const),
     ...termNames.filter(([, id]) => Object.hasOwn(terms, id)),
     ...Object.entries(terms).flatMap(([id, words = []]) => words.map((word) => [word, id] as const)),
   ];
-  const words = wordsIn(phrase, dictionaryOf(own, others));
+  const words = tokenize(phrase, buildDictionary(own, others));
   const means = (ids: readonly string[]) => words.filter((word) => ids.some((id) => word.means.has(id)));
   const ids = Object.keys(terms);
   const versions = words.filter(({ text }) => /^\d/.test(text));

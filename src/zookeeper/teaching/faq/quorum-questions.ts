@@ -1,6 +1,6 @@
 /** Questions with counts of servers, and what follows from the counts: "how many of 7 may fail", 「3台挂了2台还能用吗」. */
 
-import type { Counts } from "../../locales/en/quorum-answers.ts";
+import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 
 const numerals: readonly (readonly string[])[] = [
   ...[
@@ -58,7 +58,7 @@ const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾
 const most = 1000;
 
 /** What follows from the counts of servers in a question: for each number of servers one; nothing where none is counted. */
-export function countsIn(question: string): readonly Counts[] {
+export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   const text = inDigits(question.toLowerCase());
   if (isUneven.test(text)) return [];
   const found = { all: new Set<number>(), failed: new Set<number>(), left: new Set<number>() };
@@ -81,7 +81,7 @@ function kindOf(before: string, after: string): "all" | "failed" | "left" | unde
 function* countsOf(
   { all, failed, left }: Readonly<Record<"all" | "failed" | "left", ReadonlySet<number>>>,
   isHowMany: boolean,
-): Generator<Counts> {
+): Generator<QuorumCounts> {
   const [lost, others] = [[...failed][0], [...left][0]];
   if (all.size === 0 && lost !== undefined && isHowMany && lost > 0) {
     yield { ...needsOf(2 * lost + 1), isSought: true };
@@ -93,7 +93,7 @@ function* countsOf(
   }
 }
 
-function needsOf(servers: number): Counts {
+function needsOf(servers: number): QuorumCounts {
   const needed = Math.floor(servers / 2) + 1;
   return { servers, needed, mayFail: servers - needed };
 }

@@ -1,8 +1,8 @@
 /** A phrase as words that are known, whatever language they are of, and words that are not. */
-import type { AskedTexts } from "../../locales/en/faq.ts";
+import type { FaqMessages } from "../../locales/en/faq.ts";
 
 /** A word, or several that belong together, as they stand in the phrase. */
-export interface Word {
+export interface Token {
   readonly text: string;
   /** What it can mean; nothing where nobody knows it. */
   readonly means: ReadonlySet<string>;
@@ -18,11 +18,11 @@ const pieces = /\p{Script=Han}|[a-z]+|\d+|\?/gu;
  *
  * @param further what a word means where the first list does not have it
  */
-export function dictionaryOf(entries: readonly Entry[], further: readonly Entry[]): Dictionary {
+export function buildDictionary(entries: readonly DictionaryEntry[], further: readonly DictionaryEntry[]): Dictionary {
   return new Map([...meaningsOf(further), ...meaningsOf(entries)]);
 }
 
-function meaningsOf(entries: readonly Entry[]): Dictionary {
+function meaningsOf(entries: readonly DictionaryEntry[]): Dictionary {
   const all = new Map<string, Set<string>>();
   for (const [word, meaning] of entries) {
     for (const form of formsOf(word)) all.set(form, (all.get(form) ?? new Set()).add(meaning));
@@ -30,7 +30,7 @@ function meaningsOf(entries: readonly Entry[]): Dictionary {
   return all;
 }
 
-export type Entry = readonly [word: string, meaning: string];
+export type DictionaryEntry = readonly [word: string, meaning: string];
 
 /** As it stands, and without its ending. */
 function formsOf(word: string): Set<string> {
@@ -39,10 +39,10 @@ function formsOf(word: string): Set<string> {
 }
 
 /** The longest known word that begins at each place; English ones in any of their forms. */
-export function wordsIn(phrase: string, dictionary: Dictionary): Word[] {
+export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
   // Every phrase ends as a question does, so that words can be known by standing last.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
-  const words: Word[] = [];
+  const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {
     const { length, means } = longestAt(parts, at, dictionary);
     const [first, last] = [parts[at], parts[at + length - 1]];
@@ -64,7 +64,7 @@ function longestAt(parts: readonly Piece[], at: number, dictionary: Dictionary) 
     if (means.size > 0) return { length, means };
   }
   const isNumber = /^\d/.test(parts[at]?.text ?? "");
-  return { length: 1, means: new Set<string>(isNumber ? ["howMany" satisfies keyof AskedTexts] : []) };
+  return { length: 1, means: new Set<string>(isNumber ? ["howMany" satisfies keyof FaqMessages] : []) };
 }
 
 interface Piece {

@@ -1,5 +1,5 @@
 import type { Block } from "../../../render/blocks.ts";
-import type { MythsTexts } from "../../locales/en/myths.ts";
+import type { MythMessages } from "../../locales/en/myths.ts";
 import { allMyths, type MythGroup, type MythId } from "../content/myths.ts";
 import type { TermId } from "../content/terms.ts";
 
@@ -13,13 +13,13 @@ export interface MythEntry {
 }
 
 /** All of them, or those about one term. */
-export function mythEntries({ myths }: MythsTexts, about?: TermId): MythEntry[] {
+export function listMyths({ myths }: MythMessages, about?: TermId): MythEntry[] {
   return allMyths
     .filter((myth) => about === undefined || myth.about.includes(about))
     .map(({ id, group, run }) => ({ id, group, ...myths[id], command: `zk-elect ${run}` }));
 }
 
-export function mythBlocks(entries: readonly MythEntry[], quoted: (claim: string) => string): Block[] {
+export function renderMyths(entries: readonly MythEntry[], quoted: (claim: string) => string): Block[] {
   return entries.flatMap(({ claim, truth, command }): Block[] => [
     { kind: "subheading", text: quoted(claim), note: command },
     { kind: "line", text: truth },

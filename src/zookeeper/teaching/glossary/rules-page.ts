@@ -1,9 +1,9 @@
 import type { Block } from "../../../render/blocks.ts";
-import type { RulesTexts } from "../../locales/en/rules.ts";
-import { plain } from "../content/terms.ts";
+import type { RulesMessages } from "../../locales/en/rules.ts";
+import { normalizeTermName } from "../content/terms.ts";
 
 /** The built-in scenario that shows each misunderstanding to be one. */
-const shownBy: Record<keyof RulesTexts["misunderstandings"], string> = {
+const shownBy: Record<keyof RulesMessages["misunderstandings"], string> = {
   "lowest-znode": "latch-without-herd",
   "clock-decides": "higher-clock-loses",
   "zxid-and-sid-only": "old-epoch-loses",
@@ -14,7 +14,7 @@ const shownBy: Record<keyof RulesTexts["misunderstandings"], string> = {
 };
 
 /** The built-in scenario that shows the answer to each question; none shows what is no matter of an election. */
-const answeredBy: Record<keyof RulesTexts["questions"], string | undefined> = {
+const answeredBy: Record<keyof RulesMessages["questions"], string | undefined> = {
   majority: "partition",
   odd: "split-in-half",
   "split-brain": "paused-leader",
@@ -126,7 +126,7 @@ export interface RulesData {
 }
 
 /** The rules of the election as data: ids, scenarios and commands are the same in every language. */
-export function rulesData(texts: RulesTexts): RulesData {
+export function buildRulesData(texts: RulesMessages): RulesData {
   return {
     rules: Object.entries(texts.sections).flatMap(([section, { rules }]) =>
       Object.entries(rules).map(([id, { term, text }]) => ({ id, section, term, text })),
@@ -148,8 +148,8 @@ function commandOf(scenario: string): string {
 }
 
 /** The rules as a page: what a beginner needs, what is often asked, and what is often said and wrong. */
-export function rulesBlocks(texts: RulesTexts): Block[] {
-  const { questions, misunderstandings } = rulesData(texts);
+export function renderRulesPage(texts: RulesMessages): Block[] {
+  const { questions, misunderstandings } = buildRulesData(texts);
   return [
     { kind: "title", text: texts.title },
     ...texts.first.map((text): Block => ({ kind: "entry", text })),
@@ -167,13 +167,13 @@ export function rulesBlocks(texts: RulesTexts): Block[] {
  *
  * @param names by which it is asked for
  */
-export function rulesAbout(texts: RulesTexts, ...names: readonly string[]): RulesData {
-  const given = names.map(plain);
+export function findRulesForTerm(texts: RulesMessages, ...names: readonly string[]): RulesData {
+  const given = names.map(normalizeTermName);
   const isEpoch = given.some((name) => epochNames.includes(name));
   const asked = isEpoch ? [...given, "epoch"] : given;
   const isAsked = ({ id, term: own = id }: { readonly id: string; readonly term?: string }) =>
-    [id, own, ...(otherNames[id] ?? [])].map(plain).some((name) => asked.includes(name));
-  const { rules, questions, misunderstandings, epochs } = rulesData(texts);
+    [id, own, ...(otherNames[id] ?? [])].map(normalizeTermName).some((name) => asked.includes(name));
+  const { rules, questions, misunderstandings, epochs } = buildRulesData(texts);
   return {
     epochs: isEpoch || epochs.some(isAsked) ? epochs : [],
     rules: rules.filter(isAsked),
@@ -183,7 +183,10 @@ export function rulesAbout(texts: RulesTexts, ...names: readonly string[]): Rule
 }
 
 /** The same to be read. */
-export function termBlocks(texts: RulesTexts, { epochs, rules, questions, misunderstandings }: RulesData): Block[] {
+export function renderTermRules(
+  texts: RulesMessages,
+  { epochs, rules, questions, misunderstandings }: RulesData,
+): Block[] {
   return [
     ...(questions.length > 0 ? [{ kind: "heading", text: texts.asked } as const] : []),
     ...questions.flatMap(questionBlocks),
@@ -195,8 +198,8 @@ export function termBlocks(texts: RulesTexts, { epochs, rules, questions, misund
 }
 
 /** What everything here is called, and what else it is found by, with its id. */
-export function namesOfRules(texts: RulesTexts) {
-  const { rules, questions, epochs } = rulesData(texts);
+export function listRuleNames(texts: RulesMessages) {
+  const { rules, questions, epochs } = buildRulesData(texts);
   return {
     called: [
       ...epochNames.map((name) => [name, "epoch"] as const),
@@ -218,16 +221,16 @@ function questionBlocks({ question, answer, command }: Question): Block[] {
   ];
 }
 
-function wrongBlocks({ claim, truth, command }: Misunderstanding, { quoted }: RulesTexts): Block[] {
+function wrongBlocks({ claim, truth, command }: Misunderstanding, { quoted }: RulesMessages): Block[] {
   return [
     { kind: "subheading", text: quoted(claim), note: command },
     { kind: "line", text: truth },
   ];
 }
 
-function epochBlocks(texts: RulesTexts): Block[] {
+function epochBlocks(texts: RulesMessages): Block[] {
   return [
     { kind: "heading", text: texts.epochs.title, note: commandOf("old-epoch-loses") },
-    ...rulesData(texts).epochs.map(({ id, text }): Block => ({ kind: "entry", label: id, text })),
+    ...buildRulesData(texts).epochs.map(({ id, text }): Block => ({ kind: "entry", label: id, text })),
   ];
 }

@@ -1,52 +1,52 @@
-import { serverRuns } from "../../../locales/shared/lists.ts";
+import { formatServerRanges } from "../../../locales/shared/lists.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { type Branch, branches, branchesIn } from "../../explain/java-branches.ts";
+import { findExecutedBranches, type JavaBranch, javaBranches } from "../../explain/java-branches.ts";
 import type { Explanation } from "../../facts/explanation.ts";
-import type { SourceTexts } from "../../locales/en/source-tour.ts";
-import { branchSteps, type Place, stepOf, walk } from "../content/source-tour.ts";
+import type { SourceTourMessages } from "../../locales/en/source-tour.ts";
+import { branchSteps, getTourStep, sourceTour, type TourStop } from "../content/source-tour.ts";
 
 /** The way from the start of a server to the end of an election, method by method. */
-export function walkBlocks(texts: SourceTexts): Block[] {
+export function renderSourceTour(texts: SourceTourMessages): Block[] {
   return [
     { kind: "title", text: texts.title, note: texts.version },
-    ...walk.flatMap(({ method, steps }): Block[] => [
+    ...sourceTour.flatMap(({ method, steps }): Block[] => [
       { kind: "heading", text: method },
-      ...steps.map((id): Block => ({ kind: "entry", label: stepOf(id).name, text: texts.steps[id] })),
+      ...steps.map((id): Block => ({ kind: "entry", label: getTourStep(id).name, text: texts.steps[id] })),
     ]),
-    ...placeBlocks("loop", texts),
+    ...renderTourStop("loop", texts),
     { kind: "line", text: texts.after },
   ];
 }
 
 /** @param who ran it, where that is told */
-function branchBlock(branch: Branch, texts: SourceTexts, who?: string): Block {
+function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string): Block {
   const text = texts.branches[branch];
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
 /** What the walk says at one place, with the method in which that stands. */
-export function placeBlocks(place: Place, texts: SourceTexts): Block[] {
+export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
-    const shown = place === "loop" ? branches : [place.branch];
+    const shown = place === "loop" ? javaBranches : [place.branch];
     return [
       { kind: "heading", text: texts.loop, note: texts.loopNote },
       ...shown.map((branch) => branchBlock(branch, texts)),
     ];
   }
-  const method = walk.find(({ steps }) => steps.includes(place.step))?.method ?? "";
+  const method = sourceTour.find(({ steps }) => steps.includes(place.step))?.method ?? "";
   return [
     { kind: "heading", text: method },
-    { kind: "entry", label: stepOf(place.step).name, text: texts.steps[place.step] },
+    { kind: "entry", label: getTourStep(place.step).name, text: texts.steps[place.step] },
   ];
 }
 
 /** The branches of lookForLeader that ran in an election, each once, and at which servers. */
-export function ranBlocks({ parts }: Pick<Explanation, "parts">, texts: SourceTexts): Block[] {
-  const ran = branchesIn(parts.flatMap(({ facts }) => facts));
+export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, texts: SourceTourMessages): Block[] {
+  const ran = findExecutedBranches(parts.flatMap(({ facts }) => facts));
   if (ran.length === 0) return [];
   return [
     { kind: "heading", text: texts.ran, note: texts.loopNote },
-    ...ran.map(({ branch, sids }) => branchBlock(branch, texts, serverRuns(sids, "-").join(", "))),
+    ...ran.map(({ branch, sids }) => branchBlock(branch, texts, formatServerRanges(sids, "-").join(", "))),
   ];
 }
 
@@ -62,12 +62,12 @@ interface WalkedStep {
 }
 
 /** The same as data, in their order. */
-export function walkData(texts: SourceTexts): WalkedStep[] {
+export function buildSourceTourData(texts: SourceTourMessages): WalkedStep[] {
   return [
-    ...walk.flatMap(({ method, steps }) =>
-      steps.map((id) => ({ method, step: stepOf(id).name, text: texts.steps[id], java: stepOf(id).java })),
+    ...sourceTour.flatMap(({ method, steps }) =>
+      steps.map((id) => ({ method, step: getTourStep(id).name, text: texts.steps[id], java: getTourStep(id).java })),
     ),
-    ...branches.map((branch) => ({
+    ...javaBranches.map((branch) => ({
       ...{ method: texts.loop, line: branchSteps[branch].line },
       ...{ text: texts.branches[branch], java: branchSteps[branch].java },
     })),

@@ -1,6 +1,6 @@
 import type { Block } from "../../../render/blocks.ts";
-import type { TermsTexts } from "../../locales/en/terms.ts";
-import { plain, type TermId, termOf, terms } from "../content/terms.ts";
+import type { GlossaryMessages } from "../../locales/en/terms.ts";
+import { normalizeTermName, type TermId, termOf, terms } from "../content/terms.ts";
 
 /** A term in one language. */
 export interface Entry {
@@ -25,7 +25,7 @@ interface Rule {
 
 const ids = Object.keys(terms) as TermId[];
 
-export function entryOf(id: TermId, { terms: texts }: TermsTexts, rules: readonly Rule[]): Entry {
+export function getGlossaryEntry(id: TermId, { terms: texts }: GlossaryMessages, rules: readonly Rule[]): Entry {
   const { label, what, not, names = [] } = texts[id];
   const rule = rules.find((one) => one.id === id);
   const { names: others, java = [], run } = termOf(id);
@@ -37,8 +37,8 @@ export function entryOf(id: TermId, { terms: texts }: TermsTexts, rules: readonl
   };
 }
 
-export function allEntries(texts: TermsTexts, rules: readonly Rule[]): Entry[] {
-  return ids.map((id) => entryOf(id, texts, rules));
+export function listGlossaryEntries(texts: GlossaryMessages, rules: readonly Rule[]): Entry[] {
+  return ids.map((id) => getGlossaryEntry(id, texts, rules));
 }
 
 /**
@@ -46,29 +46,29 @@ export function allEntries(texts: TermsTexts, rules: readonly Rule[]): Entry[] {
  *
  * @param languages in which it may be called so
  */
-export function termsCalled(name: string, languages: readonly TermsTexts[]): readonly TermId[] {
-  const asked = plain(name);
-  const isAmong = (names: readonly string[]) => names.map(plain).includes(asked);
+export function findTermsByName(name: string, languages: readonly GlossaryMessages[]): readonly TermId[] {
+  const asked = normalizeTermName(name);
+  const isAmong = (names: readonly string[]) => names.map(normalizeTermName).includes(asked);
   const isOwn = (id: TermId) => isAmong([id, ...languages.map(({ terms: texts }) => texts[id].label ?? id)]);
   const called = ids.find(isOwn) ?? ids.find((id) => isAmong(namesOf(id, languages)));
   return called === undefined ? ids.filter((id) => isAmong(foundBy(id, languages))) : [called];
 }
 
 /** What each term is called, its own name first, and what else it is found by. */
-export function namesOfTerms(languages: readonly TermsTexts[]) {
+export function listTermNames(languages: readonly GlossaryMessages[]) {
   const pairs = (names: (id: TermId) => readonly string[]) =>
     ids.flatMap((id) => names(id).map((name) => [name, id] as const));
   return { called: pairs((id) => [id, ...namesOf(id, languages)]), found: pairs((id) => foundBy(id, languages)) };
 }
 
-function namesOf(id: TermId, languages: readonly TermsTexts[]): readonly string[] {
+function namesOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
   return [
     ...termOf(id).names,
     ...languages.flatMap(({ terms: texts }) => [texts[id].label ?? [], texts[id].names ?? []].flat()),
   ];
 }
 
-function foundBy(id: TermId, languages: readonly TermsTexts[]): readonly string[] {
+function foundBy(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
   return [...(termOf(id).found ?? []), ...languages.flatMap(({ terms: texts }) => texts[id].found ?? [])];
 }
 
@@ -77,7 +77,7 @@ function foundBy(id: TermId, languages: readonly TermsTexts[]): readonly string[
  *
  * @param isOneOf whether others stand beside it
  */
-export function entryBlocks(entry: Entry, { labels }: TermsTexts, isOneOf: boolean): Block[] {
+export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOf: boolean): Block[] {
   const { term, text, rule, not, names, java, command } = entry;
   const line = (label: string, value: string, whole = false): Block[] =>
     value === "" ? [] : [{ kind: "entry", label, text: value, ...(whole && { whole }) }];

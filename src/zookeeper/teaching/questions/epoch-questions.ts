@@ -8,7 +8,7 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { type ClockQuestion, choicesOf, type EpochQuestion } from "./question.ts";
+import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question.ts";
 
 const ascending = (a: number, b: number) => a - b;
 
@@ -20,7 +20,7 @@ export function epochQuestions(view: TraceView): EpochQuestion[] {
     const decisions = view.ofType("decide", { from: 0, to: index });
     const decision = decisions.findLast(({ event }) => (event as unknown as DecideEvent).sid === sid);
     const election = (decision?.event as unknown as DecideEvent | undefined)?.electionEpoch;
-    const choices = choicesOf<number>(
+    const choices = buildChoices<number>(
       epoch,
       [
         ["epoch-is-clock", election],
@@ -76,7 +76,7 @@ export function clockQuestions(view: TraceView): ClockQuestion[] {
     const search = searches.get(sid);
     if (!search || search.changes === 0) return;
     const { was, changes, clock, newer, last } = search;
-    const choices = choicesOf<number>(
+    const choices = buildChoices<number>(
       clock,
       [newer ? ["clock-counts-up", was + 1] : ["epoch-per-vote", was + 1 + changes], ["clock-stays", was]],
       ascending,

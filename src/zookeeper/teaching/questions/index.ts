@@ -10,7 +10,7 @@ import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
  *
  * @param view of a whole trace of ZooKeeper's, with its notifications
  */
-export function questionsOf(view: TraceView): Question[] {
+export function buildQuestions(view: TraceView): Question[] {
   const all: Question[] = [
     ...leaderQuestions(view),
     ...voteQuestions(view),
@@ -36,7 +36,7 @@ function byTime(a: Placed, b: Placed): number {
 }
 
 /** How often each kind of question, and each mistake, has been asked about. */
-export type Asked = Map<string, number>;
+export type QuestionCounts = Map<string, number>;
 
 /**
  * The few that teach most: of each kind and each mistake one before a second one.
@@ -44,7 +44,11 @@ export type Asked = Map<string, number>;
  * @param most how many
  * @param asked what was asked before, about other elections; these are added
  */
-export function selected(questions: readonly Question[], most: number, asked: Asked = new Map()): Question[] {
+export function selectQuestions(
+  questions: readonly Question[],
+  most: number,
+  asked: QuestionCounts = new Map(),
+): Question[] {
   const left = new Set(questions);
   const chosen: Question[] = [];
   while (chosen.length < most && left.size > 0) {

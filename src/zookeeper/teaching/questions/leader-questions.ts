@@ -5,16 +5,16 @@ import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, SettledEvent, TallyEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
-import { isBetter } from "../../explain/trackers/vote-comparison.ts";
+import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import {
-  choicesOf,
+  buildChoices,
   type DecisionQuestion,
+  type DecisionTiming,
   type LeaderQuestion,
   type Mistake,
-  type Moment,
   type NeededQuestion,
 } from "./question.ts";
-import { best, bySid, byZxid, byZxidAndSid } from "./vote-rules.ts";
+import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./vote-rules.ts";
 
 /** Who may win, with the vote for itself that it cast last. */
 interface Candidate {
@@ -86,24 +86,24 @@ function leaderIn(
   const all = view.trace.header.cluster.servers.filter(({ role }) => role === "participant");
   const clocks = [...looking].sort((a, b) => b.electionEpoch - a.electionEpoch);
   const [latest, second] = clocks;
-  const winner = (wins: typeof isBetter) => best(wins, first, others).leader;
+  const winner = (wins: typeof isBetterVote) => pickBestVote(wins, first, others).leader;
   const epochs = new Set(looking.map(({ vote }) => vote.peerEpoch));
   const wrong: (readonly [Mistake, number | null | undefined])[] = stays
-    ? [["takeover", winner(isBetter)]]
+    ? [["takeover", winner(isBetterVote)]]
     : [
         ["old-leader-stays", asked.leads],
         ["at-once", decided?.leader ?? undefined],
-        ["those-up", leader === null ? winner(isBetter) : undefined],
+        ["those-up", leader === null ? winner(isBetterVote) : undefined],
         ["clock", latest && second && latest.electionEpoch > second.electionEpoch ? latest.sid : undefined],
-        ["epoch-ignored", epochs.size > 1 ? winner(byZxidAndSid) : undefined],
-        ["largest-sid", winner(bySid)],
-        ["zxid-alone", winner(byZxid)],
+        ["epoch-ignored", epochs.size > 1 ? winner(winsByZxidThenSid) : undefined],
+        ["largest-sid", winner(winsBySid)],
+        ["zxid-alone", winner(winsByZxid)],
         ["all-needed", leader !== null && candidates.length < all.length ? null : undefined],
       ];
-  const choices = choicesOf(leader, wrong, bySidOrNobody);
+  const choices = buildChoices(leader, wrong, bySidOrNobody);
   const elected = looking.find(({ sid }) => sid === leader);
   const canWin = (sid: number) => all.some((server) => server.sid === sid && server.weight !== 0);
-  const unheard = looking.filter(({ sid, vote }) => elected && canWin(sid) && isBetter(vote, elected.vote));
+  const unheard = looking.filter(({ sid, vote }) => elected && canWin(sid) && isBetterVote(vote, elected.vote));
   return choices
     ? [
         {
@@ -125,7 +125,7 @@ function neededIn(view: TraceView, segment: Segment, before: number): NeededQues
   const voters = cluster.servers.filter(({ role }) => role === "participant");
   const up = voters.filter(({ sid }) => view.servers.of(sid, before)?.presence === "up").length;
   if (unit !== "votes" || !tally || up === of || view.leadersAt(before).length > 0) return [];
-  const choices = choicesOf<number>(
+  const choices = buildChoices<number>(
     need,
     [
       ["half-is-enough", of % 2 === 0 ? of / 2 : undefined],
@@ -137,7 +137,7 @@ function neededIn(view: TraceView, segment: Segment, before: number): NeededQues
   return choices ? [{ kind: "needed", voters: of, up, choices, before, lines: [tally.line] }] : [];
 }
 
-const moments: readonly Moment[] = ["at-once", "after-wait", "all-voted"];
+const moments: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
 /** When a server that counts enough votes decides: only where no better vote came in between. */
 export function decisionQuestions(view: TraceView): DecisionQuestion[] {
@@ -150,8 +150,8 @@ export function decisionQuestions(view: TraceView): DecisionQuestion[] {
     const last = tallies.at(-1);
     if (!last || !tallyOf(last.event).quorum || t <= tallyOf(last.event).t) return [];
     const support = supportOf(cluster, tallyOf(last.event).supporters);
-    const order = (a: Moment, b: Moment) => moments.indexOf(a) - moments.indexOf(b);
-    const choices = choicesOf<Moment>(
+    const order = (a: DecisionTiming, b: DecisionTiming) => moments.indexOf(a) - moments.indexOf(b);
+    const choices = buildChoices<DecisionTiming>(
       "after-wait",
       [
         ["at-once", "at-once"],

@@ -7,7 +7,7 @@ import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 
 /** A built-in scenario whose run refutes each mistake. */
-export const refutedBy = {
+export const refutingScenarios = {
   "largest-sid": "five-server-zxid-wins",
   "zxid-alone": "three-server-same-zxid",
   "epoch-ignored": "old-epoch-loses",
@@ -33,7 +33,7 @@ export const refutedBy = {
   "only-committed-stay": "leader-fails-while-committing",
 } as const;
 
-export type Mistake = keyof typeof refutedBy;
+export type Mistake = keyof typeof refutingScenarios;
 
 /** `mistake`: the wrong rule that leads to it; the right one has none. */
 export interface Choice<Value> {
@@ -50,7 +50,7 @@ interface Asked<Value> {
 }
 
 /** A vote that comes from another server. */
-export interface Heard {
+export interface IncomingVote {
   readonly from: number;
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -66,7 +66,7 @@ export interface VoteQuestion extends Asked<Vote> {
   readonly electionEpoch: number;
   /** More than half hold its vote already. */
   readonly hasQuorum: boolean;
-  readonly heard: readonly Heard[];
+  readonly heard: readonly IncomingVote[];
 }
 
 /** Who leads when everything has come to rest? */
@@ -87,10 +87,10 @@ export interface NeededQuestion extends Asked<number> {
   readonly up: number;
 }
 
-export type Moment = "at-once" | "after-wait" | "all-voted";
+export type DecisionTiming = "at-once" | "after-wait" | "all-voted";
 
 /** When does a server decide that counts enough votes? */
-export interface DecisionQuestion extends Asked<Moment> {
+export interface DecisionQuestion extends Asked<DecisionTiming> {
   readonly kind: "decision";
   readonly sid: number;
   readonly leader: number;
@@ -120,9 +120,9 @@ export interface ClockQuestion extends Asked<number> {
 }
 
 /** What becomes of a learner's data: it gets what it lacks, or a copy of all; it drops what the leader lacks, keeps it, or gives it to the leader. */
-export type Fate = "gets" | "copies" | "drops" | "keeps" | "gives";
+export type LearnerDataOutcome = "gets" | "copies" | "drops" | "keeps" | "gives";
 
-export interface DataQuestion extends Asked<Fate> {
+export interface DataQuestion extends Asked<LearnerDataOutcome> {
   readonly kind: "data";
   readonly sid: number;
   readonly leader: number;
@@ -154,7 +154,7 @@ export type Question =
  *
  * @param wrong undefined: the rule has nothing to say here
  */
-export function choicesOf<Value>(
+export function buildChoices<Value>(
   right: Value,
   wrong: readonly (readonly [Mistake, Value | undefined])[],
   order: (a: Value, b: Value) => number,

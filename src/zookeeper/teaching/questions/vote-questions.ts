@@ -1,7 +1,7 @@
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
 import { sameVote } from "../../explain/trackers/vote-comparison.ts";
-import { choicesOf, type Heard, type VoteQuestion } from "./question.ts";
+import { buildChoices, type IncomingVote, type VoteQuestion } from "./question.ts";
 import { mistakenVotes } from "./vote-rules.ts";
 
 /** A question names no more votes. */
@@ -15,7 +15,7 @@ class Listener {
   #clock: number;
   #hasQuorum = false;
   #since: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
-  #heard: (Heard & { readonly index: number })[] = [];
+  #heard: (IncomingVote & { readonly index: number })[] = [];
   /** Into the events: the first vote that anybody has changed since then. */
   #changedAt: number | undefined;
 
@@ -65,7 +65,7 @@ class Listener {
     const { holds, clock: electionEpoch, hasQuorum } = since;
     const heardVotes = heard.map(({ from, vote, electionEpoch }) => ({ from, vote, electionEpoch }));
     const asked = { initial: this.#initial, holds, electionEpoch, hasQuorum, heard: heardVotes };
-    const choices = choicesOf(this.#held, mistakenVotes(asked), voteOrder);
+    const choices = buildChoices(this.#held, mistakenVotes(asked), voteOrder);
     if (!choices) return undefined;
     return {
       ...{ kind: "vote", sid: this.sid, ...asked, choices },

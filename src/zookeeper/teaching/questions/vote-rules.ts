@@ -1,15 +1,15 @@
 /** What wrong rules, which people believe in, make of the votes that a server hears. */
 import type { Vote } from "../../../trace/format/events.ts";
-import { isBetter } from "../../explain/trackers/vote-comparison.ts";
-import type { Heard, Mistake, VoteQuestion } from "./question.ts";
+import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
+import type { IncomingVote, Mistake, VoteQuestion } from "./question.ts";
 
 type Voter = Pick<VoteQuestion, "holds" | "electionEpoch" | "hasQuorum" | "heard">;
 
 type Wins = (heard: Vote, held: Vote) => boolean;
 
-export const bySid: Wins = (a, b) => (a.leader ?? -1) > (b.leader ?? -1);
-export const byZxid: Wins = (a, b) => a.zxid > b.zxid;
-export const byZxidAndSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && bySid(a, b));
+export const winsBySid: Wins = (a, b) => (a.leader ?? -1) > (b.leader ?? -1);
+export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
+export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 
 /** By mistake, the vote that it leads to; undefined where the rule has nothing to go by. */
 export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
@@ -21,15 +21,15 @@ export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
     ["at-once", hasQuorum ? holds : undefined],
     ["held-vote", clocks.size > 1 ? heldVote(voter) : undefined],
     ["clock", clocks.size > 1 ? latestClock(voter) : undefined],
-    ["older-election", clocks.size > 1 ? best(isBetter, holds, others) : undefined],
-    ["epoch-ignored", epochs.size > 1 ? best(byZxidAndSid, holds, others) : undefined],
-    ["largest-sid", best(bySid, holds, others)],
-    ["zxid-alone", best(byZxid, holds, others)],
+    ["older-election", clocks.size > 1 ? pickBestVote(isBetterVote, holds, others) : undefined],
+    ["epoch-ignored", epochs.size > 1 ? pickBestVote(winsByZxidThenSid, holds, others) : undefined],
+    ["largest-sid", pickBestVote(winsBySid, holds, others)],
+    ["zxid-alone", pickBestVote(winsByZxid, holds, others)],
   ];
 }
 
 /** Of equals the first stays. */
-export function best(wins: Wins, first: Vote, others: readonly Vote[]): Vote {
+export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): Vote {
   return others.reduce((held, vote) => (wins(vote, held) ? vote : held), first);
 }
 
@@ -39,12 +39,12 @@ function heldVote({ holds, electionEpoch, heard }: Voter): Vote {
   for (const one of heard) {
     if (one.electionEpoch < clock) continue;
     clock = one.electionEpoch;
-    if (isBetter(one.vote, vote)) vote = one.vote;
+    if (isBetterVote(one.vote, vote)) vote = one.vote;
   }
   return vote;
 }
 
 function latestClock({ holds, electionEpoch, heard }: Voter): Vote {
-  const own: Pick<Heard, "vote" | "electionEpoch"> = { vote: holds, electionEpoch };
+  const own: Pick<IncomingVote, "vote" | "electionEpoch"> = { vote: holds, electionEpoch };
   return heard.reduce((latest, one) => (one.electionEpoch > latest.electionEpoch ? one : latest), own).vote;
 }

@@ -1,13 +1,21 @@
 /** What becomes of the writes that servers have when a new leader comes. */
 import type { CommitEvent, PhaseEvent, StateEvent, SyncReason } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { lastWritesOf } from "../../explain/trackers/last-writes.ts";
-import { choicesOf, type DataQuestion, type Fate, type LastWriteQuestion, type Mistake } from "./question.ts";
+import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
+import {
+  buildChoices,
+  type DataQuestion,
+  type LastWriteQuestion,
+  type LearnerDataOutcome,
+  type Mistake,
+} from "./question.ts";
 
-const fates: readonly Fate[] = ["gets", "copies", "drops", "keeps", "gives"];
+const fates: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
 /** By how a learner is brought up to date: what happens, and what people take it for. */
-const asked: Partial<Record<SyncReason, readonly [Fate, readonly (readonly [Mistake, Fate])[]]>> = {
+const asked: Partial<
+  Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
+> = {
   behind: [
     "gets",
     [
@@ -39,7 +47,7 @@ const asked: Partial<Record<SyncReason, readonly [Fate, readonly (readonly [Mist
 };
 
 export function dataQuestions(view: TraceView): DataQuestion[] {
-  const writes = lastWritesOf(view);
+  const writes = trackLastWrites(view);
   return view.ofType("phase").flatMap(({ event: any, index, line }) => {
     const { sid, phase, detail } = any as unknown as PhaseEvent;
     const { leader, why, from } = detail;
@@ -48,8 +56,8 @@ export function dataQuestions(view: TraceView): DataQuestion[] {
     // What is cut off the log may stay in the data (ZOOKEEPER-1549): that is another story.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
-    const order = (a: Fate, b: Fate) => fates.indexOf(a) - fates.indexOf(b);
-    const choices = choicesOf(right, wrong, order);
+    const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => fates.indexOf(a) - fates.indexOf(b);
+    const choices = buildChoices(right, wrong, order);
     if (!choices) return [];
     return [{ kind: "data", sid, leader, zxid: from, leaderZxid, choices, before: index, lines: [line] }];
   });
@@ -67,7 +75,7 @@ function committedAt(view: TraceView, index: number): bigint {
 
 /** Where a leader fails while servers differ in their last writes. */
 export function lastWriteQuestions(view: TraceView): LastWriteQuestion[] {
-  const writes = lastWritesOf(view);
+  const writes = trackLastWrites(view);
   return view.segments.flatMap((segment) => {
     const { from, to, settled } = segment;
     const [before] = view.leadersAt(from);
@@ -80,7 +88,7 @@ export function lastWriteQuestions(view: TraceView): LastWriteQuestion[] {
     const had = [...writes.at(from)].map(([sid, { zxid }]) => ({ sid, zxid })).sort((a, b) => a.sid - b.sid);
     const left = writes.of(after, to)?.zxid ?? 0n;
     const largest = had.reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
-    const choices = choicesOf<bigint>(
+    const choices = buildChoices<bigint>(
       left,
       [
         ["newest-write-stays", largest],

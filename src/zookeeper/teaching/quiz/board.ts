@@ -1,23 +1,23 @@
-import type { BoardWords } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
+import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/view/trace-view.ts";
-import { chaptersOf, type Frame } from "../../views/board/frames.ts";
-import { voteSentences } from "../../views/board/header.ts";
-import { joinHeads, only } from "../../views/board/index.ts";
-import { boardOf } from "../../views/board/rows.ts";
-import { type Notation, needsEpochs, notationOf } from "../../views/common/notation.ts";
+import { buildChapters, type Frame } from "../../views/board/frames.ts";
+import { describeExampleVote } from "../../views/board/header.ts";
+import { createHeaderJoiner, selectStep } from "../../views/board/index.ts";
+import { buildBoard } from "../../views/board/rows.ts";
+import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/notation.ts";
 import type { Question } from "../questions/question.ts";
 
 /** With more rows, only those of the last step are shown: a question and its board fit one screen. */
 const mostRows = 8;
 
 /** How votes are written in all questions about an election. */
-export function notationIn(view: TraceView, questions: readonly Question[]): Notation {
-  const { split, withEpoch } = notationOf(
+export function chooseQuizNotation(view: TraceView, questions: readonly Question[]): BoardNotation {
+  const { split, withEpoch } = chooseBoardNotation(
     view,
-    chaptersOf(view).flatMap(({ frames }) => frames),
+    buildChapters(view).flatMap(({ frames }) => frames),
   );
   const zxids = view.trace.header.cluster.servers.map(({ zxid }) => zxid);
   const asked = questions.flatMap((question) => {
@@ -28,24 +28,24 @@ export function notationIn(view: TraceView, questions: readonly Question[]): Not
 }
 
 interface BoardWordsAndSigns {
-  readonly words: BoardWords;
-  readonly signs: Signs;
-  readonly notation: Notation;
+  readonly words: BoardMessages;
+  readonly signs: Symbols;
+  readonly notation: BoardNotation;
 }
 
 /** The board up to a moment, and what its votes mean: its next row would be the answer. */
-export function boardBefore(view: TraceView, index: number, context: BoardWordsAndSigns): Block[] {
+export function renderBoardBefore(view: TraceView, index: number, context: BoardWordsAndSigns): Block[] {
   const { header, events } = view.trace;
-  const chapters = chaptersOf(new TraceView({ header, events: events.slice(0, index), result: undefined }));
+  const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
   const isShown = ({ cause }: Frame) => cause.kind !== "nobody";
   const all = chapters.map((chapter) => ({ ...chapter, frames: chapter.frames.filter(isShown) }));
   const rows = all.reduce((sum, { frames }) => sum + frames.length, 0);
-  const shown = rows <= mostRows ? all : only(all.at(-1)?.segment.number ?? 0, all);
+  const shown = rows <= mostRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
   const frames = shown.flatMap((chapter) => chapter.frames);
   if (frames.length === 0) return [];
   const { words } = context;
-  const legend = words.sentences(voteSentences(firstVoteIn(frames), context));
-  const board: Block = { kind: "board", board: boardOf(frames, context), join: joinHeads(words) };
+  const legend = words.sentences(describeExampleVote(firstVoteIn(frames), context));
+  const board: Block = { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) };
   return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
 }
 

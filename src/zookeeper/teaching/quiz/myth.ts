@@ -1,14 +1,14 @@
 import type { Language } from "../../../locales/languages.ts";
-import { mythsTextsOf } from "../../locales/messages.ts";
+import { mythMessagesOf } from "../../locales/messages.ts";
 import { allMyths, type MythId } from "../content/myths.ts";
-import type { ToldQuestion } from "./question-text.ts";
+import type { RenderedQuestion } from "./question-text.ts";
 
 /** And the others: beside a short claim a long truth would be found by its length. */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 
 /** Which is right: what is often said, or what a run shows? */
-export function mythQuestion(id: MythId, language: Language): ToldQuestion {
-  const { which, myths } = mythsTextsOf(language);
+export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
+  const { which, myths } = mythMessagesOf(language);
   const { claim, truth } = myths[id];
   const run = allMyths.find((myth) => myth.id === id)?.run ?? "";
   // The right one stands first or last, always the same way for one question.

@@ -1,17 +1,17 @@
 /** Questions in words. */
-import type { BoardWords } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { firstDifference, isBetter, sameVote } from "../../explain/trackers/vote-comparison.ts";
-import type { QuizWords } from "../../locales/en/quiz.ts";
-import { type Notation, voteText, zxidText } from "../../views/common/notation.ts";
-import { type Mistake, type Question, refutedBy, type VoteQuestion } from "../questions/question.ts";
-import { boardBefore, notationIn } from "./board.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../explain/trackers/vote-comparison.ts";
+import type { QuizMessages } from "../../locales/en/quiz.ts";
+import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../views/common/notation.ts";
+import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../questions/question.ts";
+import { chooseQuizNotation, renderBoardBefore } from "./board.ts";
 
 export interface ToldChoice {
   /** What is typed for it: a, b, c, d. */
@@ -24,7 +24,7 @@ export interface ToldChoice {
   readonly why?: string;
 }
 
-export interface ToldQuestion {
+export interface RenderedQuestion {
   readonly kind: Question["kind"] | "myth";
   readonly board: readonly Block[];
   readonly text: string;
@@ -37,17 +37,17 @@ export interface ToldQuestion {
 }
 
 interface Words {
-  readonly quiz: QuizWords;
-  readonly board: BoardWords;
-  readonly signs: Signs;
+  readonly quiz: QuizMessages;
+  readonly board: BoardMessages;
+  readonly signs: Symbols;
 }
 
 const keys = ["a", "b", "c", "d"];
 /** So many servers fit side by side with such votes. */
 const widestWithEpochs = 4;
 
-export function toldQuestions(view: TraceView, questions: readonly Question[], words: Words): ToldQuestion[] {
-  const notation = notationIn(view, questions);
+export function renderQuestionTexts(view: TraceView, questions: readonly Question[], words: Words): RenderedQuestion[] {
+  const notation = chooseQuizNotation(view, questions);
   return questions.map((asked) => {
     const question = turned(asked);
     const texts = textsOf(question, view, notation, words.quiz);
@@ -56,12 +56,12 @@ export function toldQuestions(view: TraceView, questions: readonly Question[], w
       words.board.sentences([words.board.ends(texts.against?.[at] ?? texts.because), words.quiz.mistakes[mistake]]);
     return {
       kind: question.kind,
-      board: boardBefore(view, question.before, { words: words.board, signs: words.signs, notation }),
+      board: renderBoardBefore(view, question.before, { words: words.board, signs: words.signs, notation }),
       text: texts.text,
       choices: question.choices.map(({ mistake }, at) => ({
         key: keys[at] ?? "",
         text: texts.choices[at] ?? "",
-        ...(mistake && { mistake, why: why(mistake, at), command: `zk-elect simulate ${refutedBy[mistake]}` }),
+        ...(mistake && { mistake, why: why(mistake, at), command: `zk-elect simulate ${refutingScenarios[mistake]}` }),
       })),
       answer: keys[right] ?? "",
       because: texts.because,
@@ -85,9 +85,9 @@ interface Texts {
   readonly against?: readonly (string | undefined)[];
 }
 
-function textsOf(question: Question, view: TraceView, notation: Notation, words: QuizWords): Texts {
+function textsOf(question: Question, view: TraceView, notation: BoardNotation, words: QuizMessages): Texts {
   const { because } = words;
-  const zxid = (value: bigint) => zxidText(value, notation);
+  const zxid = (value: bigint) => formatBoardZxid(value, notation);
   const numbers = (choices: readonly { readonly value: number }[]) => choices.map(({ value }) => String(value));
   switch (question.kind) {
     case "vote":
@@ -96,7 +96,7 @@ function textsOf(question: Question, view: TraceView, notation: Notation, words:
       const { leads, votes, choices } = question;
       // With epochs they are too wide for the board of many servers, which then leaves them out.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > widestWithEpochs;
-      const told = isWide ? votes.map((vote) => voteText(vote, notation)) : [];
+      const told = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
       return {
         text: words.leader(leads, told),
         choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
@@ -154,9 +154,9 @@ function textsOf(question: Question, view: TraceView, notation: Notation, words:
   }
 }
 
-function voteTexts(question: VoteQuestion, notation: Notation, words: QuizWords): Texts {
+function voteTexts(question: VoteQuestion, notation: BoardNotation, words: QuizMessages): Texts {
   const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
-  const write = (vote: Vote) => voteText(vote, notation);
+  const write = (vote: Vote) => formatBoardVote(vote, notation);
   const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
   const told = heard.map(({ from, vote, electionEpoch: epoch }) => ({
     ...{ from, vote: write(vote) },
@@ -166,7 +166,7 @@ function voteTexts(question: VoteQuestion, notation: Notation, words: QuizWords)
   const newest = Math.max(...heard.map((one) => one.electionEpoch));
   const anew = newest > electionEpoch ? [words.anew(sid, newest, write(initial))] : [];
   const over = (votes: readonly Vote[]) => {
-    const worse = distinct(votes).filter((vote) => isBetter(right, vote));
+    const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
     const texts = worse.map((vote) => ({ vote: write(vote), sign: signOf(right, vote, notation) }));
     return worse.length === 0 ? undefined : words.wins(anew.length > 0 ? write(right) : undefined, texts);
   };
@@ -184,18 +184,19 @@ function distinct(votes: readonly Vote[]): Vote[] {
 }
 
 /** `zxid 8 > 7` */
-function signOf(better: Vote, worse: Vote, notation: Notation): string {
+function signOf(better: Vote, worse: Vote, notation: BoardNotation): string {
   const field = firstDifference(better, worse);
   if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
-  if (field === "zxid") return `zxid ${zxidText(better.zxid, notation)} > ${zxidText(worse.zxid, notation)}`;
+  if (field === "zxid")
+    return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
   return `sid ${better.leader} > ${worse.leader}`;
 }
 
 function leaderBecause(
   { choices, leads, before, unheard }: Extract<Question, { kind: "leader" }>,
   view: TraceView,
-  notation: Notation,
-  { because }: QuizWords,
+  notation: BoardNotation,
+  { because }: QuizMessages,
 ): string {
   const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
   if (right === null) {
@@ -209,5 +210,5 @@ function leaderBecause(
     .ofType("decide", { from: before, to: view.trace.events.length })
     .map(({ event }) => event as unknown as { sid: number; leader: number; vote: Vote })
     .find(({ sid, leader }) => sid === right && leader === right);
-  return decision ? because.elected(voteText(decision.vote, notation)) : because.stays(right);
+  return decision ? because.elected(formatBoardVote(decision.vote, notation)) : because.stays(right);
 }

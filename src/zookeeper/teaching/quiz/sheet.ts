@@ -1,16 +1,16 @@
 /** Questions and answers to be read: one by one, as a sheet with its key, or marked. */
-import type { BoardWords } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import type { QuizWords } from "../../locales/en/quiz.ts";
-import type { ToldChoice, ToldQuestion } from "./question-text.ts";
+import type { QuizMessages } from "../../locales/en/quiz.ts";
+import type { RenderedQuestion, ToldChoice } from "./question-text.ts";
 
 interface Words {
-  readonly quiz: QuizWords;
-  readonly board: BoardWords;
+  readonly quiz: QuizMessages;
+  readonly board: BoardMessages;
 }
 
 /** The board so far, the question, and what there is to choose from. */
-export function questionBlocks({ board, text, choices }: ToldQuestion, progress: string): Block[] {
+export function renderQuestion({ board, text, choices }: RenderedQuestion, progress: string): Block[] {
   return [
     { kind: "heading", text: progress },
     ...board,
@@ -20,18 +20,18 @@ export function questionBlocks({ board, text, choices }: ToldQuestion, progress:
 }
 
 /** The right choice, as a part of a sentence. */
-function rightOf({ choices, answer }: ToldQuestion): string {
+function rightOf({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
 /** Why the answer is right, said to whoever chose this. */
-function whyOf({ because }: ToldQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
+function whyOf({ because }: RenderedQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
   return because === undefined ? [] : [board.ends(because)];
 }
 
 /** What is said to whoever chose this; without a key, the answer alone. */
-export function feedbackBlocks(question: ToldQuestion, key: string | undefined, words: Words): Block[] {
+export function renderFeedback(question: RenderedQuestion, key: string | undefined, words: Words): Block[] {
   const { answer, choices } = question;
   const chosen = choices.find((choice) => choice.key === key);
   const say = chosen === undefined ? words.quiz.shown : key === answer ? words.quiz.right : words.quiz.wrong;
@@ -50,8 +50,8 @@ export function feedbackBlocks(question: ToldQuestion, key: string | undefined, 
  *
  * @param open which server is to lead after one change, and a change that does it
  */
-export function sheetBlocks(
-  questions: readonly ToldQuestion[],
+export function renderQuizSheet(
+  questions: readonly RenderedQuestion[],
   open: { readonly sid: number; readonly other: number; readonly smallest: string } | undefined,
   words: Words,
 ): Block[] {
@@ -61,7 +61,7 @@ export function sheetBlocks(
     ...questions.flatMap((question, at) => {
       const before = questions[at - 1];
       const isSame = before && JSON.stringify(before.board) === JSON.stringify(question.board);
-      return questionBlocks(
+      return renderQuestion(
         isSame ? { ...question, board: [] } : question,
         quiz.progress(at + 1, undefined, undefined),
       );
@@ -82,8 +82,8 @@ export function sheetBlocks(
 }
 
 /** Answers that were given, marked; what was left out is not right. */
-export function markedBlocks(
-  questions: readonly ToldQuestion[],
+export function renderMarkedAnswers(
+  questions: readonly RenderedQuestion[],
   given: readonly (string | undefined)[],
   words: Words,
 ): Block[] {
@@ -91,7 +91,7 @@ export function markedBlocks(
   return [
     ...questions.map((question, at): Block => {
       const key = given[at];
-      const [first] = feedbackBlocks(question, key, words);
+      const [first] = renderFeedback(question, key, words);
       const text = first && "text" in first ? String(first.text) : "";
       return { kind: "entry", label: `${at + 1} ${key ?? "-"}`, text };
     }),

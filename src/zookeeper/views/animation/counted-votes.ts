@@ -1,9 +1,9 @@
-import type { Known } from "../../../render/film/film.ts";
+import type { KnownVote } from "../../../render/film/film.ts";
 import type { DecideEvent, ReceiveEvent, Vote } from "../../../trace/format/events.ts";
-import { type Holding, isSame } from "../board/cell-state.ts";
+import { type CellState, isSameCellState } from "../board/cell-state.ts";
 import type { Frame } from "../board/frames.ts";
-import { voteText } from "../common/notation.ts";
-import type { Stage } from "./scene.ts";
+import { formatBoardVote } from "../common/notation.ts";
+import type { SceneContext } from "./scene.ts";
 
 /** Of more servers nobody reads who knows what. */
 const mostServers = 9;
@@ -14,11 +14,11 @@ const mostServers = 9;
  *
  * @param now what all hold in the scene; who has not yet come to what it holds in the frame knows its own vote alone
  */
-export function knownIn(
+export function findCountedVotes(
   frame: Frame,
-  now: ReadonlyMap<number, Holding>,
-  { view, context: { notation } }: Stage,
-): readonly (readonly Known[])[] | undefined {
+  now: ReadonlyMap<number, CellState>,
+  { view, context: { notation } }: SceneContext,
+): readonly (readonly KnownVote[])[] | undefined {
   const { election, holdings, depth = Number.POSITIVE_INFINITY } = frame;
   if (!election || holdings.size > mostServers) return undefined;
   const counted = new Map<number, Map<number, Vote>>();
@@ -35,14 +35,14 @@ export function knownIn(
   }
   return [...now].map(([sid, holding]) => {
     if (holding.kind !== "vote") return [];
-    const heard = isSame(holdings.get(sid), holding) ? counted.get(sid) : undefined;
+    const heard = isSameCellState(holdings.get(sid), holding) ? counted.get(sid) : undefined;
     const votes = new Map(heard).set(sid, holding.vote);
     return [...votes]
       .sort(([a], [b]) => a - b)
       .map(([from, vote]) => ({
         from: `S${from}`,
-        text: voteText(vote, notation),
-        ...(isSame(holding, { kind: "vote", vote }) && { agrees: true }),
+        text: formatBoardVote(vote, notation),
+        ...(isSameCellState(holding, { kind: "vote", vote }) && { agrees: true }),
       }));
   });
 }

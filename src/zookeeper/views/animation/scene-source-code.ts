@@ -1,5 +1,5 @@
 /** What runs in FastLeaderElection.lookForLeader (3.8.0) while a scene is shown. */
-export const source = {
+export const sceneSourceCode = {
   looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
   sent: "sendNotifications()",
   anew: "n.electionEpoch > logicalclock: recvset.clear(), updateProposal(…), sendNotifications()",

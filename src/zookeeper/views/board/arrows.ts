@@ -1,24 +1,24 @@
 /** What a picture draws between two rows of the board: whose vote was taken over, and whose votes elected. */
-import type { BoardWords } from "../../../locales/en/board.ts";
-import type { ElectedBy, TakenVote } from "../../../render/board/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { AdoptedVote, ElectedBy } from "../../../render/board/board.ts";
 import { isQuorum } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { type Notation, zxidText } from "../common/notation.ts";
-import { isSame } from "./cell-state.ts";
-import type { Change, Frame } from "./frames.ts";
-import { ruleOf } from "./reasons.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
+import { isSameCellState } from "./cell-state.ts";
+import type { Frame, VoteChange } from "./frames.ts";
+import { decidingRuleOf } from "./reasons.ts";
 
 interface Wording {
-  readonly words: BoardWords;
-  readonly notation: Notation;
+  readonly words: BoardMessages;
+  readonly notation: BoardNotation;
 }
 
 interface Arrows {
-  readonly taken?: readonly TakenVote[];
+  readonly taken?: readonly AdoptedVote[];
   readonly elected?: ElectedBy;
 }
 
-export function arrowsOf(frame: Frame, before: Frame | undefined, { words, notation }: Wording): Arrows {
+export function buildArrows(frame: Frame, before: Frame | undefined, { words, notation }: Wording): Arrows {
   const columns = new Map([...frame.holdings.keys()].map((sid, column) => [sid, column]));
   const taken = takenIn(frame.changes, columns, notation);
   const elected = before && electedBy(frame, before, columns, words);
@@ -27,13 +27,13 @@ export function arrowsOf(frame: Frame, before: Frame | undefined, { words, notat
 
 /** From the server that a vote is for to those that took it over: the votes in the cells above and below differ so. */
 function takenIn(
-  changes: readonly Change[],
+  changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
-  notation: Notation,
-): readonly TakenVote[] {
+  notation: BoardNotation,
+): readonly AdoptedVote[] {
   const compared = changes.flatMap((change) => {
     const [from, to] = [columns.get(change.vote.leader ?? -1), columns.get(change.sid)];
-    const rule = ruleOf(change);
+    const rule = decidingRuleOf(change);
     return from === undefined || to === undefined || from === to || rule === "restart"
       ? []
       : [{ from, to, rule, was: change.was, vote: change.vote }];
@@ -45,7 +45,7 @@ function takenIn(
   });
 }
 
-type Rule = Exclude<ReturnType<typeof ruleOf>, "restart">;
+type Rule = Exclude<ReturnType<typeof decidingRuleOf>, "restart">;
 
 function fieldOf(vote: Vote, rule: Rule): bigint {
   if (rule === "zxid") return vote.zxid;
@@ -53,8 +53,9 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
 }
 
 /** By the names that logs and articles have for them, in every language. */
-function comparison(rule: Rule, better: Vote, worse: Vote, notation: Notation): string {
-  if (rule === "zxid") return `zxid ${zxidText(better.zxid, notation)} > ${zxidText(worse.zxid, notation)}`;
+function comparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
+  if (rule === "zxid")
+    return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
   const name = rule === "sid" ? "sid" : "epoch";
   return `${name} ${fieldOf(better, rule)} > ${fieldOf(worse, rule)}`;
 }
@@ -63,14 +64,16 @@ function electedBy(
   { cause, election }: Frame,
   { holdings, counts }: Frame,
   columns: ReadonlyMap<number, number>,
-  words: BoardWords,
+  words: BoardMessages,
 ): ElectedBy | undefined {
   if (cause.kind !== "elected") return undefined;
   const own = holdings.get(cause.leader);
   const support = counts.find(isQuorum);
   const leader = columns.get(cause.leader);
   if (own?.kind !== "vote" || !support || leader === undefined) return undefined;
-  const voters = [...holdings].flatMap(([sid, holding]) => (isSame(own, holding) ? [columns.get(sid) ?? leader] : []));
+  const voters = [...holdings].flatMap(([sid, holding]) =>
+    isSameCellState(own, holding) ? [columns.get(sid) ?? leader] : [],
+  );
   const decided = election?.decisions.find(({ sid }) => sid === cause.leader);
   const counted = election?.quorumAt.get(cause.leader);
   const waitMs = decided && counted !== undefined ? decided.t - counted : 0;

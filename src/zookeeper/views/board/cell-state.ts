@@ -11,7 +11,7 @@ import type { ServerTimeline } from "../../../trace/trackers/server-timeline.ts"
 import type { TraceView } from "../../../trace/view/trace-view.ts";
 
 /** What a server is or votes at a moment. */
-export type Holding = Kind & {
+export type CellState = Kind & {
   /** Up to which line of the trace it is told. */
   readonly line?: number;
 };
@@ -35,7 +35,7 @@ interface Course {
 }
 
 /** What each server of a trace holds, at any moment: `at(sid, index)` just before the event at `index`. */
-export class Holdings {
+export class CellStateTimeline {
   readonly #view: TraceView;
   readonly #courses: ServerTimeline<Course>;
 
@@ -45,7 +45,7 @@ export class Holdings {
     this.#courses = view.follow(coursesBefore(cluster), (event) => courseAfter(event as unknown as TraceEvent));
   }
 
-  at(sid: number, index: number): Holding {
+  at(sid: number, index: number): CellState {
     return { ...this.#kindAt(sid, index), line: this.#view.lineBefore(index) };
   }
 
@@ -108,12 +108,12 @@ function courseAfter(event: TraceEvent): Partial<Course> | undefined {
 }
 
 /** Whether others hear nothing from it, for whatever reason: it has no part in an election. */
-export function isGone({ kind }: Holding): boolean {
+export function isUnresponsive({ kind }: CellState): boolean {
   return kind === "off" || kind === "stopped" || kind === "down" || kind === "paused" || kind === "silent";
 }
 
 /** Whether nothing has changed for somebody who reads one below the other. */
-export function isSame(a: Holding | undefined, b: Holding): boolean {
+export function isSameCellState(a: CellState | undefined, b: CellState): boolean {
   if (a?.kind !== b.kind) return false;
   if (a.kind === "vote" && b.kind === "vote") return sameVote(a.vote, b.vote);
   if ("leader" in a && "leader" in b) return a.leader === b.leader;

@@ -1,14 +1,14 @@
-import { electedIn } from "./elections.ts";
+import { findElectedLeader } from "./elections.ts";
 import type { Chapter, Frame } from "./frames.ts";
 
 /** Rows of a board that still fit a screen with what stands above and below them; and a slide. */
-export const screenRows = 24;
-export const slideRows = 9;
+export const maxScreenRows = 24;
+export const maxSlideRows = 9;
 /** A long story as short as so many rows want it: the last election in full, each step before it in one row. */
-export function folded(chapters: readonly Chapter[], most: number): readonly Chapter[] {
+export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
   if (rowsIn(chapters) <= most) return chapters;
   const last = chapters.findLastIndex(({ elections }) =>
-    elections.some((election) => electedIn(election) !== undefined),
+    elections.some((election) => findElectedLeader(election) !== undefined),
   );
   const short = chapters.map((chapter, at) => (at < last ? inOneRow(chapter) : chapter));
   if (rowsIn(short) <= most) return short;
@@ -32,7 +32,7 @@ function inOneRow(chapter: Chapter): Chapter {
   const before = first?.cause.kind === "first" ? [first] : [];
   const cause = frames[before.length]?.cause;
   if (!end || !cause || !("joins" in cause)) return chapter;
-  const wins = elections.map(electedIn).findLast((leader) => leader !== undefined);
+  const wins = elections.map(findElectedLeader).findLast((leader) => leader !== undefined);
   const { lastWrites: _, ...bare } = end;
   const row: Frame = {
     ...bare,

@@ -26,7 +26,7 @@ export interface Election {
 }
 
 /** The elections of a segment, in order. A server that looks anew in the middle of one begins another. */
-export function electionsIn(segment: Segment, view: TraceView): Election[] {
+export function findElections(segment: Segment, view: TraceView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
     state === "LOOKING" && presence === "up" ? [sid] : [],
@@ -89,12 +89,12 @@ function isOver(election: Election): boolean {
 }
 
 /** Who looks again because it cannot follow its leader, whose epoch is older than the one that it has accepted. */
-export function aheadIn({ looking }: Election): number[] {
+export function findServersAheadOfLeader({ looking }: Election): number[] {
   return [...looking].flatMap(([sid, { event }]) => (event.reason === "leader-behind" ? [sid] : []));
 }
 
 /** Whether all that were looking have joined a leader that was there already: nobody was elected. */
-export function isJoining({ decisions, looking, stillLooking }: Election): boolean {
+export function isJoinOnly({ decisions, looking, stillLooking }: Election): boolean {
   return (
     decisions.length > 0 &&
     decisions.every(({ via }) => via === "joined") &&
@@ -103,7 +103,7 @@ export function isJoining({ decisions, looking, stillLooking }: Election): boole
 }
 
 /** Whom a quorum of votes has made the leader; undefined where nobody decided to lead. */
-export function electedIn({ decisions, heard }: Election): number | undefined {
+export function findElectedLeader({ decisions, heard }: Election): number | undefined {
   const own = decisions.findLast(({ sid, leader, via }) => via === "quorum" && (sid === leader || heard.has(leader)));
   return own?.leader;
 }

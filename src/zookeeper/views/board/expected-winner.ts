@@ -1,9 +1,9 @@
-import type { BoardWords } from "../../../locales/en/board.ts";
-import { ownLatency } from "../../../trace/cluster/links.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import { linkLatency } from "../../../trace/cluster/links.ts";
 import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { isBetter } from "../../explain/trackers/vote-comparison.ts";
+import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 
 /** A server that a reader would expect to lead. */
 interface Unexpected {
@@ -14,25 +14,35 @@ interface Unexpected {
    * late; it voted while the others still had a leader; it has no weight; how long its vote took, in ms; or, where it was
    * cut off, what its side of the network has.
    */
-  readonly why: "led" | "back" | "late" | "early" | "weightless" | NonNullable<ReturnType<typeof ownLatency>> | Support;
+  readonly why:
+    | "led"
+    | "back"
+    | "late"
+    | "early"
+    | "weightless"
+    | NonNullable<ReturnType<typeof linkLatency>>
+    | Support;
 }
 
 type Elected = DecideEvent & { readonly index: number };
 
 /** The election that the last leader won. */
-export function lastElected(view: TraceView): Elected | undefined {
+export function findLastWonElection(view: TraceView): Elected | undefined {
   const leader = view.trace.result?.leader;
   const decisions = view.ofType("decide").map(({ event, index }) => ({ ...(event as unknown as DecideEvent), index }));
   return decisions.findLast((one) => one.sid === leader && one.leader === leader && one.via === "quorum");
 }
 
 /** Why the server does not lead that a reader would expect to: most often its vote was better. */
-export function unexpectedText(view: TraceView, { words }: { readonly words: BoardWords }): string | undefined {
-  const elected = lastElected(view);
+export function describeUnexpectedWinner(
+  view: TraceView,
+  { words }: { readonly words: BoardMessages },
+): string | undefined {
+  const elected = findLastWonElection(view);
   if (!elected) return undefined;
   const [first, ...others] = [...joinedLate(view, elected), ...notHeard(view, elected)];
   if (!first) return undefined;
-  const { sid, own, why } = others.reduce((most, one) => (isBetter(one.own, most.own) ? one : most), first);
+  const { sid, own, why } = others.reduce((most, one) => (isBetterVote(one.own, most.own) ? one : most), first);
   const isNewer = own.peerEpoch > elected.vote.peerEpoch || own.zxid > elected.vote.zxid;
   if (why === "led") return words.ledBefore(sid, elected.leader);
   if (why === "back") return words.back(sid, elected.leader, isNewer);
@@ -57,10 +67,10 @@ function joinedLate(view: TraceView, elected: Elected): Unexpected[] {
     const isBack = presence === "failed" || presence === "stopped";
     // Of whoever led before, a reader expects that it takes over again, whatever its vote.
     if (isBack && view.leaderships.some((one) => one.sid === sid)) return [{ sid, own, why: "led" }];
-    if (!isBetter(own, elected.vote)) return [];
+    if (!isBetterVote(own, elected.vote)) return [];
     if (isBack) return [{ sid, own, why: "back" }];
     if (presence === "off") return [{ sid, own, why: "late" }];
-    const latency = ownLatency(view.trace.header.cluster, sid, elected.leader);
+    const latency = linkLatency(view.trace.header.cluster, sid, elected.leader);
     if (latency) return [{ sid, own, why: latency }];
     return first.t < began ? [{ sid, own, why: "early" }] : [];
   });
@@ -72,7 +82,7 @@ function notHeard(view: TraceView, elected: Elected): Unexpected[] {
   const members = view.clusterAt(elected.index);
   return members.servers.flatMap(({ sid, role, weight }): Unexpected[] => {
     const own = votes.findLast((event) => event.sid === sid)?.vote;
-    if (role !== "participant" || !own || !isBetter(own, elected.vote)) return [];
+    if (role !== "participant" || !own || !isBetterVote(own, elected.vote)) return [];
     if (weight === 0) return [{ sid, own, why: "weightless" }];
     const { presence, reaches } = view.servers.of(sid, elected.index) ?? {};
     const isCutOff = presence === "up" && reaches !== undefined && !reaches.includes(elected.sid);

@@ -1,17 +1,17 @@
 import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { MembersEvent, StateEvent, StepAction, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import { sidsIn } from "../../../trace/trackers/leadership-tracker.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
-import { isOpen } from "../../explain/unfinished-election.ts";
-import { type Holding, Holdings, isGone, isSame, votersOf } from "./cell-state.ts";
-import { aheadIn, type Election, electedIn, electionsIn, isJoining } from "./elections.ts";
-import { type Repetition, repetitionIn, withoutRepeated } from "./repetition.ts";
+import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
+import { type CellState, CellStateTimeline, isSameCellState, isUnresponsive, votersOf } from "./cell-state.ts";
+import { type Election, findElectedLeader, findElections, findServersAheadOfLeader, isJoinOnly } from "./elections.ts";
+import { dropRepeatedElections, findRepetition, type Repetition } from "./repetition.ts";
 
 /** Why a row of the board is there. */
-export type Cause =
+export type FrameCause =
   /** What all were before the first step. */
   | { readonly kind: "first" }
   | {
@@ -60,12 +60,12 @@ export type Cause =
 
 /** A row of the board, without words. */
 export interface Frame {
-  readonly cause: Cause;
-  readonly holdings: ReadonlyMap<number, Holding>;
+  readonly cause: FrameCause;
+  readonly holdings: ReadonlyMap<number, CellState>;
   /** The vote with the most supporters, and what they amount to; where the network is split, on each side. */
   readonly counts: readonly Support[];
   /** Who votes otherwise than in the frame before, and how. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly VoteChange[];
   /** The election that it belongs to. */
   readonly election?: Election;
   /** Of votes that changed in it: their round in the trace. */
@@ -74,7 +74,7 @@ export interface Frame {
   readonly lastWrites?: ReadonlyMap<number, bigint>;
 }
 
-export interface Change {
+export interface VoteChange {
   readonly sid: number;
   readonly was: Vote;
   readonly vote: Vote;
@@ -95,18 +95,18 @@ const noticedLaterMs = 100;
 /** Who begins to vote so long after the others has a row of its own. */
 const beginsLaterMs = 1000;
 
-export function chaptersOf(view: TraceView): Chapter[] {
+export function buildChapters(view: TraceView): Chapter[] {
   return new Framing(view).chapters();
 }
 
 class Framing {
   readonly #view: TraceView;
-  readonly #holdings: Holdings;
+  readonly #holdings: CellStateTimeline;
   readonly #sids: readonly number[];
 
   constructor(view: TraceView) {
     this.#view = view;
-    this.#holdings = new Holdings(view);
+    this.#holdings = new CellStateTimeline(view);
     this.#sids = sidsOf(view.trace.header.cluster.servers);
   }
 
@@ -114,9 +114,9 @@ class Framing {
     const { segments, trace } = this.#view;
     if (segments.length === 0) return this.#present();
     return segments.flatMap((segment, at) => {
-      const repetition = repetitionIn(segment, this.#view);
-      const all = electionsIn(segment, this.#view);
-      const elections = repetition ? withoutRepeated(all) : all;
+      const repetition = findRepetition(segment, this.#view);
+      const all = findElections(segment, this.#view);
+      const elections = repetition ? dropRepeatedElections(all) : all;
       const isLast = at === segments.length - 1 && !repetition;
       // Logs have no steps: there each election is a chapter.
       if (trace.header.source === "log" && elections.length > 1) {
@@ -151,7 +151,7 @@ class Framing {
     return isUp ? { cause: { kind: "first" }, holdings, counts: [], changes: [] } : undefined;
   }
 
-  #at(index: number): Map<number, Holding> {
+  #at(index: number): Map<number, CellState> {
     return new Map(this.#sids.map((sid) => [sid, this.#holdings.at(sid, index)]));
   }
 
@@ -160,7 +160,7 @@ class Framing {
     const [first] = elections;
     const frames: Frame[] = from === 0 ? [this.before()].filter((frame) => frame !== undefined) : [];
     const isAtOnce = first !== undefined && first.start - start <= noticedLaterMs;
-    let cause: Cause | undefined = step && {
+    let cause: FrameCause | undefined = step && {
       ...{ kind: "step", action: step.action, joins: [] },
       leader: this.#view.leadersAt(from)[0]?.sid,
     };
@@ -170,7 +170,10 @@ class Framing {
     }
     elections.forEach((election, at) => {
       const since = elections[at - 1]?.decisions.at(-1)?.t ?? start;
-      const looking: Cause = { ...this.#lookingAt(election.from, since), ahead: aheadIn(election) };
+      const looking: FrameCause = {
+        ...this.#lookingAt(election.from, since),
+        ahead: findServersAheadOfLeader(election),
+      };
       if (at === 0) frames.push(...this.#changesIn(from, election.from));
       const own = this.#electionFrames(election, cause ?? looking, isLast && at === elections.length - 1);
       frames.push(...own.map((frame) => ({ ...frame, election })));
@@ -181,7 +184,7 @@ class Framing {
   }
 
   /** @param since in ms, when what is told above came to pass */
-  #lookingAt(index: number, since: number): Extract<Cause, { kind: "looking" }> {
+  #lookingAt(index: number, since: number): Extract<FrameCause, { kind: "looking" }> {
     const event = this.#view.trace.events[index];
     const at = event && "at" in event && { at: String(event.at) };
     return { kind: "looking", afterMs: (event?.t ?? since) - since, ahead: [], ...at, joins: [] };
@@ -192,7 +195,7 @@ class Framing {
     const changes = this.#view.ofType("members", { from, to });
     return changes.map(({ event, index }, at) => {
       const { voters, observers = [], ...logged } = event as unknown as MembersEvent;
-      const sids = ascending([...voters, ...observers]);
+      const sids = sortUnique([...voters, ...observers]);
       const cause = { kind: "members", sids, at: logged.at, index } as const;
       return this.#plain(cause, this.#crashIn(index, changes[at + 1]?.index ?? to));
     });
@@ -218,31 +221,33 @@ class Framing {
     return states.find(({ event }) => (event as unknown as StateEvent).to === "DOWN")?.index ?? to;
   }
 
-  #plain(cause: Cause, index: number): Frame {
+  #plain(cause: FrameCause, index: number): Frame {
     return { cause, holdings: this.#at(index), counts: [], changes: [] };
   }
 
-  #electionFrames(election: Election, cause: Cause, isLast: boolean): Frame[] {
-    if (isJoining(election)) {
+  #electionFrames(election: Election, cause: FrameCause, isLast: boolean): Frame[] {
+    if (isJoinOnly(election)) {
       const joins = sidsOf(election.decisions);
       return [this.#plain("joins" in cause ? { ...cause, joins } : cause, this.#endOf(election))];
     }
     const frames = this.#votingFrames(election, cause);
-    const leader = electedIn(election);
+    const leader = findElectedLeader(election);
     const end = this.#at(this.#endOf(election));
     if (leader !== undefined) return [...frames, { cause: { kind: "elected", leader }, ...bare(end) }];
     if (election.decisions.length > 0) {
       const sids = sidsOf(election.decisions);
       const leaders = new Set(election.decisions.map((decision) => decision.leader));
       const [only] = leaders;
-      const cause: Cause = { kind: "joined", sids, leader: leaders.size === 1 ? only : undefined };
+      const cause: FrameCause = { kind: "joined", sids, leader: leaders.size === 1 ? only : undefined };
       return [...frames, { cause, ...bare(end) }];
     }
-    return isLast ? [...frames, { cause: { kind: "nobody", isOpen: isOpen(this.#view) }, ...bare(end) }] : frames;
+    return isLast
+      ? [...frames, { cause: { kind: "nobody", isOpen: isElectionUnfinished(this.#view) }, ...bare(end) }]
+      : frames;
   }
 
   /** The first votes, and then round by round what came of them; and the same again when others begin much later. */
-  #votingFrames(election: Election, cause: Cause): Frame[] {
+  #votingFrames(election: Election, cause: FrameCause): Frame[] {
     const { looking, stillLooking, from } = election;
     const voters = votersOf(this.#view.clusterAt(from));
     const votes = election.votes.filter(({ event }) => voters.has(event.sid));
@@ -260,9 +265,9 @@ class Framing {
   /** @param begun who has voted before, which is added to, as is what all hold */
   #turnFrames(
     votes: readonly Occurrence<VoteEvent>[],
-    cause: Cause,
+    cause: FrameCause,
     { looking, from }: Election,
-    holdings: Map<number, Holding>,
+    holdings: Map<number, CellState>,
     begun: Set<number>,
   ): Frame[] {
     const later: Occurrence<VoteEvent>[] = [];
@@ -294,7 +299,7 @@ class Framing {
       anewIn = together.find(({ event }) => event.by === "electionEpoch")?.event.electionEpoch ?? anewIn;
       // Who begins anew with the vote that it had shows nothing new itself.
       if (changes.length === 0) continue;
-      const cause: Cause = { kind: "round", round: ++round, anewIn };
+      const cause: FrameCause = { kind: "round", round: ++round, anewIn };
       frames.push({ ...this.#counted(cause, holdings, changes, from), depth: together[0].event.round });
       anewIn = undefined;
     }
@@ -302,14 +307,19 @@ class Framing {
   }
 
   /** In logs it shows a moment later than the first votes that a server has no part in them. */
-  #noteGone(holdings: Map<number, Holding>, voters: ReadonlySet<number>, index: number): void {
+  #noteGone(holdings: Map<number, CellState>, voters: ReadonlySet<number>, index: number): void {
     for (const sid of holdings.keys()) {
       const now = this.#holdings.at(sid, index);
-      if (!voters.has(sid) && now.kind !== "off" && isGone(now)) holdings.set(sid, now);
+      if (!voters.has(sid) && now.kind !== "off" && isUnresponsive(now)) holdings.set(sid, now);
     }
   }
 
-  #counted(cause: Cause, holdings: ReadonlyMap<number, Holding>, changes: readonly Change[], index: number): Frame {
+  #counted(
+    cause: FrameCause,
+    holdings: ReadonlyMap<number, CellState>,
+    changes: readonly VoteChange[],
+    index: number,
+  ): Frame {
     const sides = new Set<readonly number[]>();
     for (const sid of this.#bySide(index)) {
       if (holdings.get(sid)?.kind === "vote") sides.add(this.#view.servers.of(sid, index)?.reaches ?? this.#sids);
@@ -327,12 +337,12 @@ class Framing {
     const split = this.#view.steps.findLast(
       ({ from, step }) => from <= index && Array.isArray(step.action["partition"]),
     );
-    const named = split ? (split.step.action["partition"] as readonly unknown[]).flatMap(sidsIn) : [];
+    const named = split ? (split.step.action["partition"] as readonly unknown[]).flatMap(parseSidList) : [];
     return [...new Set([...named, ...this.#sids])];
   }
 
   /** Who is for the best supported vote on one side. */
-  #most(side: readonly number[], holdings: ReadonlyMap<number, Holding>, index: number): Supporters {
+  #most(side: readonly number[], holdings: ReadonlyMap<number, CellState>, index: number): Supporters {
     const voters = side.flatMap((sid) => {
       const holding = holdings.get(sid);
       return holding?.kind === "vote" ? [{ sid, vote: holding.vote }] : [];
@@ -368,11 +378,11 @@ interface Supporters {
   readonly have: number;
 }
 
-function bare(holdings: ReadonlyMap<number, Holding>): Pick<Frame, "holdings" | "counts" | "changes"> {
+function bare(holdings: ReadonlyMap<number, CellState>): Pick<Frame, "holdings" | "counts" | "changes"> {
   return { holdings, counts: [], changes: [] };
 }
 
-function hold(holdings: Map<number, Holding>, { event: { sid, vote }, line }: Occurrence<VoteEvent>): void {
+function hold(holdings: Map<number, CellState>, { event: { sid, vote }, line }: Occurrence<VoteEvent>): void {
   holdings.set(sid, { kind: "vote", vote, line });
 }
 
@@ -382,10 +392,10 @@ function byRound([a]: Together, [b]: Together): number {
   return a.event.round - b.event.round;
 }
 
-function changesBetween(before: ReadonlyMap<number, Holding>, after: ReadonlyMap<number, Holding>): Change[] {
+function changesBetween(before: ReadonlyMap<number, CellState>, after: ReadonlyMap<number, CellState>): VoteChange[] {
   return [...after].flatMap(([sid, holding]) => {
     const was = before.get(sid);
-    if (holding.kind !== "vote" || was?.kind !== "vote" || isSame(was, holding)) return [];
+    if (holding.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, holding)) return [];
     return [{ sid, was: was.vote, vote: holding.vote }];
   });
 }

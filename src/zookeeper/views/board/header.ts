@@ -1,34 +1,36 @@
 /** What stands above the board: what happened and who leads, what a vote is, and the rule. */
 
-import type { BoardWords } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { beginsEpoch, hexZxid } from "../../../zxid.ts";
-import { isBetter } from "../../explain/trackers/vote-comparison.ts";
-import { isOpen } from "../../explain/unfinished-election.ts";
-import { type Notation, voteText, zxidText } from "../common/notation.ts";
-import { electedIn, isJoining } from "./elections.ts";
+import { hexZxid, isEpochStart } from "../../../zxid.ts";
+import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
+import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
+import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
+import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import type { Chapter, Frame } from "./frames.ts";
-import { type Trigger, triggerOf } from "./trigger.ts";
+import { findTrigger, type Trigger } from "./trigger.ts";
 
 interface Context {
-  readonly words: BoardWords;
-  readonly notation: Notation;
+  readonly words: BoardMessages;
+  readonly notation: BoardNotation;
 }
 
 /** How it ended, as a clause without a capital or a full stop. */
-export function outcomeText(view: TraceView, chapters: readonly Chapter[], words: BoardWords): string {
+export function describeOutcome(view: TraceView, chapters: readonly Chapter[], words: BoardMessages): string {
   const { header, result } = view.trace;
   const leader = result ? result.leader : (view.leadersAt(view.trace.events.length)[0]?.sid ?? null);
-  if (leader === null) return isOpen(view) ? words.endsOpen : words.nobodyLeads;
-  const elections = chapters.map((chapter) => chapter.elections.flatMap((election) => electedIn(election) ?? []));
+  if (leader === null) return isElectionUnfinished(view) ? words.endsOpen : words.nobodyLeads;
+  const elections = chapters.map((chapter) =>
+    chapter.elections.flatMap((election) => findElectedLeader(election) ?? []),
+  );
   const elected = elections.flat();
   if (elected.length === 0) return words.stays(leader);
   if (elected.length > 1) return words.leadsAtTheEnd(leader);
-  const won = chapters.flatMap((chapter) => chapter.elections).find((one) => electedIn(one) === leader);
-  const trigger = won && triggerOf(won, view);
+  const won = chapters.flatMap((chapter) => chapter.elections).find((one) => findElectedLeader(one) === leader);
+  const trigger = won && findTrigger(won, view);
   if (trigger && "leader" in trigger && trigger.leader === leader) return words.becomesAgain(leader);
   const wasThere = header.cluster.leader != null;
   return wasThere || elections.at(-1)?.length || chapters.length < 2
@@ -37,26 +39,30 @@ export function outcomeText(view: TraceView, chapters: readonly Chapter[], words
 }
 
 /** What the story is about where it has no title: its step, if it has only one. */
-export function subjectOf(view: TraceView, chapters: readonly Chapter[], words: BoardWords): string | undefined {
+export function describeSubject(
+  view: TraceView,
+  chapters: readonly Chapter[],
+  words: BoardMessages,
+): string | undefined {
   // In logs: what brought about the one election that somebody won, or the last one that nobody has won.
-  const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoining(one));
-  const [won, ...others] = elections.filter((one) => electedIn(one) !== undefined);
+  const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
+  const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const told = view.trace.result?.leader === null ? elections.at(-1) : others.length === 0 ? won : undefined;
-  const trigger = told && triggerOf(told, view);
-  if (trigger) return triggerText(trigger, words);
+  const trigger = told && findTrigger(told, view);
+  if (trigger) return describeTrigger(trigger, words);
   const steps = chapters.filter(({ segment }) => segment.step);
-  return steps.length === 1 && steps[0] ? stepSubject(view, steps[0], words) : undefined;
+  return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
 }
 
 /** Why there was an election, as a clause. */
-export function triggerText(trigger: Trigger, words: BoardWords): string {
+export function describeTrigger(trigger: Trigger, words: BoardMessages): string {
   if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
   const { kind, leader } = trigger;
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
 /** A step as the subject of a sentence; of a leader that fails it says so. */
-export function stepSubject(view: TraceView, { segment }: Chapter, words: BoardWords): string | undefined {
+export function describeStep(view: TraceView, { segment }: Chapter, words: BoardMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
@@ -75,7 +81,7 @@ function sidsIn(action: StepAction, name: string): number[] {
 }
 
 /** How many votes are needed, and a vote of this board in words. */
-export function legendText(view: TraceView, frames: readonly Frame[], { words, notation }: Context): string {
+export function renderLegend(view: TraceView, frames: readonly Frame[], { words, notation }: Context): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ weight }) => weight !== 0);
@@ -90,7 +96,7 @@ export function legendText(view: TraceView, frames: readonly Frame[], { words, n
   return words.sentences([
     needed,
     ...memberSentences(view, words),
-    ...voteSentences(example, { words, notation }),
+    ...describeExampleVote(example, { words, notation }),
     // An example without a write does not show how one is written.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
@@ -106,7 +112,7 @@ function highestZxid(frames: readonly Frame[]): bigint {
 }
 
 /** Who votes in the end, where the members have changed, and who runs without being one. */
-function memberSentences(view: TraceView, words: BoardWords): string[] {
+function memberSentences(view: TraceView, words: BoardMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
   const voters = last.servers.filter(({ role }) => role === "participant");
@@ -120,21 +126,21 @@ function memberSentences(view: TraceView, words: BoardWords): string[] {
 }
 
 /** What a vote is, by an example: as the board writes it, and in words. */
-export function voteSentences(vote: Vote | undefined, { words, notation }: Context): string[] {
+export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
   if (!vote || vote.leader === null) return [];
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
-  const written = zxidText(zxid, notation);
+  const written = formatBoardZxid(zxid, notation);
   // Logs have it in hexadecimal, where all but the smallest counters look different.
   const isFamiliar = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
-      voteText(vote, notation),
+      formatBoardVote(vote, notation),
       leader,
       zxid === 0n ? undefined : isFamiliar ? written : `${written} (${hexZxid(zxid)})`,
       notation.withEpoch ? peerEpoch : undefined,
-      !beginsEpoch(zxid),
+      !isEpochStart(zxid),
     ),
     ...(isSplit ? [words.split(epoch, counter)] : []),
   ];
@@ -156,7 +162,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   // Neighbours that share a column may show of their own votes only that each is for itself.
   const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
-    (best, vote) => (!best || isBetter(vote, best) ? vote : best),
+    (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),
     undefined,
   );
 }

@@ -1,20 +1,20 @@
-import type { BoardWords } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { unmetBlocks } from "../../../render/failed-expectation.ts";
-import type { Signs } from "../../../render/style.ts";
-import { excerptOf } from "../../../trace/view/excerpt.ts";
+import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { excerptStep } from "../../../trace/view/excerpt.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { lastWritesOf } from "../../explain/trackers/last-writes.ts";
-import { notationOf } from "../common/notation.ts";
-import { folded, screenRows, slideRows } from "./collapse.ts";
-import { belowBlocks, reasonBlocks } from "./footer.ts";
-import { type Chapter, chaptersOf, type Frame } from "./frames.ts";
-import { legendText, outcomeText, subjectOf } from "./header.ts";
-import { boardOf } from "./rows.ts";
+import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
+import { chooseBoardNotation } from "../common/notation.ts";
+import { collapseChapters, maxScreenRows, maxSlideRows } from "./collapse.ts";
+import { renderFooter, renderVoteReasons } from "./footer.ts";
+import { buildChapters, type Chapter, type Frame } from "./frames.ts";
+import { describeOutcome, describeSubject, renderLegend } from "./header.ts";
+import { buildBoard } from "./rows.ts";
 
 export interface BoardOptions {
-  readonly words: BoardWords;
-  readonly signs: Signs;
+  readonly words: BoardMessages;
+  readonly signs: Symbols;
   /** What the cluster description calls itself. */
   readonly title: string | undefined;
   /** Every step with all its rounds, however long that is. */
@@ -30,34 +30,38 @@ export interface BoardOptions {
  *
  * @param whole of a trace of ZooKeeper's; `send`, `receive` events may be left out
  */
-export function boardBlocks(whole: TraceView, options: BoardOptions): Block[] {
+export function renderElectionBoard(whole: TraceView, options: BoardOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
-  const { view, before } = step === undefined ? { view: whole } : excerptOf(whole, step);
-  const told = chaptersOf(view);
+  const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
+  const told = buildChapters(view);
   const story = isSlide && step === undefined ? withoutWrites(told) : withLastWrites(told, view);
-  const all = step === undefined ? story : only(step, story);
-  const chapters = full || step !== undefined ? all : folded(all, isSlide ? slideRows : screenRows);
+  const all = step === undefined ? story : selectStep(step, story);
+  const chapters = full || step !== undefined ? all : collapseChapters(all, isSlide ? maxSlideRows : maxScreenRows);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   // A slide leaves rows out, and still writes votes as the whole board does.
-  const notation = notationOf(view, isSlide ? chaptersOf(whole).flatMap((chapter) => chapter.frames) : frames);
+  const notation = chooseBoardNotation(
+    view,
+    isSlide ? buildChapters(whole).flatMap((chapter) => chapter.frames) : frames,
+  );
   const context = { words, signs, notation };
   // A title is about the whole story.
-  const subject = (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? subjectOf(view, all, words);
+  const subject =
+    (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const network = words.network(view.trace.header.cluster["network"]);
   return [
-    { kind: "line", text: words.headline(subject, outcomeText(view, all, words)), tone: "strong" },
-    { kind: "line", text: legendText(view, frames, context) },
+    { kind: "line", text: words.headline(subject, describeOutcome(view, all, words)), tone: "strong" },
+    { kind: "line", text: renderLegend(view, frames, context) },
     { kind: "line", text: words.rule(notation.withEpoch) },
     ...(network === "" ? [] : [{ kind: "line", text: network } as const]),
-    { kind: "board", board: boardOf(frames, context), join: joinHeads(words) },
-    ...reasonBlocks(chapters, context),
-    ...belowBlocks(view, all, context, before),
-    ...unmetBlocks(whole.trace, words.expected),
+    { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) },
+    ...renderVoteReasons(chapters, context),
+    ...renderFooter(view, all, context, before),
+    ...buildFailedExpectationBlocks(whole.trace, words.expected),
   ];
 }
 
 /** That step, and above it what all were before. */
-export function only(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
+export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
   const at = chapters.findIndex(({ segment }) => segment.number === step);
   const chapter = chapters[at];
   const before = chapters[at - 1]?.frames.at(-1);
@@ -67,7 +71,7 @@ export function only(step: number, chapters: readonly Chapter[]): readonly Chapt
   return [{ ...chapter, frames: [first, ...chapter.frames] }];
 }
 
-export function joinHeads(words: BoardWords) {
+export function createHeaderJoiner(words: BoardMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
@@ -83,7 +87,7 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
 function withLastWrites(chapters: readonly Chapter[], view: TraceView): Chapter[] {
   // Logs say what a server has only when it looks for a leader, or finds one: by then the others have written more.
   if (view.trace.header.source === "log") return [...chapters];
-  const writes = lastWritesOf(view);
+  const writes = trackLastWrites(view);
   const at = (index: number) =>
     new Map([...writes.at(index)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
   return chapters.map((chapter) => {

@@ -1,26 +1,26 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { beginsEpoch } from "../../../zxid.ts";
-import type { Change, Chapter } from "./frames.ts";
+import { isEpochStart } from "../../../zxid.ts";
+import type { Chapter, VoteChange } from "./frames.ts";
 
 /** What the zxids of votes are: those of writes, none at all, or the beginning of an epoch, which is no write. */
-export type Held = "writes" | "nothing" | "epoch";
+export type ZxidKind = "writes" | "nothing" | "epoch";
 
-export function heldIn(zxids: readonly bigint[]): Held {
+export function classifyZxids(zxids: readonly bigint[]): ZxidKind {
   if (zxids.every((zxid) => zxid === 0n)) return "nothing";
-  return zxids.some(beginsEpoch) ? "epoch" : "writes";
+  return zxids.some(isEpochStart) ? "epoch" : "writes";
 }
 
 /** Servers that changed their votes by the same rule, as the cells of the board show it. */
-export interface Reason {
+export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
   /** To whose vote; undefined where they are several. */
   readonly to: number | undefined;
   /** The two votes, the better one first, where all of them changed between votes that differ in the same way. */
   readonly votes: readonly [Vote, Vote] | undefined;
-  readonly held: Held;
+  readonly held: ZxidKind;
   /** It is the only one, in several elections. */
   readonly always?: true;
 }
@@ -29,44 +29,44 @@ export interface Reason {
 const most = 4;
 
 /** Why votes changed, a reason a kind; one for all where it was the same in several elections. */
-export function reasonsOf(chapters: readonly Chapter[]): Reason[] {
+export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
   const changes = frames.flatMap((frame) => frame.changes);
-  const rules = groupBy(changes, ruleOf);
+  const rules = groupBy(changes, decidingRuleOf);
   if (rules.length === 1 && new Set(frames.map(({ election }) => election)).size > 1) {
     return rules.map((same) => ({ ...reasonOf(same), always: true }));
   }
-  const each = groupBy(changes, (change) => `${ruleOf(change)} ${change.vote.leader} ${numberOf(change)}`).map(
+  const each = groupBy(changes, (change) => `${decidingRuleOf(change)} ${change.vote.leader} ${numberOf(change)}`).map(
     reasonOf,
   );
   return each.length <= most ? each : rules.map(reasonOf);
 }
 
 /** Which field decided between the votes; `restart`: none did, a newer election began. */
-export function ruleOf({ was, vote }: Change): Reason["rule"] {
+export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   if (vote.peerEpoch !== was.peerEpoch) return vote.peerEpoch > was.peerEpoch ? "peerEpoch" : "restart";
   if (vote.zxid !== was.zxid) return vote.zxid > was.zxid ? "zxid" : "restart";
   return (vote.leader ?? -1) > (was.leader ?? -1) ? "sid" : "restart";
 }
 
 /** The numbers that decided, where they are told. */
-function numberOf(change: Change): string {
+function numberOf(change: VoteChange): string {
   const { was, vote } = change;
-  const rule = ruleOf(change);
+  const rule = decidingRuleOf(change);
   if (rule === "peerEpoch") return `${vote.peerEpoch} ${was.peerEpoch}`;
   return rule === "zxid" ? `${vote.zxid} ${was.zxid}` : "";
 }
 
-function reasonOf(changes: readonly [Change, ...Change[]]): Reason {
+function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeReason {
   const [first] = changes;
-  const rule = ruleOf(first);
-  const same = (key: (change: Change) => unknown) => new Set(changes.map(key)).size === 1;
+  const rule = decidingRuleOf(first);
+  const same = (key: (change: VoteChange) => unknown) => new Set(changes.map(key)).size === 1;
   const isOne = rule === "sid" ? same(({ was, vote }) => `${vote.leader} ${was.leader}`) : same(numberOf);
   return {
     rule,
     sids: sidsOf(changes),
     to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
     votes: isOne ? [first.vote, first.was] : undefined,
-    held: heldIn(changes.map(({ vote }) => vote.zxid)),
+    held: classifyZxids(changes.map(({ vote }) => vote.zxid)),
   };
 }

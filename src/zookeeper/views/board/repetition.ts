@@ -6,7 +6,7 @@ import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
 import type { Election } from "./elections.ts";
 
 /** Servers choose somebody, and give up. */
-export interface VainChoice {
+export interface AbandonedChoice {
   readonly sids: readonly number[];
   /** Undefined where the trace does not show whom. */
   readonly leader: number | undefined;
@@ -18,16 +18,16 @@ export interface VainChoice {
 export interface Repetition {
   /** After how many ms it comes again. */
   readonly ms: number;
-  readonly choices: readonly VainChoice[];
+  readonly choices: readonly AbandonedChoice[];
 }
 
 /** Undefined where the step comes to an end, as nearly all do. */
-export function repetitionIn(segment: Segment, view: TraceView): Repetition | undefined {
+export function findRepetition(segment: Segment, view: TraceView): Repetition | undefined {
   const settled = segment.settled?.event as unknown as SettledEvent | undefined;
   if (settled?.repeats === undefined) return undefined;
   const { t, repeats: ms } = settled;
   const events = segment.events.map((event) => event as unknown as StateEvent | DecideEvent);
-  const choices = events.flatMap((event, at): VainChoice[] => {
+  const choices = events.flatMap((event, at): AbandonedChoice[] => {
     if (event.type !== "state" || event.to !== "LOOKING" || event.from === "DOWN" || event.t <= t - ms) return [];
     const { sid, reason } = event;
     const choice = events.slice(0, at).findLast((one) => one.type === "decide" && one.sid === sid);
@@ -40,7 +40,7 @@ export function repetitionIn(segment: Segment, view: TraceView): Repetition | un
 }
 
 /** The elections without those that only repeat an earlier one, and without the one that has just begun. */
-export function withoutRepeated(elections: readonly Election[]): Election[] {
+export function dropRepeatedElections(elections: readonly Election[]): Election[] {
   const known = new Set<string>();
   return elections.filter(({ looking, decisions }, at) => {
     if (at === elections.length - 1 && decisions.length === 0) return false;

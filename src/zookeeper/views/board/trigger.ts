@@ -1,4 +1,4 @@
-import { ascending } from "../../../trace/cluster/sids.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { StateEvent } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
 import type { Election } from "./elections.ts";
@@ -13,12 +13,12 @@ export type Trigger =
   | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
 
 /** Undefined where the logs do not show it. */
-export function triggerOf({ from, to, looking }: Election, view: TraceView): Trigger | undefined {
+export function findTrigger({ from, to, looking }: Election, view: TraceView): Trigger | undefined {
   if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
   const began = [...looking.values()].map(({ event }) => event);
   if (began.every(({ reason }) => reason === "start" || reason === "restart")) {
     const isFirst = began.every(({ reason }) => reason === "start");
-    return { kind: isFirst ? "start" : "restart", sids: ascending(looking.keys()) };
+    return { kind: isFirst ? "start" : "restart", sids: sortUnique(looking.keys()) };
   }
   const until = view.ofType("decide", { from, to })[0]?.index ?? to;
   const last = view.leaderships.findLast((one) => (one.began?.index ?? -1) < from);
@@ -29,7 +29,7 @@ export function triggerOf({ from, to, looking }: Election, view: TraceView): Tri
     if (state === "DOWN") return { kind: reason === "exited" ? "exits" : "down", leader };
     if (reason !== "quorum-lost") return { kind: "gives-up", leader };
     const silent = [...view.servers.at(ended.index + 1)].flatMap(([sid, { isUnheard }]) => (isUnheard ? [sid] : []));
-    return { kind: "deserted", leader, silent: ascending(silent) };
+    return { kind: "deserted", leader, silent: sortUnique(silent) };
   }
   const { presence, isUnheard } = view.servers.of(leader, until) ?? {};
   if (presence === "failed") return { kind: "down", leader };

@@ -1,22 +1,22 @@
-import type { BoardWords } from "../../../locales/en/board.ts";
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { PhaseEvent, StateEvent, TraceEvent, ZxidRange } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { beginsEpoch, epochOf } from "../../../zxid.ts";
+import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
 import type { Fate } from "../../facts/zab-facts.ts";
-import { wholeRanges } from "../../rounds/zxid-set.ts";
-import { type Notation, zxidText } from "../common/notation.ts";
-import { lastElected } from "./expected-winner.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
+import { findLastWonElection } from "./expected-winner.ts";
 
 interface Context {
-  readonly words: BoardWords;
-  readonly notation: Notation;
+  readonly words: BoardMessages;
+  readonly notation: BoardNotation;
 }
 
 /** What became of the writes: who got what it lacked, what was deleted, kept, or is in doubt. */
-export function writesTexts(view: TraceView, context: Context): string[] {
+export function describeWrites(view: TraceView, context: Context): string[] {
   return [
     ...unableTexts(view, context),
     ...fatesTexts(view, context),
@@ -32,7 +32,7 @@ function unableTexts(view: TraceView, { words, notation }: Context): string[] {
   for (const { event } of view.ofType("state")) {
     const { sid, reason, zxid = 0n } = event as unknown as StateEvent;
     if (reason === "epoch-behind")
-      unable.set(sid, words.cannotStart(sid, zxidText(zxid, { ...notation, split: true })));
+      unable.set(sid, words.cannotStart(sid, formatBoardZxid(zxid, { ...notation, split: true })));
   }
   return [...unable.values()];
 }
@@ -81,7 +81,7 @@ function inTreeTexts(view: TraceView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
   for (const { event } of view.ofType("phase")) {
     const { sid, detail } = event as unknown as PhaseEvent;
-    const ranges = wholeRanges(detail.inTree);
+    const ranges = toValidRanges(detail.inTree);
     const isSnapshot = detail.mode === "SNAP";
     if (isSnapshot) last.delete(sid);
     if (ranges.length > 0) last.set(sid, { sid, sender: isSnapshot ? detail.leader : undefined, ranges });
@@ -100,13 +100,15 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
   const [first] = last;
   if (!first || !notation.split) return [];
-  return [words.fromSnapshot(zxidText(first.zxid, notation), [...new Set(last.map(({ sid }) => sid))], first.leader)];
+  return [
+    words.fromSnapshot(formatBoardZxid(first.zxid, notation), [...new Set(last.map(({ sid }) => sid))], first.leader),
+  ];
 }
 
 /** Who would lead if anybody had written: a snapshot's zxid, which is that of no write, has decided the last election. */
 function anyWriteTexts(view: TraceView, { words }: Context): string[] {
-  const elected = lastElected(view);
-  if (!elected || view.trace.header.source === "log" || !beginsEpoch(elected.vote.zxid)) return [];
+  const elected = findLastWonElection(view);
+  if (!elected || view.trace.header.source === "log" || !isEpochStart(elected.vote.zxid)) return [];
   const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
     const { presence, reaches } = view.servers.of(sid, elected.index) ?? {};
     return role === "participant" && weight !== 0 && presence === "up" && (reaches?.includes(elected.sid) ?? true);
@@ -128,7 +130,7 @@ function broughtTexts(view: TraceView, { words, notation }: Context): string[] {
   });
   const learned = view.ofType("phase").flatMap(({ event }) => {
     const { sid, t, phase, detail } = event as unknown as PhaseEvent;
-    const received = wholeRanges(detail.received);
+    const received = toValidRanges(detail.received);
     if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
     // It may have crashed before it had written that.
     const crash = crashes.find((other) => other.sid === sid && other.t >= t);
@@ -140,7 +142,7 @@ function broughtTexts(view: TraceView, { words, notation }: Context): string[] {
   const [first] = last;
   if (first && groups.length > mostLacks) {
     const counts = last.map(({ received }) => countOf(received));
-    return [words.sendsAll(first.leader, ascending(new Set(sidsOf(last))), Math.max(...counts))];
+    return [words.sendsAll(first.leader, sortUnique(new Set(sidsOf(last))), Math.max(...counts))];
   }
   return groups.map((same) => {
     const [{ leader, received, isSnapshot }] = same;
@@ -157,7 +159,7 @@ function countOf(ranges: readonly ZxidRange[]): number {
 
 function rangeText(ranges: readonly ZxidRange[], { words, notation }: Context) {
   const texts = ranges.flatMap(([first, last]) => {
-    const [from, to] = [zxidText(first, notation), zxidText(last, notation)];
+    const [from, to] = [formatBoardZxid(first, notation), formatBoardZxid(last, notation)];
     if (first === last) return [from];
     return last === first + 1n ? [from, to] : [words.range(from, to)];
   });

@@ -1,10 +1,10 @@
 import type { LoggedEvent, PhaseEvent, ProposeEvent, Vote } from "../../../trace/format/events.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { rangeOf, wholeRanges } from "../../rounds/zxid-set.ts";
+import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Frame } from "../board/frames.ts";
 
 /** How votes and zxids are written on one board: as short as what it shows allows. */
-export interface Notation {
+export interface BoardNotation {
   /** As epoch:counter: counters alone would put them in another order. */
   readonly split: boolean;
   /** Votes of one election differ in their epoch, so every vote shows its own. */
@@ -12,7 +12,7 @@ export interface Notation {
 }
 
 /** How a board, and what is said of its election, writes votes and zxids: sentences name writes that no cell shows. */
-export function notationOf(view: TraceView, frames: readonly Frame[]): Notation {
+export function chooseBoardNotation(view: TraceView, frames: readonly Frame[]): BoardNotation {
   const votes = frames.map(({ holdings }) =>
     [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : [])),
   );
@@ -30,7 +30,7 @@ function writesIn(view: TraceView): bigint[] {
   });
   const moved = view.ofType("phase").flatMap(({ event }) => {
     const { received, discarded, inTree } = (event as unknown as PhaseEvent).detail;
-    return [received, discarded, inTree].flatMap(wholeRanges);
+    return [received, discarded, inTree].flatMap(toValidRanges);
   });
   return [...view.trace.header.cluster.servers.map(({ zxid }) => zxid), ...[...written, ...moved].flat()];
 }
@@ -44,13 +44,13 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
   });
 }
 
-export function zxidText(zxid: bigint, { split }: Notation): string {
+export function formatBoardZxid(zxid: bigint, { split }: BoardNotation): string {
   return split ? `${zxid >> 32n}:${counterOf(zxid)}` : String(counterOf(zxid));
 }
 
 /** As the articles write it: (sid, zxid). */
-export function voteText({ leader, zxid, peerEpoch }: Vote, notation: Notation): string {
-  return `(${leader}, ${zxidText(zxid, notation)}${notation.withEpoch ? `, e${peerEpoch}` : ""})`;
+export function formatBoardVote({ leader, zxid, peerEpoch }: Vote, notation: BoardNotation): string {
+  return `(${leader}, ${formatBoardZxid(zxid, notation)}${notation.withEpoch ? `, e${peerEpoch}` : ""})`;
 }
 
 function counterOf(zxid: bigint): bigint {

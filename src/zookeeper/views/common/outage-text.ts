@@ -1,12 +1,12 @@
-import type { Patience } from "../../../locales/shared/outages.ts";
+import type { SyncTimeout } from "../../../locales/shared/outages.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { TraceEvent } from "../../../trace/format/events.ts";
 import { type Outage, OutageTracker } from "../../../trace/trackers/outages.ts";
-import { silencesIn } from "../../../trace/trackers/silent-servers.ts";
+import { findSilentServers } from "../../../trace/trackers/silent-servers.ts";
 import { oncePerTrace, type TraceView, viewOf, type WholeTrace } from "../../../trace/view/trace-view.ts";
 
 /** The times without service in a trace of ZooKeeper's own protocol. */
-export interface Service {
+export interface OutageSummary {
   /** Those that are over, in their order. */
   readonly outages: readonly Outage[];
   /** Whether nobody serves at the end, though somebody did, and nobody is about to. */
@@ -14,11 +14,11 @@ export interface Service {
 }
 
 /** How long nobody could write, made once for each trace. */
-export const serviceOf = oncePerTrace((trace: WholeTrace): Service => {
+export const summarizeOutages = oncePerTrace((trace: WholeTrace): OutageSummary => {
   const { header, events, result } = trace;
   const states = new Map([...viewOf(trace).servers.at(0)].map(([sid, { state }]) => [sid, state]));
   const tracker = new OutageTracker(header.cluster, states);
-  const silences = silencesIn(header, events, states, result?.t);
+  const silences = findSilentServers(header, events, states, result?.t);
   events.forEach((event, index) => {
     tracker.add(event as unknown as TraceEvent);
     for (const { sid } of silences.get(index) ?? []) tracker.silence(sid);
@@ -29,14 +29,14 @@ export const serviceOf = oncePerTrace((trace: WholeTrace): Service => {
 });
 
 /** What it took to notice a leader that fell silent; undefined where it did not, and of real servers, which may be set otherwise. */
-export function patienceIn({ reason }: Outage, { trace: { header } }: TraceView): Patience | undefined {
+export function findDetectionTimeout({ reason }: Outage, { trace: { header } }: TraceView): SyncTimeout | undefined {
   return reason === "leader-silent" && header.source === "simulation"
-    ? patienceOf(header.cluster["timing"])
+    ? detectionTimeoutOf(header.cluster["timing"])
     : undefined;
 }
 
 /** How long followers wait for a silent leader: syncLimit ticks. */
-export function patienceOf(timing: unknown): Patience {
-  const { syncLimit, tickTime } = { ...defaultTiming, ...(timing as Partial<Patience> | undefined) };
+export function detectionTimeoutOf(timing: unknown): SyncTimeout {
+  const { syncLimit, tickTime } = { ...defaultTiming, ...(timing as Partial<SyncTimeout> | undefined) };
   return { syncLimit, tickTime };
 }

@@ -1,12 +1,12 @@
-import { safeJson, untyped } from "../../../errors/quote.ts";
-import type { ActText, LogMessages } from "../../../locales/en/logs.ts";
-import type { Messages } from "../../../locales/index.ts";
-import { clean } from "../../../text/sanitize.ts";
+import { escapeJsonForTerminal, omitTypeAndVersion } from "../../../errors/quote.ts";
+import type { FormattedAction, LogMessages } from "../../../locales/en/logs.ts";
+import type { TableMessages } from "../../../locales/index.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Act, Divergence } from "../../replay/server/divergence.ts";
 
 /** What a replay came to: how much was held against the protocol, and where it differs. */
-export interface Replayed {
+export interface ReplayReport {
   /** Of all that the logs have, those that were asked for. */
   readonly elections: number;
   readonly all: number;
@@ -19,18 +19,18 @@ export interface Replayed {
 }
 
 /** Agreement in one line; else each place with what was found and what was expected. */
-export function replayText(replayed: Replayed, words: LogMessages, messages: Messages): string {
+export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
   const { elections, notifications, votes, decisions, divergences, unknown } = replayed;
   const open = unknown > 0 ? `${words.unknown(unknown)}\n` : "";
   if (divergences.length === 0) return `${words.agrees(elections, notifications, votes, decisions)}\n${open}`;
   const lines = divergences.map(({ sid, record, expected, found }) => {
-    const place = `${clean(record.file)}:${record.line}: ${clean(record.at)}`;
+    const place = `${sanitize(record.file)}:${record.line}: ${sanitize(record.at)}`;
     return `${place}: ${words.divergence(sid, actText(expected, messages), actText(found, messages))}\n`;
   });
   return `${words.disagrees(divergences.length)}\n${lines.join("")}${open}`;
 }
 
-function actText(act: Act, { noVote }: Messages): ActText {
+function actText(act: Act, { noVote }: TableMessages): FormattedAction {
   if (act.kind !== "vote") return act;
   const { leader, zxid, peerEpoch } = act.vote;
   const vote = leader === null ? noVote : `(${leader}, ${hexZxid(zxid)}, e${peerEpoch})`;
@@ -38,7 +38,7 @@ function actText(act: Act, { noVote }: Messages): ActText {
 }
 
 /** A replay as `--json` has it. */
-export interface ReplayDocument extends Omit<Replayed, "divergences"> {
+export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
   readonly type: "replay";
   readonly version: 1;
   /** Whether no server did anything else than the protocol would have it do. */
@@ -59,7 +59,7 @@ export interface ReplayDocument extends Omit<Replayed, "divergences"> {
  *
  * @param isTyped whether it says what it is
  */
-export function replayJson({ divergences, ...replayed }: Replayed, isTyped: boolean): string {
+export function renderReplayJson({ divergences, ...replayed }: ReplayReport, isTyped: boolean): string {
   const places = divergences.map(({ sid, record: { file, line, at }, expected, found }) => {
     return { sid, log: `${file}:${line}`, file, line, at, expected, found };
   });
@@ -69,5 +69,5 @@ export function replayJson({ divergences, ...replayed }: Replayed, isTyped: bool
     divergences: places,
   };
   const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${safeJson(JSON.stringify(isTyped ? document : untyped(document), plain, 2))}\n`;
+  return `${escapeJsonForTerminal(JSON.stringify(isTyped ? document : omitTypeAndVersion(document), plain, 2))}\n`;
 }

@@ -1,28 +1,28 @@
-import type { Messages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../locales/index.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import { ascending } from "../../../trace/cluster/sids.ts";
-import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import { notationOfVotes, voteText, zxidText } from "../common/round-notation.ts";
-import { numbersOf, ofKind, signOf, uncompared } from "./context.ts";
+import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/round-notation.ts";
+import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./context.ts";
 
 /**
  * The answer in one sentence or two.
  *
  * @param parts of the story, where it is known: without them a tie is told by one of its votes
  */
-export function answerText(
+export function describeAnswer(
   answer: Answer,
-  messages: Messages,
+  messages: TableMessages,
   words: ExplainMessages,
   parts: readonly Part[] = [],
 ): string {
   switch (answer.kind) {
     case "elected": {
       const { leader, support, supporters, field, vote, by, inOffice } = answer;
-      const zxid = zxidText(vote.zxid, notationOfVotes([vote]));
-      const winner = { leader, support, supporters, ...votesFor(answer), field, zxid };
+      const zxid = formatRoundZxid(vote.zxid, chooseVoteNotation([vote]));
+      const winner = { leader, support, supporters, ...findWinnerSupporters(answer), field, zxid };
       return words.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
     }
     case "reported":
@@ -37,13 +37,13 @@ export function answerText(
 }
 
 /** Everybody who votes for the winner in the end: who has a quorum stops counting, and others may vote so, too. */
-export function votesFor({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
+export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;
 } {
   const uncounted = support.unit === "votes" ? field.sids.filter((sid) => !supporters.includes(sid)) : [];
   return {
-    voters: ascending([...supporters, ...uncounted]),
+    voters: sortUnique([...supporters, ...uncounted]),
     voted: { ...support, have: support.have + uncounted.length },
   };
 }
@@ -51,7 +51,7 @@ export function votesFor({ support, supporters, field }: Extract<Answer, { kind:
 function nobodyText(
   answer: Extract<Answer, { kind: "none" }>,
   parts: readonly Part[],
-  messages: Messages,
+  messages: TableMessages,
   words: ExplainMessages,
 ): string {
   const { up, support, groups, best, looking, unseen } = answer;
@@ -59,33 +59,33 @@ function nobodyText(
   if (up.length === 0) return words.nobodyUp;
   if (support.have < support.need && !support.guessed) return words.tooFewUp(up, support, groups);
   if (!best) return words.nobody(looking);
-  const tied = ofKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
+  const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
     have === best.support.have ? [vote] : [],
   );
   const votes = tied.length > 1 ? tied : [best.vote];
-  const texts = votes.map((vote) => voteText(vote, notationOfVotes(votes), messages.noVote));
+  const texts = votes.map((vote) => formatRoundVote(vote, chooseVoteNotation(votes), messages.noVote));
   if (support.guessed) return words.nobodyKnown(texts, best.support);
   const pending = best.support.have >= best.support.need;
   return pending ? words.nobodyYet(texts[0] ?? "", best.support) : words.nobodyShort(texts, best.support);
 }
 
 /** Why one server did not win. */
-export function lossText(
+export function describeLoss(
   loss: Loss,
   explanation: Pick<Explanation, "answer" | "servers"> & Partial<Pick<Explanation, "parts" | "source">>,
-  messages: Messages,
+  messages: TableMessages,
   words: ExplainMessages,
 ): string {
   const { comparison, criterion, own, winner } = loss;
   const { answer, servers } = explanation;
-  const notation = notationOfVotes([own, winner]);
+  const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
   // In a large ensemble many stand on one line: their own sids before it, the winner's in it.
-  const many = servers.length > condensedAbove && criterion === "sid";
-  const numbers = comparison && (many ? `< ${comparison.sid[1]}` : numbersOf(comparison, { notation }));
-  const sign = (isRule ? numbers : signOf(comparison, { notation, messages })) ?? "";
+  const many = servers.length > condenseThreshold && criterion === "sid";
+  const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
+  const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
   // Uncompared are the numbers of the vote that came second: here the winner's came first.
-  const ahead = comparison && isRule ? uncompared(turned(comparison)) : undefined;
+  const ahead = comparison && isRule ? findUncomparedField(turned(comparison)) : undefined;
   const best = answer.kind === "none" ? answer.best?.support : undefined;
   const since = criterion === "down" ? sinceOf(loss.sid, explanation) : undefined;
   return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });

@@ -1,35 +1,35 @@
-import type { Messages } from "../../../locales/index.ts";
-import { serverRuns } from "../../../locales/shared/lists.ts";
+import type { TableMessages } from "../../../locales/index.ts";
+import { formatServerRanges } from "../../../locales/shared/lists.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { headingBlock } from "../../../render/headings.ts";
-import type { Signs } from "../../../render/style.ts";
-import { clean } from "../../../text/sanitize.ts";
+import { buildHeadingBlock } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { concerns, stepNumbers } from "../../explain/select.ts";
+import { includesSelectedServer, stepNumbers } from "../../explain/select.ts";
 import type { Explanation, Part, Unknown } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import { answerText, lossText } from "./answer.ts";
-import type { Selection } from "./context.ts";
-import { partBlocks } from "./part.ts";
-import { repeatedParts } from "./repeated.ts";
-import { fateTexts } from "./transactions.ts";
+import { describeAnswer, describeLoss } from "./answer.ts";
+import type { ExplanationSelection } from "./context.ts";
+import { renderPart } from "./part.ts";
+import { groupRepeatedParts } from "./repeated.ts";
+import { describeTransactionFates } from "./transactions.ts";
 
 /** An explanation as blocks: the answer, the story part by part, and why the others did not win. */
-export function explanationBlocks(
+export function renderFullExplanation(
   explanation: Explanation,
-  selection: Selection,
-  messages: Messages,
+  selection: ExplanationSelection,
+  messages: TableMessages,
   words: ExplainMessages,
-  signs: Signs,
+  signs: Symbols,
 ): Block[] {
   const { parts } = explanation;
   const story = eachNoteOnce(storyBlocks(parts, { explanation, selection, messages, words, signs }));
   const unknown = unknownBlocks(explanation.unknown, words);
   if (selection.round !== undefined) return isCut(explanation) ? [...story, ...unknown] : story;
   return [
-    { kind: "line", text: headline(explanation, messages, words), tone: "strong" },
+    { kind: "line", text: renderHeadline(explanation, messages, words), tone: "strong" },
     ...fateBlocks(explanation, words),
     ...expectedBlocks(explanation, messages),
     ...story,
@@ -52,32 +52,32 @@ function eachNoteOnce(blocks: readonly Block[]): Block[] {
 }
 
 /** The answer; of a trace that breaks off before anybody leads, that it does. */
-export function headline(
+export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
-  messages: Messages,
+  messages: TableMessages,
   words: ExplainMessages,
 ): string {
-  if (answer.kind !== "none") return answerText(answer, messages, words, parts);
+  if (answer.kind !== "none") return describeAnswer(answer, messages, words, parts);
   if (isCut({ unknown })) return words.nobodyAtCut;
-  return answer.open ? words.open : answerText(answer, messages, words, parts);
+  return answer.open ? words.open : describeAnswer(answer, messages, words, parts);
 }
 
 function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
   return unknown.some(({ kind }) => kind === "cut");
 }
 
-function storyBlocks(parts: readonly Part[], context: Parameters<typeof partBlocks>[2]): Block[] {
+function storyBlocks(parts: readonly Part[], context: Parameters<typeof renderPart>[2]): Block[] {
   const { messages, words } = context;
   const steps = parts.filter(({ step }) => step !== null).length;
   const before: Part[] = [];
   const numbers = stepNumbers(parts);
   let number = 0;
-  return repeatedParts(parts).flatMap(([part, ...again]) => {
-    const blocks = partBlocks(part, before, context);
+  return groupRepeatedParts(parts).flatMap(([part, ...again]) => {
+    const blocks = renderPart(part, before, context);
     before.push(part, ...again);
     const until = again.at(-1)?.at;
     if (until !== undefined && blocks.length > 0) {
-      blocks.push({ kind: "entry", text: words.repeated(again.length, clean(until)) });
+      blocks.push({ kind: "entry", text: words.repeated(again.length, sanitize(until)) });
     }
     if (part.step) number++;
     const { step } = context.selection;
@@ -86,30 +86,30 @@ function storyBlocks(parts: readonly Part[], context: Parameters<typeof partBloc
     if (blocks.length === 0 && !(isTold && part.step)) return [];
     if (blocks.length === 0) blocks.push({ kind: "entry", text: messages.nothingHappens });
     if (parts.length === 1) return context.selection.round === undefined ? [happened(part, words), ...blocks] : blocks;
-    return [headingBlock(part, number, steps, messages), ...blocks];
+    return [buildHeadingBlock(part, number, steps, messages), ...blocks];
   });
 }
 
 function fateBlocks(explanation: Explanation, words: ExplainMessages): Block[] {
-  const text = fateTexts(explanation, words);
+  const text = describeTransactionFates(explanation, words);
   return text === "" ? [] : [{ kind: "line", text }];
 }
 
 /** Only what did not come out as expected is worth a line. */
-function expectedBlocks({ expect, answer }: Explanation, messages: Messages): Block[] {
+function expectedBlocks({ expect, answer }: Explanation, messages: TableMessages): Block[] {
   if (!expect || expect.met) return [];
   const found = answer.kind === "none" ? null : answer.leader;
   return [{ kind: "line", text: messages.expected(false, expect.leader, found), tone: "bad" }];
 }
 
 function happened({ at }: Part, { headings }: ExplainMessages): Block {
-  return { kind: "subheading", text: headings.happened, ...(at !== undefined && { note: clean(at) }) };
+  return { kind: "subheading", text: headings.happened, ...(at !== undefined && { note: sanitize(at) }) };
 }
 
 function otherBlocks(
   explanation: Explanation,
-  selection: Selection,
-  messages: Messages,
+  selection: ExplanationSelection,
+  messages: TableMessages,
   words: ExplainMessages,
 ): Block[] {
   // Where the trace breaks off, nobody has lost yet.
@@ -121,15 +121,15 @@ function otherBlocks(
   // Where logs have no election, nobody lost.
   const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
   if (explanation.source === "log" && !hasElection) return [];
-  const others = explanation.others.filter(({ sid }) => concerns([sid], selection));
+  const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));
   if (others.length === 0) return [];
   const { answer, parts, servers } = explanation;
   const kind = parts.length > 1 ? "heading" : "subheading";
-  const texts = others.map((loss) => ({ sid: loss.sid, text: lossText(loss, explanation, messages, words) }));
+  const texts = others.map((loss) => ({ sid: loss.sid, text: describeLoss(loss, explanation, messages, words) }));
   // In a large ensemble a line for each server would bury the reasons.
-  const groups = groupBy(texts, ({ sid, text }) => (servers.length > condensedAbove ? text : String(sid)));
+  const groups = groupBy(texts, ({ sid, text }) => (servers.length > condenseThreshold ? text : String(sid)));
   const entries = groups.map((group): Block => {
-    return { kind: "entry", label: serverRuns(sidsOf(group), "-").join(", "), text: group[0].text };
+    return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };
   });
   const { whyNot, whyNobody } = words.headings;
   return [{ kind, text: answer.kind === "none" ? whyNobody : whyNot }, ...entries];
@@ -137,12 +137,12 @@ function otherBlocks(
 
 function unknownBlocks(unknown: readonly Unknown[], words: ExplainMessages): Block[] {
   if (unknown.length === 0) return [];
-  const entries = unknown.map((what): Block => ({ kind: "entry", text: unknownText(what, words) }));
+  const entries = unknown.map((what): Block => ({ kind: "entry", text: describeUnknown(what, words) }));
   return [{ kind: "subheading", text: words.headings.unknown }, ...entries];
 }
 
 /** What cannot be said. */
-export function unknownText(what: Unknown, { unknown }: ExplainMessages): string {
+export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): string {
   switch (what.kind) {
     case "cut":
       return unknown.cut(what.line);

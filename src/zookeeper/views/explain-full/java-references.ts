@@ -1,6 +1,6 @@
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { javaOf } from "../../explain/java-references.ts";
+import { javaReferencesOf } from "../../explain/java-references.ts";
 import type { Fact } from "../../facts/explanation.ts";
 
 /**
@@ -8,9 +8,13 @@ import type { Fact } from "../../facts/explanation.ts";
  *
  * @param kinds of the facts that the sentence tells, out of `facts`
  */
-export function sourceNote(kinds: readonly Fact["kind"][], facts: readonly Fact[], unit: Support["unit"]): string {
+export function formatJavaReferences(
+  kinds: readonly Fact["kind"][],
+  facts: readonly Fact[],
+  unit: Support["unit"],
+): string {
   const told = kinds.flatMap((kind) => facts.filter((fact) => fact.kind === kind));
-  const methods = [...new Set(told.flatMap((fact) => javaOf(fact, unit)))].map((name) => {
+  const methods = [...new Set(told.flatMap((fact) => javaReferencesOf(fact, unit)))].map((name) => {
     const dot = name.lastIndexOf(".");
     return { of: name.slice(0, dot), method: name.slice(dot + 1) };
   });

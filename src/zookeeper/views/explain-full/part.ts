@@ -3,31 +3,31 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { epochOf } from "../../../zxid.ts";
-import { concerns, isInRounds, isOfAny, roundOf } from "../../explain/select.ts";
+import { includesSelectedServer, isAboutSelectedServer, isInRounds, roundOf } from "../../explain/select.ts";
 import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../facts/explanation.ts";
-import { notationOfVotes, notationText, zxidText } from "../common/round-notation.ts";
-import { becoming, spanOf } from "../rounds/decisions.ts";
-import { type Context, ofKind, voteOf } from "./context.ts";
-import type { Entry } from "./entry.ts";
-import { sourceNote } from "./java-references.ts";
-import { phaseEntries } from "./phases.ts";
-import { joinsOnly, roundBlocks } from "./round.ts";
-import { crashedLater, decidedAt, startText } from "./start.ts";
-import { snapshotVotes, transactionEntries } from "./transactions.ts";
+import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/round-notation.ts";
+import { describeDecidedRoles, spanOf } from "../rounds/decisions.ts";
+import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
+import type { ExplanationEntry } from "./entry.ts";
+import { formatJavaReferences } from "./java-references.ts";
+import { describePhases } from "./phases.ts";
+import { isJoinOnlyRound, renderRounds } from "./round.ts";
+import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./start.ts";
+import { describeSnapshotVotes, describeTransactions } from "./transactions.ts";
 
 /** One part of the story: what started it, its rounds, and what came of them. */
-export function partBlocks(part: Part, before: readonly Part[], shared: Omit<Context, "notation">): Block[] {
+export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
   const { selection, words, messages } = shared;
   const all = part.facts;
-  const facts = all.filter((fact) => isOfAny(fact, selection));
-  const context: Context = { ...shared, notation: notationOfVotes(votesOf(all)) };
+  const facts = all.filter((fact) => isAboutSelectedServer(fact, selection));
+  const context: ExplainContext = { ...shared, notation: chooseVoteNotation(votesOf(all)) };
   const rounds = [...new Set(facts.flatMap((fact) => roundOf(fact) ?? []))];
   const shown = rounds.filter((round) => isInRounds(round, selection));
   const blocks = told(
     shown.sort((a, b) => a - b),
     part,
   ).flatMap((together) =>
-    roundBlocks(
+    renderRounds(
       together,
       facts.filter((fact) => together.includes(roundOf(fact) ?? 0)),
       part,
@@ -35,9 +35,9 @@ export function partBlocks(part: Part, before: readonly Part[], shared: Omit<Con
     ),
   );
   if (selection.round !== undefined) return blocks;
-  const written = notationText(context.notation, messages);
+  const written = describeNotation(context.notation, messages);
   const legend = rounds.length > 0 && written !== legendOf(before, messages) ? [written] : [];
-  const start = [...startText(part, facts, before, context), ...legend];
+  const start = [...describePartStart(part, facts, before, context), ...legend];
   const outcome = outcomeEntries(part, facts, before, context);
   return [
     ...entries([{ text: words.paragraph(start), kinds: kindsOf(facts, started) }], part, context),
@@ -48,7 +48,7 @@ export function partBlocks(part: Part, before: readonly Part[], shared: Omit<Con
 
 /** Rounds that are told together: whoever comes to a leader hears answers and older votes, of no round of its own. */
 function told(rounds: readonly number[], part: Part): number[][] {
-  if (!joinsOnly(part)) return rounds.map((round) => [round]);
+  if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
   const own = rounds.filter((round) =>
     part.facts.every((fact) => roundOf(fact) !== round || fact.kind === "initial-vote"),
   );
@@ -62,19 +62,19 @@ function kindsOf(facts: readonly Fact[], kinds: readonly Fact["kind"][]): Fact["
   return kinds.filter((kind) => facts.some((fact) => fact.kind === kind));
 }
 
-function entries(items: readonly Entry[], part: Part, { selection, explanation }: Context): Block[] {
+function entries(items: readonly ExplanationEntry[], part: Part, { selection, explanation }: ExplainContext): Block[] {
   return items
     .filter(({ text }) => text !== "")
     .map(({ text, kinds }): Block => {
-      const note = selection.source ? sourceNote(kinds, part.facts, explanation.quorum.unit) : "";
+      const note = selection.source ? formatJavaReferences(kinds, part.facts, explanation.quorum.unit) : "";
       return { kind: "entry", text, ...(note && { note }) };
     });
 }
 
 /** How the part before wrote its votes: said once, it holds until it changes. */
-function legendOf(before: readonly Part[], messages: Context["messages"]): string | undefined {
+function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
-  return last && notationText(notationOfVotes(votesOf(last.facts)), messages);
+  return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
 }
 
 /** The votes that are written out: not those of servers that have decided, nor of older elections. */
@@ -88,19 +88,19 @@ function votesOf(facts: readonly Fact[]) {
 }
 
 /** Waits, decisions, who joined, what followed the vote, and who is left without a leader. */
-function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: Context): Block[] {
+function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
   const { words } = context;
-  const decided = ofKind(facts, "decided");
-  const joined = ofKind(facts, "joined");
-  const items: Entry[] = [
+  const decided = factsOfKind(facts, "decided");
+  const joined = factsOfKind(facts, "joined");
+  const items: ExplanationEntry[] = [
     ...waits(facts, context),
     ...decisionTexts(decided, part, context),
     ...joins(joined, context),
     ...crashesAfter(part, facts, context),
-    ...snapshotVotes(facts, context),
-    ...phaseEntries(part, facts, before, context),
+    ...describeSnapshotVotes(facts, context),
+    ...describePhases(part, facts, before, context),
     ...writes(part, context),
-    ...transactionEntries(facts, before, context),
+    ...describeTransactions(facts, before, context),
     ...shortfalls(facts, context),
     ...(part.repeats === undefined ? [] : [{ text: context.messages.repeats(part.repeats), kinds: [] }]),
   ];
@@ -111,24 +111,24 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
   return [{ kind: "subheading", text }, ...blocks];
 }
 
-function waits(facts: readonly Fact[], { words }: Context): Entry[] {
-  return groupBy(ofKind(facts, "waited"), (fact) => fact.waits.join(" ")).map((group) => {
+function waits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+  return groupBy(factsOfKind(facts, "waited"), (fact) => fact.waits.join(" ")).map((group) => {
     return { text: words.waited(sidsOf(group), group[0].waits), kinds: ["waited"] };
   });
 }
 
 /** Who counted what, the wait, who became what, and the epoch that began; each of several elections by itself. */
-function decisionTexts(decided: readonly DecidedFact[], part: Part, context: Context): Entry[] {
+function decisionTexts(decided: readonly DecidedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
   const { words } = context;
   const elections = groupBy(decided, ({ electionEpoch }) => String(electionEpoch));
-  return elections.map((facts): Entry => {
+  return elections.map((facts): ExplanationEntry => {
     const text = words.paragraph(decisionSentences(facts, part, context));
     const named = elections.length > 1 ? words.inElection(facts[0].electionEpoch, text) : text;
     return { text: named, kinds: ["decided", ...kindsOf(part.facts, ["established"])] };
   });
 }
 
-function decisionSentences(decided: readonly DecidedFact[], part: Part, context: Context): string[] {
+function decisionSentences(decided: readonly DecidedFact[], part: Part, context: ExplainContext): string[] {
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
@@ -142,13 +142,13 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   );
   const observers = new Set(explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   const leaders = new Set(decided.map(({ leader }) => leader));
-  const epoch = ofKind(part.facts, "established").find(
+  const epoch = factsOfKind(part.facts, "established").find(
     (fact) => leaders.has(fact.sid) && fact.sids.includes(fact.sid) && follows(fact, decided, part),
   )?.epoch;
   return [
     ...countedTexts(decided, context),
     ...waited.map((group) => words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)))),
-    ...(there.length > 0 ? [messages.become(becoming(there, observers))] : []),
+    ...(there.length > 0 ? [messages.become(describeDecidedRoles(there, observers))] : []),
     ...gone.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
     ...(epoch === undefined ? [] : [messages.established(epoch)]),
   ];
@@ -157,7 +157,9 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
 /** Whether an epoch is of these decisions on its leader, and not of later ones in another election. */
 function follows({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
-  const before = ofKind(part.facts, "decided").filter((fact) => fact.leader === sid && (fact.events[0] ?? 0) < last);
+  const before = factsOfKind(part.facts, "decided").filter(
+    (fact) => fact.leader === sid && (fact.events[0] ?? 0) < last,
+  );
   return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
 }
 
@@ -165,13 +167,13 @@ function follows({ sid, events }: EstablishedFact, decided: readonly DecidedFact
 const maxCounted = 4;
 
 /** Who has a quorum for which vote: those of the same votes together, in a large ensemble all. */
-function countedTexts(decided: readonly DecidedFact[], context: Context): string[] {
+function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
   const ofLog = explanation.source === "log";
-  return groupBy(decided, ({ vote }) => voteOf(vote, context)).flatMap((facts) => {
+  return groupBy(decided, ({ vote }) => formatVote(vote, context)).flatMap((facts) => {
     const groups = groupBy(facts, ({ supporters }) => supporters.join(" "));
-    const vote = voteOf(facts[0].vote, context);
+    const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
     // Each stops at a quorum, and more may vote so.
@@ -192,7 +194,7 @@ function countedTexts(decided: readonly DecidedFact[], context: Context): string
   });
 }
 
-function joins(joined: readonly JoinedFact[], context: Context): Entry[] {
+function joins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
   const { words, explanation } = context;
   return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
     const [{ leader, told }] = group;
@@ -200,7 +202,7 @@ function joins(joined: readonly JoinedFact[], context: Context): Entry[] {
     const isQuorum = have >= need;
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
-        ? [words.wouldHaveWon(sid, voteOf(own, context), leader, voteOf(elected, context))]
+        ? [words.wouldHaveWon(sid, formatVote(own, context), leader, formatVote(elected, context))]
         : [],
     );
     return {
@@ -211,31 +213,33 @@ function joins(joined: readonly JoinedFact[], context: Context): Entry[] {
 }
 
 /** In a log: who was gone once there was a decision. */
-function crashesAfter(part: Part, facts: readonly Fact[], { words }: Context): Entry[] {
-  const gone = crashedLater(part).filter((fact) => facts.includes(fact));
+function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+  const gone = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
   if (gone.length === 0) return [];
-  const after = spanOf(gone.map(({ t }) => t - (decidedAt(part) ?? t)));
+  const after = spanOf(gone.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
   return [{ text: words.crashedLater(sidsOf(gone), after), kinds: ["crashed"] }];
 }
 
-function writes({ step, facts }: Part, { messages, notation, selection }: Context): Entry[] {
-  const all = ofKind(facts, "committed");
-  const committed = all.filter(({ sids }) => concerns(sids, selection));
-  const isWrite = step?.action["write"] !== undefined && ofKind(facts, "logged").length === 0;
+function writes({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {
+  const all = factsOfKind(facts, "committed");
+  const committed = all.filter(({ sids }) => includesSelectedServer(sids, selection));
+  const isWrite = step?.action["write"] !== undefined && factsOfKind(facts, "logged").length === 0;
   if (all.length === 0 && isWrite) {
     return [{ text: messages.nothingCommitted, kinds: [] }];
   }
   return committed.map(({ sid, count, zxid, sids }) => {
-    const text = zxidText(zxid, { split: notation.split || epochOf(zxid) > 0 });
+    const text = formatRoundZxid(zxid, { split: notation.split || epochOf(zxid) > 0 });
     return { text: messages.commit(count, sid, text, sids), kinds: ["committed"] };
   });
 }
 
-function shortfalls(facts: readonly Fact[], context: Context): Entry[] {
+function shortfalls(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
   const { words } = context;
-  const few = ofKind(facts, "too-few").map(({ support }) => words.tooFew(support));
-  const short = ofKind(facts, "short").map(({ sids, vote, support, groups, pending }) =>
-    pending ? words.pending(voteOf(vote, context), support) : words.short(sids, voteOf(vote, context), support, groups),
+  const few = factsOfKind(facts, "too-few").map(({ support }) => words.tooFew(support));
+  const short = factsOfKind(facts, "short").map(({ sids, vote, support, groups, pending }) =>
+    pending
+      ? words.pending(formatVote(vote, context), support)
+      : words.short(sids, formatVote(vote, context), support, groups),
   );
   return short.length + few.length === 0 ? [] : [{ text: words.paragraph([...short, ...few]), kinds: ["short"] }];
 }

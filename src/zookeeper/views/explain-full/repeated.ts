@@ -4,7 +4,7 @@ import type { Fact, Part } from "../../facts/explanation.ts";
  * The parts of a log that tell the same as the one before, gathered with it: a server that finds a leader and gives it
  * up goes on so for hours. In a simulation each step stands for itself.
  */
-export function repeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
+export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
   const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
   for (const part of parts) {
     const key = keyOf(part);

@@ -1,17 +1,22 @@
-import { numbers } from "../../../locales/shared/steps.ts";
-import { clean } from "../../../text/sanitize.ts";
+import { extractNumbers } from "../../../locales/shared/steps.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import { minOf } from "../../../trace/cluster/extremes.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { CrashedFact, Fact, LookingFact, Part } from "../../facts/explanation.ts";
 import { spanOf } from "../rounds/decisions.ts";
-import { type Context, ofKind, voteOf } from "./context.ts";
+import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
 
 /** What brought a part about: the step, who crashed, who began to look and why, and what it takes to elect. */
-export function startText(part: Part, facts: readonly Fact[], before: readonly Part[], context: Context): string[] {
+export function describePartStart(
+  part: Part,
+  facts: readonly Fact[],
+  before: readonly Part[],
+  context: ExplainContext,
+): string[] {
   const { words, explanation, selection } = context;
-  const looking = ofKind(facts, "looking");
+  const looking = factsOfKind(facts, "looking");
   const everybody = looking.length > 0 && selection.server === undefined;
   const texts = [
     ...stepTexts(part, context),
@@ -20,10 +25,10 @@ export function startText(part: Part, facts: readonly Fact[], before: readonly P
     ...turnedAway(part, looking, before, context),
     ...stillLooking(facts, context),
   ];
-  const isElection = ofKind(part.facts, "joined").length < ofKind(part.facts, "looking").length;
+  const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
   if (everybody && isElection) {
     const voters = explanation.servers.filter(({ role }) => role === "participant");
-    const later = crashedLater(part).map(({ sid }) => sid);
+    const later = findCrashesAfterDecision(part).map(({ sid }) => sid);
     const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
@@ -36,7 +41,7 @@ export function startText(part: Part, facts: readonly Fact[], before: readonly P
 
 /** Whether a step has stopped the server in the middle, and none has let it continue or ended it since. */
 function isPaused(sid: number, parts: readonly Part[]): boolean {
-  const names = (value: unknown) => numbers(value).includes(sid);
+  const names = (value: unknown) => extractNumbers(value).includes(sid);
   const last = parts.findLast(({ step }) => {
     const { pause, resume, fail, restart } = step?.action ?? {};
     return [pause, resume, fail, restart].some(names);
@@ -49,10 +54,10 @@ function lookingTexts(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
-  { words, messages, signs, explanation }: Context,
+  { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
   // Its other names are told once.
-  let also = before.some(({ facts }) => ofKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
+  let also = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
   // No two lines of a log are from the same moment.
   const time = (t: number) => (part.at === undefined ? t : "");
   const same = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
@@ -65,7 +70,7 @@ function lookingTexts(
     const said = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (said) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
-    return words.looking(sidsOf(group), clean(reason) as StateReason, lost, epoch, after, clean(detail));
+    return words.looking(sidsOf(group), sanitize(reason) as StateReason, lost, epoch, after, sanitize(detail));
   });
 }
 
@@ -74,12 +79,12 @@ function turnedAway(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
-  { words }: Context,
+  { words }: ExplainContext,
 ): string[] {
   if (part.at !== undefined) return [];
   const [last] = before.slice(-1);
-  const refused = ofKind([...(last?.facts ?? []), ...part.facts], "refused");
-  const earlier = before.flatMap(({ facts }) => ofKind(facts, "looking"));
+  const refused = factsOfKind([...(last?.facts ?? []), ...part.facts], "refused");
+  const earlier = before.flatMap(({ facts }) => factsOfKind(facts, "looking"));
   const behind = looking.filter(
     ({ sid, reason, lost }) =>
       reason === "leader-behind" &&
@@ -93,29 +98,29 @@ function turnedAway(
 }
 
 /** The step, where its heading does not say it and the facts do not show it. */
-function stepTexts({ step, facts }: Part, { explanation, messages, words }: Context): string[] {
+function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
-  return shown ? [] : [words.sentence(clean(messages.step(1, 1, step.action)))];
+  return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
 }
 
 /** When the first server of a part decided, in ms. */
-export function decidedAt({ facts }: Part): number | undefined {
+export function firstDecisionTime({ facts }: Part): number | undefined {
   const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
   return times.length === 0 ? undefined : minOf(times);
 }
 
 /** Crashes that a log tells after the first decision: until then these servers took part. */
-export function crashedLater(part: Part): CrashedFact[] {
-  const decided = decidedAt(part);
+export function findCrashesAfterDecision(part: Part): CrashedFact[] {
+  const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
-  return ofKind(part.facts, "crashed").filter(({ t }) => t > decided);
+  return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
 /** Who is gone, the leader of them first. */
-function crashes(part: Part, facts: readonly Fact[], { words }: Context): string[] {
-  const later = crashedLater(part);
-  const crashed = ofKind(facts, "crashed").filter((fact) => !later.includes(fact));
+function crashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
+  const later = findCrashesAfterDecision(part);
+  const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
   if (crashed.length === 0) return [];
   const leader = crashed.find(({ from }) => from === "LEADING")?.sid;
   const others = crashed.filter(({ sid, from }) => sid !== leader && from !== "DOWN");
@@ -126,27 +131,27 @@ function crashes(part: Part, facts: readonly Fact[], { words }: Context): string
   ];
 }
 
-function stillLooking(facts: readonly Fact[], context: Context): string[] {
-  const groups = groupBy(ofKind(facts, "still-looking"), ({ vote, electionEpoch }) =>
+function stillLooking(facts: readonly Fact[], context: ExplainContext): string[] {
+  const groups = groupBy(factsOfKind(facts, "still-looking"), ({ vote, electionEpoch }) =>
     [electionEpoch, vote?.leader, vote?.zxid, vote?.peerEpoch].join(" "),
   );
   return groups.map((group) => {
     const [{ vote, electionEpoch }] = group;
-    const text = vote && vote.leader !== null ? voteOf(vote, context) : undefined;
+    const text = vote && vote.leader !== null ? formatVote(vote, context) : undefined;
     return context.words.stillLooking(sidsOf(group), text, electionEpoch);
   });
 }
 
 /** The epoch of the votes, where it is not the one of the election before. */
-function epochTexts(part: Part, before: readonly Part[], { words }: Context): string[] {
+function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(
-      ofKind(facts, "initial-vote").flatMap(({ vote }) => (vote.leader === null ? [] : [vote.peerEpoch])),
+      factsOfKind(facts, "initial-vote").flatMap(({ vote }) => (vote.leader === null ? [] : [vote.peerEpoch])),
     );
     return epochs.size === 1 ? [...epochs][0] : undefined;
   };
   const last = before.findLast(({ facts }) => facts.some(({ kind }) => kind === "established"));
-  const established = last && ofKind(last.facts, "established").at(-1)?.epoch;
+  const established = last && factsOfKind(last.facts, "established").at(-1)?.epoch;
   const epoch = epochOf(part.facts);
   return epoch !== undefined && epoch === established ? [words.epochNow(epoch)] : [];
 }

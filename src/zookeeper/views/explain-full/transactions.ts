@@ -4,35 +4,39 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
 import type { Explanation, Fact, Fate, Part } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import type { Zxids } from "../../locales/en/explain-phases.ts";
-import { type Context, ofKind } from "./context.ts";
-import type { Entry } from "./entry.ts";
-import { rangeText, textOf, zxidsOf } from "./zxids.ts";
+import type { ZxidListText } from "../../locales/en/explain-phases.ts";
+import { type ExplainContext, factsOfKind } from "./context.ts";
+import type { ExplanationEntry } from "./entry.ts";
+import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./zxids.ts";
 
 /** What was only logged, and what the election came to for transactions. */
-export function transactionEntries(facts: readonly Fact[], before: readonly Part[], context: Context): Entry[] {
+export function describeTransactions(
+  facts: readonly Fact[],
+  before: readonly Part[],
+  context: ExplainContext,
+): ExplanationEntry[] {
   const { words, notation } = context;
   const { zab } = words;
-  const logged = ofKind(facts, "logged").map(({ range, sid, sids, support }): Entry => {
-    return { text: zab.logged(rangeText(range, notation), sid, sids, support), kinds: ["logged"] };
+  const logged = factsOfKind(facts, "logged").map(({ range, sid, sids, support }): ExplanationEntry => {
+    return { text: zab.logged(describeZxidRange(range, notation), sid, sids, support), kinds: ["logged"] };
   });
-  const survived = ofKind(facts, "survived").map((fact): Entry => {
-    return { text: zab.survived(rangeText(fact.range, notation), electors(fact)), kinds: ["survived"] };
+  const survived = factsOfKind(facts, "survived").map((fact): ExplanationEntry => {
+    return { text: zab.survived(describeZxidRange(fact.range, notation), electors(fact)), kinds: ["survived"] };
   });
-  const lost = ofKind(facts, "lost").map((fact): Entry => {
-    const text = zab.lost(rangeText(fact.range, notation), electors(fact), fact.mayBeConfirmed !== undefined);
+  const lost = factsOfKind(facts, "lost").map((fact): ExplanationEntry => {
+    const text = zab.lost(describeZxidRange(fact.range, notation), electors(fact), fact.mayBeConfirmed !== undefined);
     return { text, kinds: ["lost"] };
   });
-  const undone = ofKind(facts, "undone").map((fact): Entry => {
-    return { text: zab.undone(rangeText(fact.range, notation), electors(fact)), kinds: ["undone"] };
+  const undone = factsOfKind(facts, "undone").map((fact): ExplanationEntry => {
+    return { text: zab.undone(describeZxidRange(fact.range, notation), electors(fact)), kinds: ["undone"] };
   });
   const isTold = before.some((part) => part.facts.some(({ kind }) => kind === "kept"));
-  const kept = ofKind(facts, "kept").map((fact, at): Entry => {
+  const kept = factsOfKind(facts, "kept").map((fact, at): ExplanationEntry => {
     const say = isTold || at > 0 ? zab.keptAgain : zab.kept;
-    return { text: say(textOf(fact.zxid, notation), electors(fact)), kinds: ["kept"] };
+    return { text: say(formatZxidInContext(fact.zxid, notation), electors(fact)), kinds: ["kept"] };
   });
-  const committedLost = ofKind(facts, "committed-lost").map(({ range, sid, wiped }): Entry => {
-    return { text: zab.committedLost(rangeText(range, notation), sid, wiped), kinds: ["committed-lost"] };
+  const committedLost = factsOfKind(facts, "committed-lost").map(({ range, sid, wiped }): ExplanationEntry => {
+    return { text: zab.committedLost(describeZxidRange(range, notation), sid, wiped), kinds: ["committed-lost"] };
   });
   return [...logged, ...survived, ...lost, ...undone, ...committedLost, ...kept];
 }
@@ -42,16 +46,18 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
 }
 
 /** Whose zxid is no transaction's, and why. */
-export function snapshotVotes(facts: readonly Fact[], { words, notation }: Context): Entry[] {
-  return groupBy(ofKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map((group): Entry => {
-    const [{ leader, zxid }] = group;
-    const text = words.zab.snapshotVotes(sidsOf(group), textOf(zxid, notation), leader, epochOf(zxid));
-    return { text, kinds: ["snapshot-vote"] };
-  });
+export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
+  return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
+    (group): ExplanationEntry => {
+      const [{ leader, zxid }] = group;
+      const text = words.zab.snapshotVotes(sidsOf(group), formatZxidInContext(zxid, notation), leader, epochOf(zxid));
+      return { text, kinds: ["snapshot-vote"] };
+    },
+  );
 }
 
 /** Beside the answer: what became of transactions, and whether the winner's zxid is that of one. */
-export function fateTexts(
+export function describeTransactionFates(
   { answer, parts, servers, transactions }: Explanation,
   { zab, paragraph }: ExplainMessages,
 ): string {
@@ -61,22 +67,23 @@ export function fateTexts(
   );
   const texts = groups.map((group) => {
     const [fate] = group;
-    const what = zxidsOf(inOrder(group), notation) ?? { count: 0, zxids: [] };
+    const what = describeZxidRanges(inOrder(group), notation) ?? { count: 0, zxids: [] };
     return fateText(fate, what, supportOf({ servers }, fate.sids), zab);
   });
   if (answer.kind !== "elected") return paragraph(texts);
-  const facts = parts.flatMap((part) => ofKind(part.facts, "snapshot-vote"));
+  const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
   // Only where the zxid told it from others.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
-  if (ofSnapshot.length > 0) texts.push(zab.fates.snapshot(sidsOf(ofSnapshot), textOf(vote.zxid, notation)));
+  if (ofSnapshot.length > 0)
+    texts.push(zab.fates.snapshot(sidsOf(ofSnapshot), formatZxidInContext(vote.zxid, notation)));
   return paragraph(texts);
 }
 
 function fateText(
   { kind, leader, sids, dropped, left, had = sids, inTree = [], mayBeConfirmed }: Fate,
-  what: Zxids,
+  what: ZxidListText,
   support: Support,
   { fates }: ExplainMessages["zab"],
 ): string {

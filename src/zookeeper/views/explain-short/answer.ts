@@ -4,19 +4,19 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent, ServerState, TallyEvent } from "../../../trace/format/events.ts";
 import type { ServerStatus } from "../../../trace/trackers/server-status.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
-import { beginsEpoch, epochOf } from "../../../zxid.ts";
-import { firstDifference, isBetter } from "../../explain/trackers/vote-comparison.ts";
+import { epochOf, isEpochStart } from "../../../zxid.ts";
+import { firstDifference, isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import type { Answer, Explanation, Loss } from "../../facts/explanation.ts";
-import type { Best, StoryWords, Why } from "../../locales/en/explain-short.ts";
+import type { LossReason, ShortExplanationMessages, WinReason } from "../../locales/en/explain-short.ts";
 import type { Chapter } from "../board/frames.ts";
-import { type Notation, zxidText } from "../common/notation.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
 
 interface Context {
-  readonly words: StoryWords;
-  readonly notation: Notation;
+  readonly words: ShortExplanationMessages;
+  readonly notation: BoardNotation;
 }
 
-export function answerTexts(
+export function describeShortAnswer(
   { answer }: Explanation,
   chapters: readonly Chapter[],
   view: TraceView,
@@ -63,19 +63,19 @@ function votersFor({ leader, vote, supporters }: Elected, chapters: readonly Cha
   return { voters: voters.length >= supporters.length ? voters : [...supporters], from: last?.election?.from ?? 0 };
 }
 
-function bestOf({ field, vote }: Elected, by: NonNullable<Elected["by"]>, notation: Notation): Best {
-  const isWrite = !beginsEpoch(vote.zxid);
+function bestOf({ field, vote }: Elected, by: NonNullable<Elected["by"]>, notation: BoardNotation): WinReason {
+  const isWrite = !isEpochStart(vote.zxid);
   switch (by) {
     case "peerEpoch":
       return { by, epoch: vote.peerEpoch };
     case "zxid":
-      return { by, zxid: zxidText(vote.zxid, notation), isWrite };
+      return { by, zxid: formatBoardZxid(vote.zxid, notation), isWrite };
     case "only":
       return { by };
     case "sid":
       return {
         by,
-        zxid: vote.zxid === 0n ? undefined : zxidText(vote.zxid, notation),
+        zxid: vote.zxid === 0n ? undefined : formatBoardZxid(vote.zxid, notation),
         isWrite,
         among: field.highestZxid,
         all: field.highestZxid.length === field.sids.length,
@@ -86,7 +86,11 @@ function bestOf({ field, vote }: Elected, by: NonNullable<Elected["by"]>, notati
 /** Real servers with a quorum of votes decide within finalizeWait, which is 200 ms, unless better votes keep coming. */
 const decidedMs = 2000;
 
-function noneTexts(answer: Extract<Answer, { kind: "none" }>, words: StoryWords, view: TraceView): string[] {
+function noneTexts(
+  answer: Extract<Answer, { kind: "none" }>,
+  words: ShortExplanationMessages,
+  view: TraceView,
+): string[] {
   const { support, best, open } = answer;
   const isAgreed = best !== null && !best.support.guessed && best.support.have >= best.support.need;
   if (open && !isAgreed) return [words.open];
@@ -105,7 +109,7 @@ function noneTexts(answer: Extract<Answer, { kind: "none" }>, words: StoryWords,
 }
 
 /** Into the events: where the leader was elected, or, where nobody was, the end. */
-export function decisionOf(answer: Answer, view: TraceView): number {
+export function findDecisionIndex(answer: Answer, view: TraceView): number {
   const end = view.trace.events.length;
   if (answer.kind !== "elected") return end;
   const decisions = view.ofType("decide").map(({ event, index }) => ({ ...(event as unknown as DecideEvent), index }));
@@ -117,7 +121,7 @@ export function decisionOf(answer: Answer, view: TraceView): number {
  *
  * @param at into the events: what it was then counts before any number
  */
-export function whyOf(loss: Loss, view: TraceView, at: number, notation: Notation): Why {
+export function toLossReason(loss: Loss, view: TraceView, at: number, notation: BoardNotation): LossReason {
   const { sid, own, winner, comparison } = loss;
   const then = view.servers.of(sid, at);
   const isGone = then?.presence === "failed" && loss.criterion === "cut-off";
@@ -125,14 +129,14 @@ export function whyOf(loss: Loss, view: TraceView, at: number, notation: Notatio
   const last = view.servers.of(sid, view.trace.events.length);
   const isBack = criterion === "down" && last?.presence === "up";
   const unseen = criterion === "unknown" ? shownAs(last?.state, own) : undefined;
-  const better = criterion === "late" && own && winner && isBetter(own, winner) ? betterBy(own, winner) : undefined;
+  const better = criterion === "late" && own && winner && isBetterVote(own, winner) ? betterBy(own, winner) : undefined;
   const numbers = own && winner ? numbersOf(better ?? criterion, own, winner, notation) : [];
   const ahead = comparison && aheadIn(criterion, comparison);
   return {
     criterion: isBack ? "follows" : (unseen ?? (criterion === "cut-off" ? hiddenBy(loss, then) : criterion)),
     own: numbers[0],
     winner: numbers[1],
-    isWrite: !winner || !beginsEpoch(winner.zxid),
+    isWrite: !winner || !isEpochStart(winner.zxid),
     ahead,
     better,
     latency: loss.latency,
@@ -141,7 +145,7 @@ export function whyOf(loss: Loss, view: TraceView, at: number, notation: Notatio
 }
 
 /** Why nobody heard it. */
-function hiddenBy({ how }: Loss, then: ServerStatus | undefined): Why["criterion"] {
+function hiddenBy({ how }: Loss, then: ServerStatus | undefined): LossReason["criterion"] {
   if (how !== "away") return how ?? "unknown";
   return then?.isUnheard ? "silent" : then?.state === "LEADING" ? "led" : how;
 }
@@ -154,16 +158,16 @@ function shownAs(state: ServerState | undefined, own: Loss["own"]): "follower" |
   return state === "LOOKING" && own ? "looking" : undefined;
 }
 
-function betterBy(own: Votes, winner: Votes): Why["better"] {
+function betterBy(own: Votes, winner: Votes): LossReason["better"] {
   const rule = firstDifference(own, winner);
   // The leader's vote is as old as its election: what its follower has written since came from it.
   const isSince = rule === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return rule === "equal" || isSince ? undefined : rule;
 }
 
-function numbersOf(criterion: Loss["criterion"], own: Votes, winner: Votes, notation: Notation): string[] {
+function numbersOf(criterion: Loss["criterion"], own: Votes, winner: Votes, notation: BoardNotation): string[] {
   if (criterion === "peerEpoch") return [String(own.peerEpoch), String(winner.peerEpoch)];
-  if (criterion === "zxid") return [zxidText(own.zxid, notation), zxidText(winner.zxid, notation)];
+  if (criterion === "zxid") return [formatBoardZxid(own.zxid, notation), formatBoardZxid(winner.zxid, notation)];
   return [String(own.leader), String(winner.leader)];
 }
 

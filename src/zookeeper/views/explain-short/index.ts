@@ -1,4 +1,4 @@
-import type { BoardWords } from "../../../locales/en/board.ts";
+import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
@@ -6,17 +6,17 @@ import type { StateEvent, VoteEvent } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { TraceView } from "../../../trace/view/trace-view.ts";
 import type { Explanation } from "../../facts/explanation.ts";
-import type { StoryWords, Why } from "../../locales/en/explain-short.ts";
-import { type Chapter, chaptersOf } from "../board/frames.ts";
+import type { LossReason, ShortExplanationMessages } from "../../locales/en/explain-short.ts";
+import { buildChapters, type Chapter } from "../board/frames.ts";
 import { timeOfDay } from "../board/rows.ts";
-import { writesTexts } from "../board/write-notes.ts";
-import { type Notation, notationOf } from "../common/notation.ts";
-import { answerTexts, decisionOf, whyOf } from "./answer.ts";
-import { chapterTexts } from "./chapter.ts";
+import { describeWrites } from "../board/write-notes.ts";
+import { type BoardNotation, chooseBoardNotation } from "../common/notation.ts";
+import { describeShortAnswer, findDecisionIndex, toLossReason } from "./answer.ts";
+import { describeChapter } from "./chapter.ts";
 
-export interface StoryOptions {
-  readonly words: StoryWords;
-  readonly board: BoardWords;
+export interface ShortExplanationOptions {
+  readonly words: ShortExplanationMessages;
+  readonly board: BoardMessages;
   /** Only this step; the first is 1. */
   readonly step: number | undefined;
   /** What the trace does not show, in words. */
@@ -31,10 +31,14 @@ const atLast = 8;
  * Why an election ended as it did: first the answer, then what happened, step by step, and why not the others. Each rule
  * is told once, with its numbers.
  */
-export function storyBlocks(view: TraceView, explanation: Explanation, options: StoryOptions): Block[] {
+export function renderShortExplanation(
+  view: TraceView,
+  explanation: Explanation,
+  options: ShortExplanationOptions,
+): Block[] {
   const { words, board, step, unknown } = options;
-  const chapters = chaptersOf(view);
-  const notation = notationOf(
+  const chapters = buildChapters(view);
+  const notation = chooseBoardNotation(
     view,
     chapters.flatMap(({ frames }) => frames),
   );
@@ -42,7 +46,7 @@ export function storyBlocks(view: TraceView, explanation: Explanation, options: 
     view.trace.result === undefined || (explanation.answer.kind === "none" && explanation.answer.open === true);
   if (step === undefined && hasNoVotes(view, explanation)) return withoutVotes(view, words);
   const context = { words, board, notation, view, isCut, known: new Set<string>() };
-  const told = chapters.map((chapter) => ({ chapter, text: words.sentences(chapterTexts(chapter, context)) }));
+  const told = chapters.map((chapter) => ({ chapter, text: words.sentences(describeChapter(chapter, context)) }));
   const shown = told.filter(
     ({ chapter, text }) => text !== "" && (step === undefined || chapter.segment.number === step),
   );
@@ -59,13 +63,13 @@ export function storyBlocks(view: TraceView, explanation: Explanation, options: 
         ...shown.slice(-atLast).map(entryOf),
       ]
     : shown.map(entryOf);
-  const writes = step === undefined ? writesTexts(view, { words: board, notation }) : [];
+  const writes = step === undefined ? describeWrites(view, { words: board, notation }) : [];
   return [
     ...(step === undefined
       ? [
           {
             kind: "line",
-            text: words.sentences(answerTexts(explanation, chapters, view, context)),
+            text: words.sentences(describeShortAnswer(explanation, chapters, view, context)),
             tone: "strong",
           } as const,
         ]
@@ -94,7 +98,7 @@ function hasNoVotes(view: TraceView, { answer }: Explanation): boolean {
 }
 
 /** What logs without a vote show of each server, as they end. */
-function withoutVotes(view: TraceView, words: StoryWords): Block[] {
+function withoutVotes(view: TraceView, words: ShortExplanationMessages): Block[] {
   const last = new Map(view.ofType("state").map(({ event }) => [event["sid"], event as unknown as StateEvent]));
   const texts = groupBy([...last.values()], ({ to }) => to).map((same) => words.seen(sidsOf(same), same[0].to));
   return [
@@ -111,20 +115,20 @@ function labelOf({ segment: { step, number }, frames }: Chapter): string {
 }
 
 /** Why a server could not have led on any side. */
-const unable: ReadonlySet<Why["criterion"]> = new Set(["observer", "member", "weight", "down"]);
+const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
 
 function otherBlocks(
   { answer, others }: Explanation,
   view: TraceView,
-  { words, notation }: { readonly words: StoryWords; readonly notation: Notation },
+  { words, notation }: { readonly words: ShortExplanationMessages; readonly notation: BoardNotation },
 ): Block[] {
-  const at = decisionOf(answer, view);
+  const at = findDecisionIndex(answer, view);
   const best = answer.kind === "none" ? answer.best?.support : undefined;
   const isAgreed = best !== undefined && best.have >= best.need;
   const isSplit = answer.kind === "none" && others.some(({ how }) => how === "partition");
   const cluster = view.clusterAt(at);
-  const reasons = others.map((loss): { sid: number; why: Why; reaches?: readonly number[] } => {
-    const why = whyOf(loss, view, at, notation);
+  const reasons = others.map((loss): { sid: number; why: LossReason; reaches?: readonly number[] } => {
+    const why = toLossReason(loss, view, at, notation);
     // What its vote lacks against one on another side says nothing: no side has enough.
     const { presence, reaches } = view.servers.of(loss.sid, at) ?? {};
     const side = isSplit && presence === "up" && reaches ? supportOf(cluster, reaches) : undefined;
@@ -133,7 +137,7 @@ function otherBlocks(
     // With enough votes it lacks nothing but the decision.
     return { sid: loss.sid, why: isAgreed && why.criterion === "short" ? { ...why, criterion: "looking" } : why };
   });
-  const saidOf = ({ criterion, ahead, better, latency, isEarly }: Why) =>
+  const saidOf = ({ criterion, ahead, better, latency, isEarly }: LossReason) =>
     [criterion, ahead, better, latency, isEarly].join(" ");
   const entries = groupBy(reasons, ({ why, reaches }) => `${saidOf(why)} ${reaches}`).map((same): Block => {
     const [{ why }] = same;

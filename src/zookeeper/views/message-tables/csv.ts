@@ -1,9 +1,9 @@
-import { csvLine } from "../../../render/csv.ts";
+import { formatCsvLine } from "../../../render/csv.ts";
 import type { TallyEvent, Vote } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { Row, Story } from "../../rounds/model.ts";
-import { zabColumns, zabRecords } from "../phases/csv.ts";
-import type { Selection } from "./sections.ts";
+import type { RoundLog, Row } from "../../rounds/model.ts";
+import { buildZabCsvRecords, zabColumns } from "../phases/csv.ts";
+import type { RoundSelection } from "./sections.ts";
 
 const columns = [
   "section",
@@ -29,10 +29,10 @@ type Record = Partial<globalThis.Record<string, string | number | boolean | null
  * The tables' content for a spreadsheet: a line for each vote cast, vote received, tally and decision, and, where they
  * are asked for, each event of discovery, synchronization and broadcast (RFC 4180).
  */
-export function storyToCsv(story: Story, selection: Selection): string {
+export function roundLogToCsv(story: RoundLog, selection: RoundSelection): string {
   const { rounds, servers, phases } = selection;
   const shownColumns = phases ? [...columns, ...zabColumns] : columns;
-  const lines = [csvLine(shownColumns)];
+  const lines = [formatCsvLine(shownColumns)];
   const told = new Set<TallyEvent>();
   story.sections.forEach((section, index) => {
     const shown = section.rounds.filter(({ round }) => !rounds || (round >= rounds.from && round <= rounds.to));
@@ -41,10 +41,10 @@ export function storyToCsv(story: Story, selection: Selection): string {
       const decided = { t, server: sid, electionEpoch, round, event: "decide", by: via };
       records.push({ ...decided, ...voteFields(vote), leader, supporters: supporters.join(" ") });
     }
-    if (phases) records.push(...zabRecords(section));
+    if (phases) records.push(...buildZabCsvRecords(section));
     for (const record of records) {
       if (servers && !servers.includes(Number(record.server))) continue;
-      lines.push(csvLine(shownColumns.map((column) => (column === "section" ? index + 1 : record[column]))));
+      lines.push(formatCsvLine(shownColumns.map((column) => (column === "section" ? index + 1 : record[column]))));
     }
   });
   return `${lines.join("\r\n")}\r\n`;

@@ -1,19 +1,19 @@
-import type { Messages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../locales/index.ts";
 import type { Block } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Proposal, Section } from "../../rounds/model.ts";
-import { voteText, zxidText } from "../common/round-notation.ts";
+import { formatRoundVote, formatRoundZxid } from "../common/round-notation.ts";
 import { batchNotation } from "../phases/context.ts";
-import { synchronizationTexts } from "../phases/write-outcomes.ts";
-import { countOf } from "../phases/zxids.ts";
-import { becoming, electionsOf, observersOf, votersAmong } from "../rounds/decisions.ts";
-import type { Context } from "../rounds/round-tables.ts";
+import { describeSynchronization } from "../phases/write-outcomes.ts";
+import { countTransactions } from "../phases/zxids.ts";
+import { describeDecidedRoles, electionEpochsOf, observersOf, votersAmong } from "../rounds/decisions.ts";
+import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** How a section ended: who decided what and when, in sentences, and the last word on it. */
-export function outcomeBlocks(section: Section, header: Header, context: Context): Block[] {
+export function renderSectionOutcome(section: Section, header: Header, context: SectionContext): Block[] {
   const elected = section.decisions.filter((decision) => decision.via === "quorum");
   const joined = section.decisions.filter((decision) => decision.via === "joined");
   const leads = elected.filter(({ sid, leader }) => sid === leader);
@@ -33,11 +33,11 @@ export function outcomeBlocks(section: Section, header: Header, context: Context
   return [
     ...texts.map((text): Block => ({ kind: "line", text })),
     ...closing.map((text): Block => ({ kind: "line", text, tone: "strong" })),
-    ...synchronizationTexts(section, context).map((text): Block => ({ kind: "line", text })),
+    ...describeSynchronization(section, context).map((text): Block => ({ kind: "line", text })),
   ];
 }
 
-function waitTexts({ waits }: Section, messages: Messages): string[] {
+function waitTexts({ waits }: Section, messages: TableMessages): string[] {
   if (waits.length === 0) return [];
   const least = Math.min(...waits.map((wait) => wait.least));
   const most = Math.max(...waits.map((wait) => wait.most));
@@ -49,14 +49,14 @@ function electedTexts(
   elected: readonly DecideEvent[],
   section: Section,
   header: Header,
-  { messages }: Context,
+  { messages }: SectionContext,
 ): string[] {
   if (elected.length === 0) return [];
   const isThere = ({ leader }: DecideEvent) =>
     section.states.get(leader) === "LEADING" || elected.some(({ sid }) => sid === leader);
   const texts = [messages.finalized(finalizeWait(header))];
   const there = elected.filter(isThere);
-  if (there.length > 0) texts.push(messages.become(becoming(there, observersOf(header))));
+  if (there.length > 0) texts.push(messages.become(describeDecidedRoles(there, observersOf(header))));
   for (const decisions of groupBy(
     elected.filter((decision) => !isThere(decision)),
     ({ leader }) => String(leader),
@@ -73,27 +73,27 @@ function finalizeWait({ cluster }: Header): number {
   return 200;
 }
 
-function joinedTexts(joined: readonly DecideEvent[], say: Messages["joins"]): string[] {
+function joinedTexts(joined: readonly DecideEvent[], say: TableMessages["joins"]): string[] {
   return groupBy(joined, ({ leader }) => String(leader)).map((decisions) => {
     const told = new Set(decisions.flatMap((decision) => decision.supporters));
-    return say(sidsOf(decisions), decisions[0].leader, ascending([...told]));
+    return say(sidsOf(decisions), decisions[0].leader, sortUnique([...told]));
   });
 }
 
 /** What is committed, and what of what was written here is not. */
-function writtenTexts({ step, batches, written, commits }: Section, context: Context): string[] {
+function writtenTexts({ step, batches, written, commits }: Section, context: SectionContext): string[] {
   const { cluster, messages, zab } = context;
   const open = batches.filter(({ proposed, committed }) => proposed && !committed && written.includes(proposed));
   const texts = [
     ...commits.map((commit) => {
-      const zxid = zxidText(commit.zxid, batchNotation(batches));
+      const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
       // Others may have logged it since.
       const on = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, on));
     }),
     ...groupBy(open, ({ proposed, servers }) => `${proposed?.sid} ${votersAmong(cluster, servers)}`).map((same) => {
       const [{ proposed, lost, servers }] = same;
-      const count = countOf(same.map(({ range }) => range));
+      const count = countTransactions(same.map(({ range }) => range));
       const support = supportOf(cluster, servers);
       const voters = votersAmong(cluster, servers);
       if (support.have < support.need || lost || !proposed) return zab.onlyLoggedBy(count, voters, support);
@@ -105,9 +105,9 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Con
 }
 
 /** Who leads, by how many votes, and how long it took from when the first server began to look. */
-function leadsText(decision: DecideEvent, section: Section, { cluster, messages }: Context): string {
+function leadsText(decision: DecideEvent, section: Section, { cluster, messages }: SectionContext): string {
   const { leader, supporters, electionEpoch, t } = decision;
-  const election = electionsOf(section).length > 1 ? electionEpoch : undefined;
+  const election = electionEpochsOf(section).length > 1 ? electionEpoch : undefined;
   const rounds = section.rounds
     .flatMap((round) => round.rows)
     .flatMap(({ cast }) => (cast?.electionEpoch === electionEpoch ? [cast.round] : []));
@@ -132,7 +132,7 @@ function lookingSince(section: Section): number {
 }
 
 /** Why servers are left LOOKING: how far each of the votes that they propose came. */
-function undecidedTexts(section: Section, header: Header, context: Context): string[] {
+function undecidedTexts(section: Section, header: Header, context: SectionContext): string[] {
   const { messages } = context;
   const away = section.proposals.filter(({ sid }) => turnedAwayBy(sid, section) !== undefined);
   const proposals = section.proposals.filter((proposal) => !away.includes(proposal));
@@ -160,7 +160,7 @@ function turnedAwayBy(sid: number, { looking, states, standings }: Section): num
   );
 }
 
-function turnedAwayText(sid: number, section: Section, messages: Messages): string[] {
+function turnedAwayText(sid: number, section: Section, messages: TableMessages): string[] {
   const leader = turnedAwayBy(sid, section);
   if (leader === undefined) return [];
   const { standings } = section;
@@ -173,11 +173,11 @@ function undecidedText(
   sids: readonly number[] | undefined,
   section: Section,
   header: Header,
-  { cluster, messages, notation }: Context,
+  { cluster, messages, notation }: SectionContext,
 ): string {
   const size = ({ tally }: Proposal) => tally?.supporters.length ?? 0;
   const best = group.reduce((most, other) => (size(other) > size(most) ? other : most));
-  const vote = best.vote ? voteText(best.vote, notation, messages.noVote) : messages.noVote;
+  const vote = best.vote ? formatRoundVote(best.vote, notation, messages.noVote) : messages.noVote;
   const support = supportOf(cluster, best.tally?.supporters ?? []);
   const ms = section.end - lookingSince(section);
   if (best.tally?.quorum) return messages.pending(vote, support, ms, finalizeWait(header));

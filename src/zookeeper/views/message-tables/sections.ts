@@ -1,37 +1,37 @@
-import type { Messages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../locales/index.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { byState } from "../../../render/group-by-state.ts";
-import { headingBlock, titleBlock } from "../../../render/headings.ts";
-import type { Signs } from "../../../render/style.ts";
-import { clean } from "../../../text/sanitize.ts";
+import { groupByState } from "../../../render/group-by-state.ts";
+import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
-import { statesBefore } from "../../../trace/cluster/initial-states.ts";
+import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
-import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { phaseMessagesOf } from "../../locales/messages.ts";
-import type { Round, Row, Section, Story } from "../../rounds/model.ts";
-import { mergedRows } from "../../rounds/rounds.ts";
-import { notationOf, notationText } from "../common/round-notation.ts";
-import { batchNotation, zabContext } from "../phases/context.ts";
-import { zabBlocks } from "../phases/render-phases.ts";
-import { fatesText } from "../phases/write-outcomes.ts";
-import { electionsOf, spanOf } from "../rounds/decisions.ts";
-import { type Hearing, isUncounted } from "../rounds/received-votes.ts";
+import type { Round, RoundLog, Row, Section } from "../../rounds/model.ts";
+import { mergeRows } from "../../rounds/rounds.ts";
+import { chooseSectionNotation, describeNotation } from "../common/round-notation.ts";
+import { batchNotation, createZabContext } from "../phases/context.ts";
+import { renderPhases } from "../phases/render-phases.ts";
+import { describeWriteOutcomes } from "../phases/write-outcomes.ts";
+import { electionEpochsOf, spanOf } from "../rounds/decisions.ts";
+import { isUncounted, type ReceivedVoteContext } from "../rounds/received-votes.ts";
 import {
-  type Context,
-  condensedTable,
-  hasChanged,
-  ownVotesTable,
+  buildCondensedTable,
+  buildInitialVotesTable,
+  buildVotesTable,
+  hasChangedVote,
   type RoundContext,
-  votesTable,
+  type SectionContext,
 } from "../rounds/round-tables.ts";
-import { outcomeBlocks } from "./outcome.ts";
+import { renderSectionOutcome } from "./outcome.ts";
 
 /** What part of a story to show. */
-export interface Selection {
+export interface RoundSelection {
   /** First and last round, both included. */
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
   /** Only the rows of these servers. */
@@ -41,9 +41,14 @@ export interface Selection {
 }
 
 /** The whole story as blocks: title, sections, what it came to. */
-export function storyBlocks(story: Story, selection: Selection, messages: Messages, signs: Signs): Block[] {
+export function renderMessageTables(
+  story: RoundLog,
+  selection: RoundSelection,
+  messages: TableMessages,
+  signs: Symbols,
+): Block[] {
   const { header, sections, result } = story;
-  const blocks: Block[] = [titleBlock(header, messages, signs)];
+  const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
   const zab = phaseMessagesOf(messages.language);
   let notation = "";
   let splitSaid = false;
@@ -54,13 +59,13 @@ export function storyBlocks(story: Story, selection: Selection, messages: Messag
     for (const sid of startedIn(section)) started.add(sid);
     const steps = sections.filter((other) => other.step).length;
     const number = sections.slice(0, index + 1).filter((other) => other.step).length;
-    const context = { cluster: section.cluster, notation: notationOf(section), messages, zab, signs };
-    blocks.push(headingBlock(section, number, steps, messages));
+    const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };
+    blocks.push(buildHeadingBlock(section, number, steps, messages));
     if (section.looking.length + section.stillLooking.length > 0 && section.rounds.length > 0) {
       const unstarted = [...section.states.keys()].filter((sid) => !started.has(sid));
       blocks.push({ kind: "line", text: lookingText(section, unstarted, isNamed, context) });
       isNamed = true;
-      const legend = notationText(context.notation, messages);
+      const legend = describeNotation(context.notation, messages);
       const marks = !isMarkTold && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
       const told = [...(legend === notation ? [] : [legend]), ...marks];
       if (told.length > 0) blocks.push({ kind: "line", text: messages.sentences(told), tone: "quiet" });
@@ -73,10 +78,10 @@ export function storyBlocks(story: Story, selection: Selection, messages: Messag
     for (const round of joinsOnly(section) ? withoutRounds(rounds) : rounds) {
       blocks.push(...roundBlocks(round, section, selection, hearing));
     }
-    blocks.push(...outcomeBlocks(section, header, context));
+    blocks.push(...renderSectionOutcome(section, header, context));
     if (!selection.phases) return;
-    const inPhases = zabContext(section, header, selection.servers, context);
-    const phases = zabBlocks(inPhases);
+    const inPhases = createZabContext(section, header, selection.servers, context);
+    const phases = renderPhases(inPhases);
     const split = phases.length > 0 && inPhases.notation.split && !splitSaid;
     if (split) blocks.push({ kind: "line", text: messages.legend([messages.notation.splitZxid]), tone: "quiet" });
     splitSaid ||= split;
@@ -84,13 +89,13 @@ export function storyBlocks(story: Story, selection: Selection, messages: Messag
   });
   if (sections.length > 1) {
     const last = sections.at(-1);
-    const states = byState(last?.states ?? new Map());
+    const states = groupByState(last?.states ?? new Map());
     // A log may show a leader, and not that a quorum follows it.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
   if (selection.phases) {
-    const fates = fatesText(story, {
+    const fates = describeWriteOutcomes(story, {
       cluster: header.cluster,
       notation: batchNotation(story.batches),
       messages,
@@ -109,7 +114,7 @@ export function storyBlocks(story: Story, selection: Selection, messages: Messag
 }
 
 function upAtFirst({ cluster }: Header): number[] {
-  return [...statesBefore(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
+  return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
 }
 
 /** Who has run in a section, if only until it crashed. */
@@ -120,7 +125,7 @@ function startedIn({ states, looking, crashed }: Section): number[] {
 
 /** Whether a vote is marked as changed. */
 function hasMarks({ rounds }: Section): boolean {
-  return rounds.some(({ rows }) => rows.some(hasChanged));
+  return rounds.some(({ rows }) => rows.some(hasChangedVote));
 }
 
 /**
@@ -133,10 +138,10 @@ function lookingText(
   section: Section,
   unstarted: readonly number[],
   isNamed: boolean,
-  { cluster, messages, signs }: Context,
+  { cluster, messages, signs }: SectionContext,
 ): string {
   const still = section.stillLooking.filter(({ sid }) => !section.looking.some((event) => event.sid === sid));
-  const epochs = electionsOf(section);
+  const epochs = electionEpochsOf(section);
   let also = isNamed ? "" : signs.electionEpoch;
   const named = (epoch: number) => {
     const text = messages.election(epoch, also);
@@ -148,7 +153,7 @@ function lookingText(
   const parts = epochs.length > 1 ? [] : epochs.map(named);
   // No two lines of a log are from the same moment.
   const time = (t: number) => (section.at === undefined ? t : "");
-  const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? clean(detail) : "");
+  const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
     section.looking,
     (event) => `${time(event.t)} ${event.reason} ${event.electionEpoch} ${said(event)}`,
@@ -156,7 +161,7 @@ function lookingText(
   for (const events of groups) {
     const [{ reason, electionEpoch }] = events;
     const after = spanOf(events.map(({ t }) => t - section.start));
-    const why = messages.because(clean(reason) as StateReason, after, said(events[0]));
+    const why = messages.because(sanitize(reason) as StateReason, after, said(events[0]));
     parts.push(messages.group(messages.looking, sidsOf(events), [...(why ? [why] : []), ...own(electionEpoch)]));
   }
   for (const proposals of groupBy(still, ({ electionEpoch }) => String(electionEpoch))) {
@@ -172,12 +177,12 @@ function lookingText(
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-function unchangedNote({ rows }: Round, messages: Messages): string {
+function unchangedNote({ rows }: Round, messages: TableMessages): string {
   const isLate = rows.some(({ heard, tally }) => heard.some(({ event }) => isUncounted(event, tally)));
   return isLate ? messages.noChangeLate : messages.noChange;
 }
 
-function isSelected(round: number, { rounds }: Selection): boolean {
+function isSelected(round: number, { rounds }: RoundSelection): boolean {
   return !rounds || (round >= rounds.from && round <= rounds.to);
 }
 
@@ -192,7 +197,7 @@ function withoutRounds([first, ...rest]: readonly Round[]): Round[] {
   const [next, ...later] = first.rows.some(isHearing) ? [first, ...rest] : rest;
   const own = next === first ? [] : [first];
   if (!next) return own;
-  return [...own, { ...next, rows: mergedRows([next, ...later].flatMap(({ rows }) => rows)), casts: false }];
+  return [...own, { ...next, rows: mergeRows([next, ...later].flatMap(({ rows }) => rows)), casts: false }];
 }
 
 function isHearing({ heard, heardCount }: Row): boolean {
@@ -204,7 +209,10 @@ function isHearing({ heard, heardCount }: Row): boolean {
  *
  * @param before what every server was when the section began
  */
-function oldVotes({ looking, decisions }: Section, before: ReadonlyMap<number, ServerState>): Hearing["isOld"] {
+function oldVotes(
+  { looking, decisions }: Section,
+  before: ReadonlyMap<number, ServerState>,
+): ReceivedVoteContext["isOld"] {
   const hadLeader = ({ from, t }: ReceiveEvent) => {
     const state = before.get(from) ?? "DOWN";
     return state !== "DOWN" && state !== "LOOKING" && !looking.some((event) => event.sid === from && event.t <= t);
@@ -214,7 +222,7 @@ function oldVotes({ looking, decisions }: Section, before: ReadonlyMap<number, S
     (hadLeader(event) || decisions.some(({ sid, t }) => sid === event.from && t < event.t));
 }
 
-function roundBlocks(round: Round, section: Section, selection: Selection, context: RoundContext): Block[] {
+function roundBlocks(round: Round, section: Section, selection: RoundSelection, context: RoundContext): Block[] {
   const { messages } = context;
   const { servers } = selection;
   const rows = servers ? round.rows.filter((row) => servers.includes(row.sid)) : round.rows;
@@ -236,12 +244,12 @@ function roundBlocks(round: Round, section: Section, selection: Selection, conte
       : own
         ? messages.ownVotes
         : messages.votesArrive;
-  const condensed = section.states.size > condensedAbove;
+  const condensed = section.states.size > condenseThreshold;
   const table = condensed
-    ? condensedTable(shown, context)
+    ? buildCondensedTable(shown, context)
     : first
-      ? ownVotesTable(shown, context)
-      : votesTable(shown, context);
+      ? buildInitialVotesTable(shown, context)
+      : buildVotesTable(shown, context);
   return [
     { kind: "subheading", text, note },
     { kind: "table", table },

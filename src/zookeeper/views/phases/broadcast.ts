@@ -1,42 +1,42 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Block, Cell, Table } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import type { Attempt } from "../../rounds/attempts.ts";
-import { type Batch, fateOf } from "../../rounds/batch.ts";
+import type { LeaderAttempt } from "../../rounds/attempts.ts";
+import { type Batch, batchOutcomeOf } from "../../rounds/batch.ts";
 import type { Section } from "../../rounds/model.ts";
 import { rangeOf } from "../../rounds/zxid-set.ts";
-import { zxidText } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/round-notation.ts";
 import { votersAmong } from "../rounds/decisions.ts";
 import type { ZabContext } from "./context.ts";
-import { afterColumn } from "./discovery.ts";
-import { line, memberTable } from "./member-table.ts";
-import { merged, rangeText } from "./zxids.ts";
+import { elapsedTimeColumn } from "./discovery.ts";
+import { buildMemberTable, textCell } from "./member-table.ts";
+import { formatZxidRange, mergeRanges } from "./zxids.ts";
 
 /** Broadcast, as logs show it: who serves since when. Simulations say that in a sentence. */
-export function servingBlocks({ leader, members }: Attempt, context: ZabContext): Block[] {
+export function renderServingTable({ leader, members }: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, notation, servers, simulated } = context;
   const serving = members.filter(({ broadcast }) => broadcast);
   const shown = serving.filter(({ sid }) => servers?.includes(sid) ?? true);
   if (simulated || shown.length === 0) return [];
   const columns = [
-    afterColumn(({ broadcast }) => broadcast?.t, context),
+    elapsedTimeColumn(({ broadcast }) => broadcast?.t, context),
     {
       head: zab.columns.lastZxid,
-      cell: ({ broadcast }: Attempt["members"][number]) => {
+      cell: ({ broadcast }: LeaderAttempt["members"][number]) => {
         const zxid = broadcast?.detail.zxid;
-        return line(zxid === undefined ? "" : zxidText(zxid, notation));
+        return textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
       },
     },
   ];
   const epoch = serving.find(({ broadcast }) => broadcast?.detail.epoch !== undefined)?.broadcast?.detail.epoch;
   return [
     { kind: "subheading", text: zab.phases.broadcast, note: zab.under(leader, epoch) },
-    { kind: "table", table: memberTable(shown, leader, columns, context) },
+    { kind: "table", table: buildMemberTable(shown, leader, columns, context) },
   ];
 }
 
 /** What was written in this section, who has logged it at its end, and whether it is committed. */
-export function writtenBlocks(section: Section, context: ZabContext): Block[] {
+export function renderWritesTable(section: Section, context: ZabContext): Block[] {
   const written = alikeInARow(
     section.batches.filter((batch) => isWrittenIn(section, batch)),
     context,
@@ -62,8 +62,8 @@ function writtenTable(batches: readonly Batch[], context: ZabContext): Table {
   return {
     head: [columns.zxids, columns.proposedBy, columns.loggedBy],
     rows: batches.map((batch) => [
-      line(rangeText(batch.range, context)),
-      line(nameOf(leaderOf(batch))),
+      textCell(formatZxidRange(batch.range, context)),
+      textCell(nameOf(leaderOf(batch))),
       loggedCell(batch, context),
     ]),
     flexible: 2,
@@ -80,7 +80,7 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
   const support = supportOf(cluster, batch.servers);
   const leader = leaderOf(batch);
   const has = `${who}${who && ` ${signs.arrow} `}${messages.amount(support)}`;
-  switch (fateOf(batch)) {
+  switch (batchOutcomeOf(batch)) {
     case "committed":
       return [{ text: `${has} ${signs.check} ${zab.committed}`, breakAt: has.length, tone: "quorum" }];
     case "committed-lost":
@@ -109,11 +109,11 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
 
 /** Batches that follow each other and came to the same, as one. */
 function alikeInARow(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
-  const keyOf = (batch: Batch) => `${leaderOf(batch)} ${fateOf(batch)} ${votersAmong(cluster, batch.servers)}`;
+  const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];
   for (const batch of batches) {
     const before = found.at(-1);
-    const both = before && merged([before.range, batch.range]);
+    const both = before && mergeRanges([before.range, batch.range]);
     if (before && both?.length === 1 && both[0] && keyOf(before) === keyOf(batch)) {
       found[found.length - 1] = { ...batch, range: both[0] };
     } else found.push(batch);

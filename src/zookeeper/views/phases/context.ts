@@ -2,11 +2,11 @@ import type { Header } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Batch } from "../../rounds/batch.ts";
 import type { Section } from "../../rounds/model.ts";
-import type { Notation } from "../common/round-notation.ts";
-import type { Context } from "../rounds/round-tables.ts";
+import type { RoundNotation } from "../common/round-notation.ts";
+import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** What the tables of discovery, synchronization and broadcast of a section have in common. */
-export interface ZabContext extends Context {
+export interface ZabContext extends SectionContext {
   readonly section: Section;
   /** A simulation tells where every server stands; from logs only what events say is shown. */
   readonly simulated: boolean;
@@ -15,11 +15,11 @@ export interface ZabContext extends Context {
 }
 
 /** @param context of the section's other tables */
-export function zabContext(
+export function createZabContext(
   section: Section,
   { source }: Header,
   servers: readonly number[] | undefined,
-  context: Context,
+  context: SectionContext,
 ): ZabContext {
   const simulated = source === "simulation";
   const split = context.notation.split || zxidsOf(section, simulated).some(hasEpoch);
@@ -40,7 +40,7 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
 }
 
 /** How these zxids are written together. */
-export function batchNotation(batches: readonly Batch[]): Notation {
+export function batchNotation(batches: readonly Batch[]): RoundNotation {
   return {
     epochShown: false,
     epoch: undefined,

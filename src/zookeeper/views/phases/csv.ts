@@ -1,4 +1,4 @@
-import { clean } from "../../../text/sanitize.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import type {
   CommitEvent,
   EpochEvent,
@@ -10,7 +10,7 @@ import type {
 } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Section } from "../../rounds/model.ts";
-import { wholeRanges } from "../../rounds/zxid-set.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
 
 /** Columns that the events of Zab need beside those of an election. */
 export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets", "count"] as const;
@@ -18,7 +18,7 @@ export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets"
 type Record = Readonly<globalThis.Record<string, string | number | undefined>>;
 
 /** A line for each event of discovery, synchronization and broadcast, in the order of time. */
-export function zabRecords({ phases, epochs, refusals, written, commits }: Section): Record[] {
+export function buildZabCsvRecords({ phases, epochs, refusals, written, commits }: Section): Record[] {
   return [...phases, ...epochs, ...refusals, ...written, ...commits].sort((a, b) => a.t - b.t).map(recordOf);
 }
 
@@ -30,7 +30,7 @@ function recordOf(event: ZabEvent): Record {
     case "phase": {
       const { leader, epoch, zxid, mode, why, from, discarded, received } = event.detail;
       const zxids = { zxid: hex(zxid), had: hex(from), drops: ranges(discarded), gets: ranges(received) };
-      return { ...record, event: event.phase, leader, epoch, mode, why: why && clean(why), ...zxids };
+      return { ...record, event: event.phase, leader, epoch, mode, why: why && sanitize(why), ...zxids };
     }
     case "epoch": {
       const { leader, file, epoch, was, heard } = event;
@@ -55,7 +55,7 @@ function hex(zxid: bigint | undefined): string | undefined {
 
 /** `0x100000009-0x10000000a`, several with a blank between. */
 function ranges(list: readonly ZxidRange[] | undefined): string {
-  return wholeRanges(list)
+  return toValidRanges(list)
     .map(([first, last]) => (first === last ? hexZxid(first) : `${hexZxid(first)}-${hexZxid(last)}`))
     .join(" ");
 }

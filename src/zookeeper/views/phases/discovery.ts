@@ -1,11 +1,11 @@
 import type { Block, Cell } from "../../../render/blocks.ts";
-import type { Attempt, Member } from "../../rounds/attempts.ts";
-import { zxidText } from "../common/round-notation.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
+import { formatRoundZxid } from "../common/round-notation.ts";
 import type { ZabContext } from "./context.ts";
-import { type Column, line, memberTable } from "./member-table.ts";
+import { buildMemberTable, type Column, textCell } from "./member-table.ts";
 
 /** Discovery: what each server brings along, the epoch that comes of it, and who is refused. */
-export function discoveryBlocks(attempt: Attempt, context: ZabContext): Block[] {
+export function renderDiscovery(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, servers } = context;
   const came = attempt.members.filter(({ discovery, accepted, refused }) => discovery ?? accepted ?? refused);
   const shown = came.filter(({ sid }) => servers?.includes(sid) ?? true);
@@ -13,11 +13,11 @@ export function discoveryBlocks(attempt: Attempt, context: ZabContext): Block[] 
   const columns = columnsOf(attempt, context);
   return [
     { kind: "subheading", text: zab.phases.discovery, note: captionOf(attempt, context) },
-    { kind: "table", table: memberTable(shown, attempt.leader, columns, context) },
+    { kind: "table", table: buildMemberTable(shown, attempt.leader, columns, context) },
   ];
 }
 
-function captionOf({ leader, members }: Attempt, context: ZabContext): string {
+function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): string {
   const { cluster, zab, simulated, section } = context;
   const own = members.find(({ sid }) => sid === leader);
   const { heard, epoch } = own?.accepted ?? {};
@@ -43,31 +43,31 @@ function captionOf({ leader, members }: Attempt, context: ZabContext): string {
   return begins ? zab.under(leader, told[0]) : zab.inOffice(leader, told[0]);
 }
 
-function columnsOf(attempt: Attempt, context: ZabContext): Column[] {
+function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
   const { zab, notation, signs, simulated, section } = context;
   const { columns } = zab;
   const standing = (sid: number) => (simulated ? section.standings.get(sid) : undefined);
   return [
-    afterColumn(({ discovery }) => discovery?.t, context),
+    elapsedTimeColumn(({ discovery }) => discovery?.t, context),
     {
       head: columns.lastZxid,
       cell: ({ discovery, refused }) => {
         const zxid = refused?.zxid ?? discovery?.detail.zxid;
-        return line(zxid === undefined ? "" : zxidText(zxid, notation));
+        return textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
       },
     },
     {
       head: "acceptedEpoch",
       cell: ({ sid, accepted }) => {
-        if (!accepted) return line(String(standing(sid)?.acceptedEpoch ?? ""));
+        if (!accepted) return textCell(String(standing(sid)?.acceptedEpoch ?? ""));
         const { was, epoch } = accepted;
-        return line(was === epoch ? String(epoch) : `${was} ${signs.arrow} ${epoch}`);
+        return textCell(was === epoch ? String(epoch) : `${was} ${signs.arrow} ${epoch}`);
       },
     },
     {
       head: "currentEpoch",
       cell: ({ sid, refused, acknowledged }) => {
-        return line(String(refused?.currentEpoch ?? acknowledged?.was ?? standing(sid)?.currentEpoch ?? ""));
+        return textCell(String(refused?.currentEpoch ?? acknowledged?.was ?? standing(sid)?.currentEpoch ?? ""));
       },
     },
     { head: columns.counted, flexible: true, cell: (member) => countedCell(member, attempt, context) },
@@ -75,19 +75,23 @@ function columnsOf(attempt: Attempt, context: ZabContext): Column[] {
 }
 
 /** In a trace from logs, when something was: no two lines are from the same moment. */
-export function afterColumn(timeOf: (member: Member) => number | undefined, context: ZabContext): Column {
+export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | undefined, context: ZabContext): Column {
   const { zab, simulated, section } = context;
   return {
     head: zab.columns.after,
     cell: (member) => {
       const t = simulated ? undefined : timeOf(member);
-      return line(t === undefined ? "" : zab.ms(t - section.start));
+      return textCell(t === undefined ? "" : zab.ms(t - section.start));
     },
   };
 }
 
 /** Whether the epoch was chosen on what it said, or came later to it, or was refused. */
-function countedCell({ sid, accepted, refused }: Member, { leader, members }: Attempt, context: ZabContext): Cell {
+function countedCell(
+  { sid, accepted, refused }: AttemptMember,
+  { leader, members }: LeaderAttempt,
+  context: ZabContext,
+): Cell {
   const { zab, notation, signs, section } = context;
   const own = members.find((member) => member.sid === leader);
   if (refused) {
@@ -97,10 +101,10 @@ function countedCell({ sid, accepted, refused }: Member, { leader, members }: At
       return [{ text: zab.refused("epoch", String(refused.currentEpoch), String(epoch)), tone: "lost" }];
     }
     if (zxid === undefined || refused.zxid <= zxid) return [{ text: zab.refusedAhead, tone: "lost" }];
-    const [its, leaders] = [zxidText(refused.zxid, notation), zxidText(zxid, notation)];
+    const [its, leaders] = [formatRoundZxid(refused.zxid, notation), formatRoundZxid(zxid, notation)];
     return [{ text: zab.refused("zxid", its, leaders), tone: "lost" }];
   }
   const heard = own?.accepted?.heard;
   if (heard?.some((other) => other.sid === sid)) return [{ text: signs.check, tone: "quorum" }];
-  return line(heard && accepted ? zab.later : "");
+  return textCell(heard && accepted ? zab.later : "");
 }

@@ -1,13 +1,13 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Cell, Table } from "../../../render/blocks.ts";
-import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
-import type { Attempt, Member } from "../../rounds/attempts.ts";
+import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
 import type { ZabContext } from "./context.ts";
 
 /** A column of a table with a row for each server. */
 export interface Column {
   readonly head: string;
-  readonly cell: (member: Member) => Cell;
+  readonly cell: (member: AttemptMember) => Cell;
   /** Its lines may be broken. */
   readonly flexible?: true;
   /** Where there is no room for both, its lines go above those of the column with this head, under another head. */
@@ -21,13 +21,13 @@ const maxGroup = 12;
  * A table of these servers; columns in which nothing stands are left out. In a large ensemble servers for which the
  * same is said share a row.
  */
-export function memberTable(
-  members: readonly Member[],
-  leader: Attempt["leader"],
+export function buildMemberTable(
+  members: readonly AttemptMember[],
+  leader: LeaderAttempt["leader"],
   columns: readonly Column[],
   { cluster, messages, zab }: ZabContext,
 ): Table {
-  const condensed = cluster.servers.length > condensedAbove;
+  const condensed = cluster.servers.length > condenseThreshold;
   const groups = new Map<string, { sids: number[]; cells: Cell[] }>();
   for (const member of members) {
     const { sid } = member;
@@ -57,6 +57,6 @@ export function memberTable(
   };
 }
 
-export function line(text: string): Cell {
+export function textCell(text: string): Cell {
   return [{ text }];
 }

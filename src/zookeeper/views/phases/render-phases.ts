@@ -1,19 +1,19 @@
 import type { Block } from "../../../render/blocks.ts";
-import { attemptsOf } from "../../rounds/attempts.ts";
-import { servingBlocks, writtenBlocks } from "./broadcast.ts";
+import { findLeaderAttempts } from "../../rounds/attempts.ts";
+import { renderServingTable, renderWritesTable } from "./broadcast.ts";
 import type { ZabContext } from "./context.ts";
-import { discoveryBlocks } from "./discovery.ts";
-import { synchronizationBlocks } from "./synchronization.ts";
-import { settledTexts } from "./write-outcomes.ts";
+import { renderDiscovery } from "./discovery.ts";
+import { renderSynchronization } from "./synchronization.ts";
+import { describeSettledWrites } from "./write-outcomes.ts";
 
 /** What follows the election of a section: the tables of discovery, synchronization and broadcast. */
-export function zabBlocks(context: ZabContext): Block[] {
+export function renderPhases(context: ZabContext): Block[] {
   const { section } = context;
-  const blocks = attemptsOf(section).flatMap((attempt) => [
-    ...discoveryBlocks(attempt, context),
-    ...synchronizationBlocks(attempt, context),
-    ...servingBlocks(attempt, context),
+  const blocks = findLeaderAttempts(section).flatMap((attempt) => [
+    ...renderDiscovery(attempt, context),
+    ...renderSynchronization(attempt, context),
+    ...renderServingTable(attempt, context),
   ]);
-  const settled = settledTexts(section, context).map((text): Block => ({ kind: "line", text }));
-  return [...blocks, ...settled, ...writtenBlocks(section, context)];
+  const settled = describeSettledWrites(section, context).map((text): Block => ({ kind: "line", text }));
+  return [...blocks, ...settled, ...renderWritesTable(section, context)];
 }

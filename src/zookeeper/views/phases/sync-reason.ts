@@ -1,13 +1,13 @@
-import { clean } from "../../../text/sanitize.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
-import type { ZabMessages } from "../../locales/en/phases.ts";
-import { wholeRanges } from "../../rounds/zxid-set.ts";
-import { zxidText } from "../common/round-notation.ts";
+import type { PhaseMessages } from "../../locales/en/phases.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { formatRoundZxid } from "../common/round-notation.ts";
 import type { ZabContext } from "./context.ts";
-import { countOf } from "./zxids.ts";
+import { countTransactions } from "./zxids.ts";
 
 /** "DIFF, lacks 2 transactions"; the end of the mode, where the text may be broken; empty where nothing says so. */
-export function syncReason({ detail }: PhaseEvent, context: ZabContext): { text: string; breakAt?: number } {
+export function describeSyncReason({ detail }: PhaseEvent, context: ZabContext): { text: string; breakAt?: number } {
   const { zab } = context;
   const { mode } = detail;
   const why = whyText(detail, zab, context);
@@ -17,11 +17,11 @@ export function syncReason({ detail }: PhaseEvent, context: ZabContext): { text:
   return { text, breakAt: mode.length + 1 };
 }
 
-function whyText(detail: PhaseEvent["detail"], zab: ZabMessages, { notation }: ZabContext): string {
+function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }: ZabContext): string {
   const { why, from, zxid, discarded, inTree, received } = detail;
-  const lacks = received && countOf(wholeRanges(received));
+  const lacks = received && countTransactions(toValidRanges(received));
   const has = inTree ? [...(discarded ?? []), ...inTree] : discarded;
-  const more = has && countOf(wholeRanges(has));
+  const more = has && countTransactions(toValidRanges(has));
   switch (why) {
     case undefined:
       return "";
@@ -30,7 +30,7 @@ function whyText(detail: PhaseEvent["detail"], zab: ZabMessages, { notation }: Z
     case "behind":
       return zab.behind(lacks);
     case "new-epoch":
-      return zab.newEpochOnly(from === undefined ? "" : zxidText(from, notation), lacks);
+      return zab.newEpochOnly(from === undefined ? "" : formatRoundZxid(from, notation), lacks);
     case "ahead":
       return zab.ahead(more);
     case "diverged":
@@ -39,10 +39,10 @@ function whyText(detail: PhaseEvent["detail"], zab: ZabMessages, { notation }: Z
       return zab.otherEpoch(more);
     case "too-far":
       // Whoever lacks no transaction stands before all that is kept only where nothing is.
-      return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(zxidText(zxid, notation));
+      return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;
     default:
-      return clean(String(why));
+      return sanitize(String(why));
   }
 }

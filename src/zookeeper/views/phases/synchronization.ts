@@ -1,23 +1,23 @@
 import type { Block, Cell } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { Attempt, Member } from "../../rounds/attempts.ts";
-import { wholeRanges } from "../../rounds/zxid-set.ts";
-import { zxidText } from "../common/round-notation.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { formatRoundZxid } from "../common/round-notation.ts";
 import type { ZabContext } from "./context.ts";
-import { afterColumn } from "./discovery.ts";
-import { type Column, line, memberTable } from "./member-table.ts";
-import { syncReason } from "./sync-reason.ts";
-import { rangeLines } from "./zxids.ts";
+import { elapsedTimeColumn } from "./discovery.ts";
+import { buildMemberTable, type Column, textCell } from "./member-table.ts";
+import { describeSyncReason } from "./sync-reason.ts";
+import { formatRangeLines } from "./zxids.ts";
 
 /** Synchronization: how each learner is brought up to date and why so, who acknowledges it, and who then serves. */
-export function synchronizationBlocks(attempt: Attempt, context: ZabContext): Block[] {
+export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { messages, zab, servers } = context;
   const came = attempt.members.filter(({ synchronization, acknowledged }) => synchronization ?? acknowledged);
   const shown = came.filter(({ sid }) => servers?.includes(sid) ?? true);
   const blocks: Block[] = [];
   if (shown.length > 0) {
-    const table = memberTable(shown, attempt.leader, columnsOf(attempt, context), context);
+    const table = buildMemberTable(shown, attempt.leader, columnsOf(attempt, context), context);
     const note = captionOf(attempt, context);
     blocks.push({ kind: "subheading", text: zab.phases.synchronization, note }, { kind: "table", table });
   }
@@ -26,9 +26,9 @@ export function synchronizationBlocks(attempt: Attempt, context: ZabContext): Bl
   return blocks;
 }
 
-function captionOf({ leader, members }: Attempt, { zab, notation }: ZabContext): string {
+function captionOf({ leader, members }: LeaderAttempt, { zab, notation }: ZabContext): string {
   const zxid = members.find(({ sid }) => sid === leader)?.discovery?.detail.zxid;
-  if (zxid !== undefined) return zab.history(leader, zxidText(zxid, notation));
+  if (zxid !== undefined) return zab.history(leader, formatRoundZxid(zxid, notation));
   const epochs = members.flatMap(({ synchronization, broadcast }) => [
     synchronization?.detail.epoch,
     broadcast?.detail.epoch,
@@ -39,12 +39,12 @@ function captionOf({ leader, members }: Attempt, { zab, notation }: ZabContext):
   );
 }
 
-function columnsOf({ leader }: Attempt, context: ZabContext): Column[] {
+function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
   const { zab, notation, signs } = context;
   const { columns } = zab;
-  const zxidCell = (zxid: bigint | undefined) => line(zxid === undefined ? "" : zxidText(zxid, notation));
+  const zxidCell = (zxid: bigint | undefined) => textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
   return [
-    afterColumn(({ synchronization }) => synchronization?.t, context),
+    elapsedTimeColumn(({ synchronization }) => synchronization?.t, context),
     {
       head: columns.had,
       cell: ({ discovery, synchronization }) => zxidCell(synchronization?.detail.from ?? discovery?.detail.zxid),
@@ -53,7 +53,7 @@ function columnsOf({ leader }: Attempt, context: ZabContext): Column[] {
     {
       head: columns.mode,
       flexible: true,
-      cell: ({ synchronization }) => (synchronization ? [syncReason(synchronization, context)] : line("")),
+      cell: ({ synchronization }) => (synchronization ? [describeSyncReason(synchronization, context)] : textCell("")),
     },
     {
       head: columns.drops,
@@ -67,30 +67,30 @@ function columnsOf({ leader }: Attempt, context: ZabContext): Column[] {
     },
     {
       head: columns.acknowledges,
-      cell: ({ acknowledged }) => (acknowledged ? [{ text: signs.check, tone: "quorum" }] : line("")),
+      cell: ({ acknowledged }) => (acknowledged ? [{ text: signs.check, tone: "quorum" }] : textCell("")),
     },
   ];
 }
 
 /** What stays in its tree is cut off its log all the same. */
-function dropsCell({ synchronization }: Member, context: ZabContext): Cell {
+function dropsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
   const { mode, discarded, inTree } = synchronization?.detail ?? {};
-  const kept = mode === "TRUNC" ? rangeLines(wholeRanges(inTree), context).map(context.zab.logOnly) : [];
-  return rangesCell([...rangeLines(wholeRanges(discarded), context), ...kept]);
+  const kept = mode === "TRUNC" ? formatRangeLines(toValidRanges(inTree), context).map(context.zab.logOnly) : [];
+  return rangesCell([...formatRangeLines(toValidRanges(discarded), context), ...kept]);
 }
 
-function getsCell({ synchronization }: Member, context: ZabContext): Cell {
+function getsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
   const { mode, received } = synchronization?.detail ?? {};
-  const lines = rangeLines(wholeRanges(received), context);
-  return lines.length === 0 && mode === "SNAP" ? line(context.zab.snapshot) : rangesCell(lines);
+  const lines = formatRangeLines(toValidRanges(received), context);
+  return lines.length === 0 && mode === "SNAP" ? textCell(context.zab.snapshot) : rangesCell(lines);
 }
 
 function rangesCell(lines: readonly string[]): Cell {
-  return lines.length === 0 ? line("") : lines.map((text) => ({ text }));
+  return lines.length === 0 ? textCell("") : lines.map((text) => ({ text }));
 }
 
 /** Who has written the new currentEpoch, and who serves in it. From logs, that is the table of the broadcast. */
-function endTexts({ leader, members }: Attempt, { cluster, zab, simulated }: ZabContext): string[] {
+function endTexts({ leader, members }: LeaderAttempt, { cluster, zab, simulated }: ZabContext): string[] {
   if (!simulated) return [];
   const acknowledged = members.filter((member) => member.acknowledged);
   const serving = members.filter(({ broadcast }) => broadcast);

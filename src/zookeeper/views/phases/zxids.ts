@@ -1,24 +1,24 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { compareZxids } from "../../../zxid.ts";
-import { zxidText } from "../common/round-notation.ts";
-import type { Context } from "../rounds/round-tables.ts";
+import { formatRoundZxid } from "../common/round-notation.ts";
+import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** Of more ranges only the first are shown. */
 const maxRanges = 3;
 
 /** How many transactions these are. */
-export function countOf(ranges: readonly ZxidRange[]): number {
+export function countTransactions(ranges: readonly ZxidRange[]): number {
   return ranges.reduce((sum, [first, last]) => sum + Number(last - first) + 1, 0);
 }
 
 /** `1:9–1:10`, or `1:9` alone. */
-export function rangeText([first, last]: ZxidRange, { notation, signs }: Context): string {
-  const begin = zxidText(first, notation);
-  return first === last ? begin : `${begin}${signs.to}${zxidText(last, notation)}`;
+export function formatZxidRange([first, last]: ZxidRange, { notation, signs }: SectionContext): string {
+  const begin = formatRoundZxid(first, notation);
+  return first === last ? begin : `${begin}${signs.to}${formatRoundZxid(last, notation)}`;
 }
 
 /** Ranges in order, those that follow each other as one. */
-export function merged(ranges: readonly ZxidRange[]): ZxidRange[] {
+export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
   const found: [bigint, bigint][] = [];
   for (const [first, last] of [...ranges].sort(([a], [b]) => compareZxids(a, b))) {
     const before = found.at(-1);
@@ -29,22 +29,22 @@ export function merged(ranges: readonly ZxidRange[]): ZxidRange[] {
 }
 
 /** "1:9–1:10 and 2:1" */
-export function zxidsText(ranges: readonly ZxidRange[], context: Context): string {
-  const all = merged(ranges);
-  const shown = all.slice(0, maxRanges).map((range) => rangeText(range, context));
+export function formatZxidRanges(ranges: readonly ZxidRange[], context: SectionContext): string {
+  const all = mergeRanges(ranges);
+  const shown = all.slice(0, maxRanges).map((range) => formatZxidRange(range, context));
   return context.zab.zxids(shown, all.length - shown.length);
 }
 
 /** The same as the lines of a cell. */
-export function rangeLines(ranges: readonly ZxidRange[], context: Context): string[] {
-  const all = merged(ranges);
+export function formatRangeLines(ranges: readonly ZxidRange[], context: SectionContext): string[] {
+  const all = mergeRanges(ranges);
   const shown = all.slice(0, maxRanges).flatMap((range) => rangeLine(range, context));
   return all.length > maxRanges ? [...shown, "…"] : shown;
 }
 
 /** Two lines, where zxids are long: the columns of a table have little room. */
-function rangeLine(range: ZxidRange, context: Context): string[] {
-  const text = rangeText(range, context);
+function rangeLine(range: ZxidRange, context: SectionContext): string[] {
+  const text = formatZxidRange(range, context);
   const { to } = context.signs;
   return text.length <= maxLine || range[0] === range[1]
     ? [text]

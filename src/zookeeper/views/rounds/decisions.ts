@@ -1,8 +1,8 @@
-import type { Becoming } from "../../../locales/en/tables.ts";
+import type { StateTransitions } from "../../../locales/en/tables.ts";
 import type { Span } from "../../../locales/shared/numbers.ts";
-import { byState } from "../../../render/group-by-state.ts";
+import { groupByState } from "../../../render/group-by-state.ts";
 import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
-import { ascending, sidsOf } from "../../../trace/cluster/sids.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Header, ServerState, TraceCluster } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Section } from "../../rounds/model.ts";
@@ -13,22 +13,24 @@ import type { Section } from "../../rounds/model.ts";
  * @param decisions each with the leader that the server has decided on
  * @param observers who observes instead
  */
-export function becoming(
+export function describeDecidedRoles(
   decisions: readonly { readonly sid: number; readonly leader: number }[],
   observers: ReadonlySet<number>,
-): Becoming {
+): StateTransitions {
   const stateOf = ({ sid, leader }: { sid: number; leader: number }): ServerState => {
     if (sid === leader) return "LEADING";
     return observers.has(sid) ? "OBSERVING" : "FOLLOWING";
   };
   const several = new Set(decisions.map(({ leader }) => leader)).size > 1;
-  return byState(new Map(decisions.map((decision) => [decision.sid, stateOf(decision)]))).flatMap(({ state, sids }) => {
-    if (state === "LEADING" || !several) return [{ state, sids }];
-    const those = decisions.filter(({ sid }) => sids.includes(sid));
-    return groupBy(those, ({ leader }) => String(leader)).map((group) => {
-      return { state, sids: sidsOf(group), leader: group[0].leader };
-    });
-  });
+  return groupByState(new Map(decisions.map((decision) => [decision.sid, stateOf(decision)]))).flatMap(
+    ({ state, sids }) => {
+      if (state === "LEADING" || !several) return [{ state, sids }];
+      const those = decisions.filter(({ sid }) => sids.includes(sid));
+      return groupBy(those, ({ leader }) => String(leader)).map((group) => {
+        return { state, sids: sidsOf(group), leader: group[0].leader };
+      });
+    },
+  );
 }
 
 export function observersOf({ cluster }: Header): ReadonlySet<number> {
@@ -41,9 +43,9 @@ export function spanOf(numbers: readonly number[]): Span {
 }
 
 /** Elections (logical clocks) that servers of this section began in, lowest first. */
-export function electionsOf({ looking, stillLooking }: Section): number[] {
+export function electionEpochsOf({ looking, stillLooking }: Section): number[] {
   const still = stillLooking.filter(({ sid }) => !looking.some((event) => event.sid === sid));
-  return ascending([...looking, ...still].map(({ electionEpoch }) => electionEpoch));
+  return sortUnique([...looking, ...still].map(({ electionEpoch }) => electionEpoch));
 }
 
 /** Those of them that count for a quorum: observers log, too, and acknowledge nothing. */

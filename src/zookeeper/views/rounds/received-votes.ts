@@ -1,11 +1,11 @@
-import type { Messages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../locales/index.ts";
 import type { Tone } from "../../../render/blocks.ts";
-import { clean } from "../../../text/sanitize.ts";
+import { sanitize } from "../../../text/sanitize.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
-import type { Heard } from "../../rounds/model.ts";
-import { type Notation, voteText, zxidText } from "../common/round-notation.ts";
+import type { ReceivedVote } from "../../rounds/model.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/round-notation.ts";
 
-export interface HeardText {
+export interface ReceivedVoteText {
   readonly text: string;
   readonly tone: Tone;
   /** End of the part that says who sent what; what follows may stand on a line of its own. */
@@ -13,9 +13,9 @@ export interface HeardText {
 }
 
 /** What a received vote is told beside. */
-export interface Hearing {
-  readonly notation: Notation;
-  readonly messages: Messages;
+export interface ReceivedVoteContext {
+  readonly notation: RoundNotation;
+  readonly messages: TableMessages;
   /** Whether its sender has found a leader since it sent it. */
   readonly isOld: (event: ReceiveEvent) => boolean;
 }
@@ -25,7 +25,11 @@ export interface Hearing {
  *
  * @param tally what its receiver has counted in the end
  */
-export function heardText(heard: Heard, tally: TallyEvent | undefined, hearing: Hearing): HeardText {
+export function describeReceivedVote(
+  heard: ReceivedVote,
+  tally: TallyEvent | undefined,
+  hearing: ReceivedVoteContext,
+): ReceivedVoteText {
   const { event } = heard;
   const { notation, messages, isOld } = hearing;
   if (event.by === "observer") {
@@ -33,7 +37,7 @@ export function heardText(heard: Heard, tally: TallyEvent | undefined, hearing: 
     return { text: `S${event.from} ${said}`, tone: "lost" };
   }
   if (event.state !== "LOOKING") return reportText(heard, notation, messages);
-  const vote = voteText(event.vote, notation, messages.noVote);
+  const vote = formatRoundVote(event.vote, notation, messages.noVote);
   const { text, tone } = isUncounted(event, tally)
     ? ({ text: messages.agreesLate, tone: "agreed" } as const)
     : judgement(heard, notation, messages);
@@ -47,7 +51,7 @@ export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | unde
 }
 
 /** What a server that has decided says of its leader; its epoch, where the votes here have another. */
-function reportText({ event }: Heard, notation: Notation, messages: Messages): HeardText {
+function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
@@ -57,7 +61,11 @@ function reportText({ event }: Heard, notation: Notation, messages: Messages): H
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 
-function judgement({ event, against }: Heard, notation: Notation, messages: Messages): HeardText {
+function judgement(
+  { event, against }: ReceivedVote,
+  notation: RoundNotation,
+  messages: TableMessages,
+): ReceivedVoteText {
   const won = event.outcome === "adopted";
   const tone = won ? "won" : "lost";
   switch (event.by) {
@@ -76,7 +84,7 @@ function judgement({ event, against }: Heard, notation: Notation, messages: Mess
     case "zxid-unknown":
       return { text: messages.ignored[event.by], tone };
     default:
-      return { text: clean(event.by), tone };
+      return { text: sanitize(event.by), tone };
   }
 
   function ofNewer(rule: Rule): string {
@@ -92,14 +100,14 @@ function compared(
   won: boolean,
   vote: Vote,
   against: Vote | null,
-  notation: Notation,
-  messages: Messages,
+  notation: RoundNotation,
+  messages: TableMessages,
 ): string {
   if (against?.leader === null) return messages.first;
   const word = messages.rule[rule];
   const number = (of: Vote) => {
     if (rule === "peerEpoch") return String(of.peerEpoch);
-    return rule === "zxid" ? zxidText(of.zxid, notation) : String(of.leader);
+    return rule === "zxid" ? formatRoundZxid(of.zxid, notation) : String(of.leader);
   };
   const sign = against ? `${word} ${number(vote)} ${won ? ">" : "<"} ${number(against)}` : word;
   return won ? messages.wins(sign) : messages.loses(sign);

@@ -1,29 +1,29 @@
-import type { Messages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../locales/index.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Cell, CellLine, Table } from "../../../render/blocks.ts";
-import type { Signs } from "../../../render/style.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
-import type { ZabMessages } from "../../locales/en/phases.ts";
-import type { Heard, Round, Row } from "../../rounds/model.ts";
-import { type Notation, voteText } from "../common/round-notation.ts";
-import { type Hearing, heardText } from "./received-votes.ts";
+import type { PhaseMessages } from "../../locales/en/phases.ts";
+import type { ReceivedVote, Round, Row } from "../../rounds/model.ts";
+import { formatRoundVote, type RoundNotation } from "../common/round-notation.ts";
+import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
 /** What the tables of a section have in common. */
-export interface Context {
+export interface SectionContext {
   readonly cluster: TraceCluster;
-  readonly notation: Notation;
-  readonly messages: Messages;
+  readonly notation: RoundNotation;
+  readonly messages: TableMessages;
   /** What is said of discovery, synchronization and broadcast. */
-  readonly zab: ZabMessages;
-  readonly signs: Signs;
+  readonly zab: PhaseMessages;
+  readonly signs: Symbols;
 }
 
 /** What a round is told with. */
-export type RoundContext = Context & Hearing;
+export type RoundContext = SectionContext & ReceivedVoteContext;
 
 /** The first round: everybody's vote for itself, with nothing received yet. */
-export function ownVotesTable(round: Round, context: Context): Table {
+export function buildInitialVotesTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
   return {
     head: [columns.server, columns.votes, columns.tally],
@@ -37,14 +37,14 @@ export function ownVotesTable(round: Round, context: Context): Table {
 }
 
 /** A round in which votes arrive: what was held, what was received, what is held now, and who supports it. */
-export function votesTable(round: Round, context: RoundContext): Table {
+export function buildVotesTable(round: Round, context: RoundContext): Table {
   const { columns } = context.messages;
   return {
     head: [columns.server, columns.held, columns.received, columns.holds, columns.tally],
     rows: round.rows.map((row) => [
       line(`S${row.sid}`),
       line(voteOrNothing(row.held, context)),
-      row.heard.map((heard) => heardText(heard, row.tally, context)),
+      row.heard.map((heard) => describeReceivedVote(heard, row.tally, context)),
       holdsCell(row, context),
       isAnswered(row) ? line(context.messages.answersInstead) : tallyCell(row.tally, context),
     ]),
@@ -54,7 +54,7 @@ export function votesTable(round: Round, context: RoundContext): Table {
 }
 
 /** The same for a large ensemble: servers that did the same share a row. */
-export function condensedTable(round: Round, context: Context): Table {
+export function buildCondensedTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
   const groups = new Map<string, { rows: Row[]; cells: Cell[] }>();
   for (const row of round.rows) {
@@ -71,7 +71,7 @@ export function condensedTable(round: Round, context: Context): Table {
   };
 }
 
-function condensedCells(row: Row, context: Context): Cell[] {
+function condensedCells(row: Row, context: SectionContext): Cell[] {
   const { messages, notation } = context;
   const own = (vote: Vote | null) => vote?.leader === row.sid;
   const [best] = row.heard;
@@ -80,30 +80,30 @@ function condensedCells(row: Row, context: Context): Cell[] {
   return [
     line(own(row.held) ? messages.ownVoteEach : voteOrNothing(row.held, context)),
     heard,
-    hasChanged(row) ? [{ text: `*${holds}`, tone: "changed" }] : line(holds),
+    hasChangedVote(row) ? [{ text: `*${holds}`, tone: "changed" }] : line(holds),
     amountCell(row.tally, "", context),
   ];
 
-  function bestText({ event: { vote, rule, by, outcome } }: Heard): string {
+  function bestText({ event: { vote, rule, by, outcome } }: ReceivedVote): string {
     if (outcome === "joined") return messages.told(vote.leader ?? -1);
     const decided = rule ?? by;
     const word = decided === "peerEpoch" || decided === "zxid" || decided === "sid" ? messages.rule[decided] : decided;
-    return `${voteText(vote, notation, messages.noVote)} ${messages.wins(word)}`;
+    return `${formatRoundVote(vote, notation, messages.noVote)} ${messages.wins(word)}`;
   }
 }
 
-function voteOrNothing(vote: Vote | null, { notation, messages }: Context): string {
-  return vote ? voteText(vote, notation, messages.noVote) : "";
+function voteOrNothing(vote: Vote | null, { notation, messages }: SectionContext): string {
+  return vote ? formatRoundVote(vote, notation, messages.noVote) : "";
 }
 
 /** Whether the server votes for another than before the round. */
-export function hasChanged(row: Row): boolean {
+export function hasChangedVote(row: Row): boolean {
   return row.cast !== undefined && row.held !== null && row.cast.vote.leader !== row.held.leader;
 }
 
-function holdsCell(row: Row, context: Context): Cell {
+function holdsCell(row: Row, context: SectionContext): Cell {
   const text = voteOrNothing(row.holds, context);
-  return hasChanged(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
+  return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
 }
 
 /** Whether the answers of servers that have a leader took the place of their votes: none is left to count. */
@@ -111,12 +111,12 @@ function isAnswered({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }
 
-function tallyCell(tally: TallyEvent | undefined, context: Context): Cell {
+function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell {
   return amountCell(tally, tally ? serverCell(tally.supporters) : "", context);
 }
 
 /** `3 of 5 ✔ quorum: S1,S2,S4`, or as much of it as fits. */
-function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: Context): Cell {
+function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
   if (!tally) return line("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));
   const counted = (text: string) => (who === "" ? text : messages.counted(text, who));

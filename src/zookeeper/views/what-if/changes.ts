@@ -1,16 +1,16 @@
 import { epochOf } from "../../../zxid.ts";
 import type { ChangeText } from "../../locales/en/what-if.ts";
-import type { ChangeFact, Order } from "../../what-if/facts.ts";
-import { zxidText } from "../common/round-notation.ts";
+import type { ChangeFact, StartOrder } from "../../what-if/facts.ts";
+import { formatRoundZxid } from "../common/round-notation.ts";
 
 /** A change with its values as they are written; `sid` is the server that is spoken of, whose number need not be said. */
-export function changeText(change: ChangeFact, sid: number | undefined): ChangeText {
+export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
-  return { field: change.field, other, value: valueText(change), was: wasText(change) };
+  return { field: change.field, other, value: formatChangedValue(change), was: wasText(change) };
 }
 
 /** The value that a change sets. */
-export function valueText(change: ChangeFact): string {
+export function formatChangedValue(change: ChangeFact): string {
   switch (change.field) {
     case "start":
       return orderText(change.value);
@@ -18,7 +18,7 @@ export function valueText(change: ChangeFact): string {
     case "down":
       return "";
     case "zxid":
-      return zxidText(change.value, splitOf(change));
+      return formatRoundZxid(change.value, splitOf(change));
     default:
       return String(change.value);
   }
@@ -33,7 +33,7 @@ function wasText(change: ChangeFact): string | null {
     case "down":
       return null;
     case "zxid":
-      return zxidText(change.was, splitOf(change));
+      return formatRoundZxid(change.was, splitOf(change));
     default:
       return change.was === null ? null : String(change.was);
   }
@@ -44,6 +44,6 @@ function splitOf({ value, was }: Extract<ChangeFact, { field: "zxid" }>): { spli
 }
 
 /** "1, 2, 3+5, 4" */
-function orderText(order: Order): string {
+function orderText(order: StartOrder): string {
   return order.map((sids) => sids.join("+")).join(", ");
 }

@@ -1,22 +1,22 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Block, Cell } from "../../../render/blocks.ts";
-import { byState } from "../../../render/group-by-state.ts";
+import { groupByState } from "../../../render/group-by-state.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import { condensedAbove } from "../../../trace/view/condense-threshold.ts";
+import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/first-divergence.ts";
-import { leaderOf } from "../../explain/first-divergence.ts";
+import { finalLeaderOf } from "../../explain/first-divergence.ts";
 import type { Explanation } from "../../facts/explanation.ts";
 import type { ActionText, PlaceText } from "../../locales/en/what-if.ts";
-import type { Run, WhatIf } from "../../what-if/facts.ts";
-import { type Notation, notationOfVotes, voteText } from "../common/round-notation.ts";
-import { votesFor } from "../explain-full/answer.ts";
-import { signOf } from "../explain-full/context.ts";
-import { fateTexts } from "../explain-full/transactions.ts";
-import type { Words } from "./why-not.ts";
+import type { ExplainedRun, WhatIf } from "../../what-if/facts.ts";
+import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/round-notation.ts";
+import { findWinnerSupporters } from "../explain-full/answer.ts";
+import { formatComparison } from "../explain-full/context.ts";
+import { describeTransactionFates } from "../explain-full/transactions.ts";
+import type { WhyNotMessages } from "./why-not.ts";
 
 /** Two outcomes side by side, and where they part. */
-export function whatIfBlocks(whatIf: WhatIf, words: Words): Block[] {
+export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
   const { outcome, columns } = words.whatIf;
   const { asItIs, changed, long } = columns;
@@ -26,7 +26,11 @@ export function whatIfBlocks(whatIf: WhatIf, words: Words): Block[] {
   const names = [...new Set([...here.keys(), ...there.keys()])];
   const rows = names.map((name) => rowOf(name, here.get(name) ?? none, there.get(name) ?? none));
   return [
-    { kind: "line", text: outcome(text, leaderOf(before.explanation), leaderOf(after.explanation)), tone: "strong" },
+    {
+      kind: "line",
+      text: outcome(text, finalLeaderOf(before.explanation), finalLeaderOf(after.explanation)),
+      tone: "strong",
+    },
     ...sameLeaderTexts(before, after, words).map((text): Block => ({ kind: "line", text })),
     { kind: "table", table: { head: ["", asItIs, fits ? changed(text) : long], rows, flexible: undefined } },
     { kind: "line", text: divergenceText(parting, before.explanation, words) },
@@ -34,8 +38,8 @@ export function whatIfBlocks(whatIf: WhatIf, words: Words): Block[] {
 }
 
 /** Where the same leads, or nobody does, what else has changed: that is what was asked for. */
-function sameLeaderTexts(before: Run, after: Run, words: Words): string[] {
-  if (leaderOf(before.explanation) !== leaderOf(after.explanation)) return [];
+function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
+  if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences } = words.whatIf;
   const { rows } = words.whatIf;
   const [here, there] = [columnOf(before, words), columnOf(after, words)];
@@ -50,7 +54,7 @@ function sameLeaderTexts(before: Run, after: Run, words: Words): string[] {
     ...changed(rows.rounds, differences.rounds),
     ...changed(rows.ms, differences.ms),
   ];
-  const [were, are] = [before, after].map(({ explanation }) => fateTexts(explanation, words.explain));
+  const [were, are] = [before, after].map(({ explanation }) => describeTransactionFates(explanation, words.explain));
   const writes = were === are ? [] : [are || differences.noWrites];
   return parts.length + writes.length === 0 ? [] : [words.tables.sentences([...sentence(parts), ...writes])];
 
@@ -66,7 +70,7 @@ interface StateChange {
 }
 
 /** Servers that end as something else, those alike together. */
-function stateChanges({ result: before }: Run, { result: after }: Run): StateChange[] {
+function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun): StateChange[] {
   const were = new Map(before.servers.map(({ sid, state }) => [sid, state]));
   const changed = after.servers.flatMap(({ sid, state: is }) => {
     const was = were.get(sid) ?? is;
@@ -87,10 +91,10 @@ function rowOf(name: string, here: string, there: string): Cell[] {
 }
 
 /** What a scenario came to, by the names of the rows. */
-function columnOf({ explanation, result }: Run, words: Words): Map<string, string> {
+function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages): Map<string, string> {
   const { rows } = words.whatIf;
   const { answer } = explanation;
-  const leader = leaderOf(explanation);
+  const leader = finalLeaderOf(explanation);
   return new Map([
     [rows.leader, leader === null ? none : `S${leader}`],
     [rows.by, byText(explanation, words)],
@@ -101,7 +105,7 @@ function columnOf({ explanation, result }: Run, words: Words): Map<string, strin
   ]);
 }
 
-function byText({ answer }: Explanation, { tables, whatIf }: Words): string {
+function byText({ answer }: Explanation, { tables, whatIf }: WhyNotMessages): string {
   switch (answer.kind) {
     case "elected":
       if (answer.by === null) return none;
@@ -117,9 +121,9 @@ function byText({ answer }: Explanation, { tables, whatIf }: Words): string {
 }
 
 /** The votes of the leader, or, where there is none, of the vote that has most. */
-function votesText(answer: Explanation["answer"], { tables }: Words): string {
+function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): string {
   if (answer.kind === "elected") {
-    const { voters, voted } = votesFor(answer);
+    const { voters, voted } = findWinnerSupporters(answer);
     return tables.counted(tables.amount(voted), serverCell(voters));
   }
   const found = answer.kind === "none" ? answer.best : null;
@@ -138,17 +142,17 @@ function msText({ answer, parts }: Explanation): string {
 }
 
 /** A row a server; of a large ensemble a row a state. */
-function stateRows({ servers }: Run["result"], { tables, whatIf }: Words): [string, string][] {
-  if (servers.length <= condensedAbove) return servers.map(({ sid, state }) => [whatIf.rows.server(sid), state]);
-  const states = byState(new Map(servers.map(({ sid, state }) => [sid, state])));
+function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyNotMessages): [string, string][] {
+  if (servers.length <= condenseThreshold) return servers.map(({ sid, state }) => [whatIf.rows.server(sid), state]);
+  const states = groupByState(new Map(servers.map(({ sid, state }) => [sid, state])));
   return states.map(({ state, sids }) => [state === "DOWN" ? tables.down : state, serverCell(sids)]);
 }
 
-function divergenceText(parting: FirstDivergence | null, before: Explanation, words: Words): string {
+function divergenceText(parting: FirstDivergence | null, before: Explanation, words: WhyNotMessages): string {
   const { whatIf } = words;
   if (!parting) return whatIf.same;
   if (parting.kind === "leader") return whatIf.otherLeader(...parting.leaders);
-  const notation = notationOfVotes(parting.deeds.flatMap(votesOf));
+  const notation = chooseVoteNotation(parting.deeds.flatMap(votesOf));
   const [here, there] = parting.deeds;
   return whatIf.parting(
     placeOf(parting, before),
@@ -173,7 +177,12 @@ function placeOf(
 }
 
 /** @param other what was done on the other side */
-function actionText(deed: ServerAction, other: ServerAction, notation: Notation, { tables }: Words): ActionText {
+function actionText(
+  deed: ServerAction,
+  other: ServerAction,
+  notation: RoundNotation,
+  { tables }: WhyNotMessages,
+): ActionText {
   if (deed.kind === "nothing") {
     if (deed.down) return { kind: "down" };
     if (other.kind === "settled") return { kind: "undecided" };
@@ -182,8 +191,8 @@ function actionText(deed: ServerAction, other: ServerAction, notation: Notation,
   const { fact } = deed;
   if (fact.kind === "decided") return { kind: "decides", leader: fact.leader };
   if (fact.kind === "joined") return { kind: "joins", leader: fact.leader };
-  const vote = fact.vote ? voteText(fact.vote, notation, tables.noVote) : tables.noVote;
+  const vote = fact.vote ? formatRoundVote(fact.vote, notation, tables.noVote) : tables.noVote;
   if (fact.kind === "initial-vote") return { kind: "votes", vote };
   if (fact.kind === "election-joined") return { kind: "election", epoch: fact.electionEpoch, vote };
-  return { kind: "changes", vote, sign: signOf(fact.comparison, { notation, messages: tables }) };
+  return { kind: "changes", vote, sign: formatComparison(fact.comparison, { notation, messages: tables }) };
 }

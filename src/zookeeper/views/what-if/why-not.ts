@@ -1,17 +1,17 @@
-import type { Messages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../locales/index.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { Explanation, Loss } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
-import type { Attempt, ChangeFact, Smallest, WhyNot } from "../../what-if/facts.ts";
-import { notationOfVotes, voteText } from "../common/round-notation.ts";
-import { answerText, lossText } from "../explain-full/answer.ts";
-import { changeText, valueText } from "./changes.ts";
+import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/facts.ts";
+import { chooseVoteNotation, formatRoundVote } from "../common/round-notation.ts";
+import { describeAnswer, describeLoss } from "../explain-full/answer.ts";
+import { describeChange, formatChangedValue } from "./changes.ts";
 
 /** The texts that are needed: of tables, of explanations, and of changed scenarios. */
-export interface Words {
-  readonly tables: Messages;
+export interface WhyNotMessages {
+  readonly tables: TableMessages;
   readonly explain: ExplainMessages;
   readonly whatIf: WhatIfMessages;
 }
@@ -21,19 +21,19 @@ export interface Words {
  *
  * @param command the command that runs a scenario with changes, as `--what-if` takes them
  */
-export function whyNotBlocks(whyNot: WhyNot, command: (changes: string) => string, words: Words): Block[] {
+export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, words: WhyNotMessages): Block[] {
   const { sid, before, loss, smallest } = whyNot;
   if (!loss || !smallest) {
     return [
-      { kind: "line", text: answerText(before.answer, words.tables, words.explain), tone: "strong" },
+      { kind: "line", text: describeAnswer(before.answer, words.tables, words.explain), tone: "strong" },
       { kind: "line", text: words.whatIf.leads(sid) },
     ];
   }
   const voted = loss.own?.leader == null ? undefined : loss.own;
   const own = voted ?? configuredVote(before, sid);
   const { had, began } = words.whatIf;
-  const vote = own && voteText(own, notationOfVotes([own, loss.winner]), words.tables.noVote);
-  const nobody = before.answer.kind === "none" ? [answerText(before.answer, words.tables, words.explain)] : [];
+  const vote = own && formatRoundVote(own, chooseVoteNotation([own, loss.winner]), words.tables.noVote);
+  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, words.tables, words.explain)] : [];
   return [
     ...nobody.map((text): Block => ({ kind: "line", text, tone: "strong" })),
     ...(vote === undefined
@@ -53,34 +53,38 @@ function configuredVote({ servers }: Explanation, sid: number): Vote | undefined
   return { leader: sid, zxid: server?.zxid ?? 0n, peerEpoch: server?.epoch ?? 0 };
 }
 
-function lostText({ before, isBack, gaveUp }: WhyNot, loss: Loss, { tables, explain, whatIf }: Words): string {
+function lostText({ before, isBack, gaveUp }: WhyNot, loss: Loss, { tables, explain, whatIf }: WhyNotMessages): string {
   const { leader } = loss.winner ?? {};
   if (isBack && leader != null) return whatIf.cameBack(leader);
   if (loss.criterion === "down") return whatIf.wasDown;
-  const text = lossText(loss, before, tables, explain);
+  const text = describeLoss(loss, before, tables, explain);
   const byNumber = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
   return byNumber && loss.winner?.leader != null
     ? whatIf.lostTo(loss.winner.leader, gaveUp?.round, text)
     : whatIf.lost(text);
 }
 
-function smallestTexts(whyNot: WhyNot, smallest: Smallest, { tables, explain, whatIf }: Words): string[] {
+function smallestTexts(
+  whyNot: WhyNot,
+  smallest: SmallestChange,
+  { tables, explain, whatIf }: WhyNotMessages,
+): string[] {
   const { sid } = whyNot;
   const textOf = (change: ChangeFact): ChangeText => {
-    const text = changeText(change, sid);
+    const text = describeChange(change, sid);
     return whyNot.isBack && text.field === "up" && text.other === undefined ? { ...text, field: "stays" } : text;
   };
   const changes = smallest.changes.map(textOf);
   if (smallest.kind === "none") {
     const { reason, after } = smallest;
     if (!after || changes.length === 0) return [whatIf.none(reason)];
-    return [whatIf.none(reason), whatIf.tried(changes, lossText(after.loss, after, tables, explain))];
+    return [whatIf.none(reason), whatIf.tried(changes, describeLoss(after.loss, after, tables, explain))];
   }
   const others = smallest.changes.filter((change) => change.field === "up" && change.sid !== sid).length;
   return [
     whatIf.changes(changes),
     ...(others > 0 ? [whatIf.moreUp(others)] : []),
-    answerText(smallest.after.explanation.answer, tables, explain),
+    describeAnswer(smallest.after.explanation.answer, tables, explain),
     ...(changes.length > 1 ? [whatIf.each] : []),
     ...smallest.attempts.map((attempt) => attemptText(attempt, textOf, whatIf)),
   ];
@@ -91,5 +95,5 @@ function attemptText(
   textOf: (change: ChangeFact) => ChangeText,
   whatIf: WhatIfMessages,
 ): string {
-  return whatIf.lesser(textOf(change), instead && valueText(instead), leader);
+  return whatIf.lesser(textOf(change), instead && formatChangedValue(instead), leader);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Diagnoser } from "../../../../src/diagnose/input/collector.ts";
+import { Collector } from "../../../../src/diagnose/input/collector.ts";
 import type { ElectionSummary } from "../../../../src/logs/model/election-summary.ts";
 import type { StateReason } from "../../../../src/trace/format/events.ts";
 import { heard, logOf, refused, timedOut } from "../../support/log-builder.ts";
@@ -22,7 +22,7 @@ function election(number: number, minutes: number, reason: StateReason, joined =
   };
 }
 
-const diagnose = (...elections: ElectionSummary[]) => new Diagnoser().diagnose(elections);
+const diagnose = (...elections: ElectionSummary[]) => new Collector().diagnose(elections);
 
 test("of a year of elections the ten minutes with the most are told", () => {
   const hourly = Array.from({ length: 9000 }, (_, hour) => election(hour + 1, 60 * hour, "leader-lost"));

@@ -1,13 +1,13 @@
 /** Whoever speaks something else to a server's ports, and TLS between servers. */
 import { expect, test } from "vitest";
-import { speechIn } from "../../../../src/diagnose/parse/foreign-protocol.ts";
+import { detectProtocol } from "../../../../src/diagnose/parse/foreign-protocol.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
 const kinds = async (...said: readonly Said[]) => (await diagnosed({ "zk.log": logOf(1, ...said) })).findings;
 
-test.each<[string, 4 | 8, ReturnType<typeof speechIn>]>([
+test.each<[string, 4 | 8, ReturnType<typeof detectProtocol>]>([
   ["1195725856", 4, "http"],
   ["1347375956", 4, "http"],
   ["369296129", 4, "tls"],
@@ -19,7 +19,7 @@ test.each<[string, 4 | 8, ReturnType<typeof speechIn>]>([
   ["-65536", 8, undefined],
   ["0x1", 4, undefined],
 ])("the number %s of %i bytes is %s", (number, bytes, speech) => {
-  expect(speechIn(number, bytes)).toBe(speech);
+  expect(detectProtocol(number, bytes)).toBe(speech);
 });
 
 test.each<[string, Said]>([

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { abortProblem } from "../../../../src/diagnose/parse/startup-errors.ts";
+import { classifyAbort } from "../../../../src/diagnose/parse/startup-errors.ts";
 
 test.each([
   ["ICMP Port Unreachable", "kdc"],
@@ -9,5 +9,5 @@ test.each([
   ["No password provided", "jaas"],
   ["Checksum failed", "jaas"],
 ])("a login at Kerberos that fails with %j", (reason, problem) => {
-  expect(abortProblem(`javax.security.auth.login.LoginException: ${reason}`)).toBe(problem);
+  expect(classifyAbort(`javax.security.auth.login.LoginException: ${reason}`)).toBe(problem);
 });

@@ -2,7 +2,7 @@
 
 import type { TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import type { Explanation, Fact, Part } from "../../../../src/zookeeper/facts/explanation.ts";
-import { StoryBuilder } from "../../../../src/zookeeper/rounds/builder.ts";
+import { RoundLogBuilder } from "../../../../src/zookeeper/rounds/builder.ts";
 import { checkLines, holds, same } from "./assertions.ts";
 import { checkFact } from "./check-fact.ts";
 import type { Place } from "./common-checks.ts";
@@ -61,7 +61,7 @@ export function placesOf({ parts }: Explanation, reading: Reading): Place[] {
 function tableRounds(lines: readonly TraceLine[]): Map<TraceEvent, number> {
   const [header, ...rest] = lines;
   if (header?.type !== "trace") throw new Error("no header");
-  const builder = new StoryBuilder(header, false);
+  const builder = new RoundLogBuilder(header, false);
   for (const line of rest) if (line.type !== "trace" && line.type !== "result") builder.add(line);
   const sections = builder.close();
   const rounds = sections.flatMap((section) => section.rounds);

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import {
   type Action,
   type Cluster,
-  type Moment,
-  moments,
+  type CrashPoint,
+  crashPoints,
   type Network,
   type Release,
   releases,
@@ -53,7 +53,7 @@ const wish = fc.record({
   few: fc.nat(maxSids),
   count: fc.integer({ min: 1, max: 6 }),
   reaches: fc.boolean(),
-  at: fc.constantFrom(undefined, ...moments),
+  at: fc.constantFrom(undefined, ...crashPoints),
   forMs,
 });
 type Wish = typeof wish extends fc.Arbitrary<infer T> ? T : never;
@@ -66,7 +66,7 @@ const changes = {
 } as const;
 
 /** Crashes that lose what is committed, or after which a server does not start. */
-const unsafeMoments: Readonly<Record<Release, readonly Moment[]>> = {
+const unsafeMoments: Readonly<Record<Release, readonly CrashPoint[]>> = {
   "3.8.0": ["epoch-written", "acknowledged"],
   "3.8.5": ["transactions-written"],
   "3.9.3": ["transactions-written"],

@@ -1,5 +1,5 @@
-import { form, inOrder, servers } from "../../../../locales/en/grammar.ts";
-import type { Words } from "../../../api/presenter.ts";
+import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
 import type { CuratorFact } from "../../explain/facts.ts";
 
@@ -9,8 +9,8 @@ export type CuratorTraceEvent =
   | { readonly kind: "watches"; readonly sid: number };
 
 /** What a language must provide. */
-export interface CuratorWords {
-  readonly facts: Words<CuratorFact>;
+export interface CuratorFullMessages {
+  readonly facts: FactMessages<CuratorFact>;
   readonly decides: string;
   /** Above the board: how they elect. */
   readonly above: (inTurns: boolean) => readonly string[];
@@ -28,7 +28,7 @@ export interface CuratorWords {
 const others = (n: number) => (n === 1 ? "1 other was" : `${n} others were`);
 
 /** What is said of Curator's recipes, in English. */
-export const en: CuratorWords = {
+export const en: CuratorFullMessages = {
   facts: {
     ...sessions,
     leads: ({ leader, znode, inTurns }) =>
@@ -42,7 +42,7 @@ export const en: CuratorWords = {
         : "Nobody leads: whoever has the lowest znode is not there, or does not believe that it leads.";
     },
     line: ({ sids }) =>
-      `In line at the start: ${inOrder(sids)}. ${form(sids, "It watches nobody.", "The first leads, every other watches only the one before it.")}`,
+      `In line at the start: ${serversInOrder(sids)}. ${pluralForm(sids, "It watches nobody.", "The first leads, every other watches only the one before it.")}`,
     woken({ gone, woken, asleep }) {
       if (woken.length === 0) return `The znode of S${gone} went, and no watch fired: nobody stood behind it.`;
       const rest = asleep === 0 ? "" : `; ${others(asleep)} not woken`;
@@ -62,7 +62,7 @@ export const en: CuratorWords = {
     turns({ order, ms, holds, inTurns }) {
       const last =
         holds === null ? "" : ` The simulation lets the last turn, that of S${holds}, go on until something happens.`;
-      return `In turns of ${ms} ms: ${inOrder(order)}. Each lets the next in and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
+      return `In turns of ${ms} ms: ${serversInOrder(order)}. Each lets the next in and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
     },
     keeps: () =>
       "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place; before, it made a new one at the end of the line. This simulation does as 5.9 does.",

@@ -1,23 +1,23 @@
-import { form, inOrder, servers } from "../../../../locales/en/grammar.ts";
-import { grouped } from "../../../../locales/shared/numbers.ts";
-import type { OfServers, ShortWords } from "../../../api/presenter.ts";
+import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
+import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import type { ServerGroupFact, ShortFactMessages } from "../../../api/presenter.ts";
 import type { Absence } from "../../../znodes/explain/absence.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { CuratorFact } from "../../explain/facts.ts";
 
 /** Why a server does not lead: `behind` others in line; `gone`: it stands no longer. */
-export type Why = Absence | "behind" | "back" | "waits" | "gone" | "outside";
+export type LossReason = Absence | "behind" | "back" | "waits" | "gone" | "outside";
 
 /** What a language must provide. */
-export interface ShortCuratorWords {
-  readonly facts: ShortWords<CuratorFact>;
-  readonly why: (why: Why) => OfServers["text"];
+export interface CuratorShortMessages {
+  readonly facts: ShortFactMessages<CuratorFact>;
+  readonly why: (why: LossReason) => ServerGroupFact["text"];
   /** What a command does, as a clause; undefined: there is none. */
   readonly command: (command: unknown) => string | undefined;
 }
 
 /** What a short explanation says of Curator's recipes, in English. */
-export const en: ShortCuratorWords = {
+export const en: CuratorShortMessages = {
   command: closes,
   facts: {
     ...sessions.facts,
@@ -28,7 +28,7 @@ export const en: ShortCuratorWords = {
         : `S${leader} leads: it is first in line. Who came first leads; nobody votes, and neither sid nor zxid counts.`,
     line: ({ sids }, isNew) =>
       isNew("line")
-        ? `The line was ${inOrder(sids)}${form(sids, "", ": the first leads, and every other watches only the one before it")}.`
+        ? `The line was ${serversInOrder(sids)}${pluralForm(sids, "", ": the first leads, and every other watches only the one before it")}.`
         : undefined,
     woken({ gone, woken, asleep }, isNew) {
       if (woken.length === 0) return `Nobody stood behind S${gone}, so nobody is woken.`;
@@ -41,7 +41,7 @@ export const en: ShortCuratorWords = {
     first: ({ sid }) => `S${sid} is first in line now, and leads.`,
     behind: ({ sid, behind }) => `S${sid} watches S${behind} from now on.`,
     stopped: ({ sid, silence }) =>
-      `S${sid} stops leading by itself when it has heard nothing of ZooKeeper for ${grouped(silence)} ms, two thirds of the session timeout (SUSPENDED).`,
+      `S${sid} stops leading by itself when it has heard nothing of ZooKeeper for ${formatThousands(silence)} ms, two thirds of the session timeout (SUSPENDED).`,
     "led-on": ({ sid }) =>
       `S${sid} still takes itself for the leader, until Curator tells it that the connection is SUSPENDED; how soon depends on the machine.`,
     closed: ({ sid, led }) =>
@@ -50,8 +50,8 @@ export const en: ShortCuratorWords = {
         : `S${sid}'s znode goes at once, and it leaves the line.`,
     turns: ({ order, ms, inTurns }, isNew) =>
       isNew("turns")
-        ? `Turns of ${grouped(ms)} ms: ${inOrder(order)}; who is done ${inTurns === "again" ? "queues again at the end" : "leaves the line"}.`
-        : `Turns: ${inOrder(order)}.`,
+        ? `Turns of ${formatThousands(ms)} ms: ${serversInOrder(order)}; who is done ${inTurns === "again" ? "queues again at the end" : "leaves the line"}.`
+        : `Turns: ${serversInOrder(order)}.`,
     keeps: () => undefined,
     policy: () => undefined,
     listener: ({ interrupted }) =>
@@ -83,5 +83,5 @@ export const en: ShortCuratorWords = {
 
 function closes(command: unknown): string | undefined {
   const { close } = (command ?? {}) as { readonly close?: readonly number[] };
-  return close && `${servers(close)} ${form(close, "closes its latch", "close their latches")}`;
+  return close && `${servers(close)} ${pluralForm(close, "closes its latch", "close their latches")}`;
 }

@@ -6,4 +6,4 @@ import { en as short } from "./explain-short.ts";
 export const texts = { short, words };
 
 /** What a language must provide. */
-export type CuratorTexts = typeof texts;
+export type CuratorMessages = typeof texts;

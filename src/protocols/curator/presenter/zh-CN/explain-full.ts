@@ -1,9 +1,9 @@
-import { inOrder, servers } from "../../../../locales/zh-CN/grammar.ts";
+import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-full.ts";
-import type { CuratorWords } from "../en/explain-full.ts";
+import type { CuratorFullMessages } from "../en/explain-full.ts";
 
 /** What is said of Curator's recipes, in simplified Chinese. */
-export const zhCN: CuratorWords = {
+export const zhCN: CuratorFullMessages = {
   facts: {
     ...sessions,
     leads: ({ leader, znode, inTurns }) =>
@@ -17,7 +17,7 @@ export const zhCN: CuratorWords = {
         : "没有 Leader：序号最小的 znode 的所有者不在，或者不认为自己是 Leader。";
     },
     line: ({ sids }) =>
-      `开始时的队列：${inOrder(sids)}。${sids.length === 1 ? "它不 watch 任何 znode。" : "排在第一的是 Leader，其余的各自只 watch 前面那一个。"}`,
+      `开始时的队列：${serversInOrder(sids)}。${sids.length === 1 ? "它不 watch 任何 znode。" : "排在第一的是 Leader，其余的各自只 watch 前面那一个。"}`,
     woken({ gone, woken, asleep }) {
       if (woken.length === 0) return `S${gone} 的 znode 被删除，没有 watch 触发：没有谁排在它后面。`;
       const rest = asleep === 0 ? "" : `；其余 ${asleep} 台没有被唤醒`;
@@ -36,7 +36,7 @@ export const zhCN: CuratorWords = {
         : `S${sid} 关闭，并离开了队列，此后不再参选（OBSERVING）。`,
     turns({ order, ms, holds, inTurns }) {
       const last = holds === null ? "" : `在模拟中，最后一任（S${holds}）持续到下一个事件为止。`;
-      return `轮流担任 Leader，每任 ${ms} ms：${inOrder(order)}。每一任结束后让位给下一个，自己${inTurns === "again" ? "重新排到队尾" : "不再排队"}。${last}`;
+      return `轮流担任 Leader，每任 ${ms} ms：${serversInOrder(order)}。每一任结束后让位给下一个，自己${inTurns === "again" ? "重新排到队尾" : "不再排队"}。${last}`;
     },
     keeps: () =>
       "从 Curator 5.4 起（CURATOR-644），在同一会话内重新连上的 latch 保留 znode 和位置；此前它会在队尾新建一个 znode。这里按 5.9 的行为模拟。",

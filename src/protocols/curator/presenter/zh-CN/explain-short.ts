@@ -1,10 +1,10 @@
-import { grouped } from "../../../../locales/shared/numbers.ts";
-import { inOrder, servers } from "../../../../locales/zh-CN/grammar.ts";
+import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
-import type { ShortCuratorWords } from "../en/explain-short.ts";
+import type { CuratorShortMessages } from "../en/explain-short.ts";
 
 /** What a short explanation says of Curator's recipes, in simplified Chinese. */
-export const zhCN: ShortCuratorWords = {
+export const zhCN: CuratorShortMessages = {
   command: closes,
   facts: {
     ...sessions.facts,
@@ -15,7 +15,7 @@ export const zhCN: ShortCuratorWords = {
         : `S${leader} 是 Leader：它排在队首。先来的就是 Leader；这里不投票，也不比较 sid 和 zxid。`,
     line: ({ sids }, isNew) =>
       isNew("line")
-        ? `原来的队列是 ${inOrder(sids)}${sids.length === 1 ? "" : "：队首是 Leader，其余的各自只 watch 前面那一台"}。`
+        ? `原来的队列是 ${serversInOrder(sids)}${sids.length === 1 ? "" : "：队首是 Leader，其余的各自只 watch 前面那一台"}。`
         : undefined,
     woken({ gone, woken, asleep }, isNew) {
       if (woken.length === 0) return `S${gone} 后面没有服务器，没有谁被唤醒。`;
@@ -25,14 +25,14 @@ export const zhCN: ShortCuratorWords = {
     first: ({ sid }) => `S${sid} 现在排在队首，成为 Leader。`,
     behind: ({ sid, behind }) => `S${sid} 从此 watch S${behind}。`,
     stopped: ({ sid, silence }) =>
-      `S${sid} 已有 ${grouped(silence)} ms（会话超时的三分之二）没有收到 ZooKeeper 的消息，于是主动放弃 Leader 身份（SUSPENDED）。`,
+      `S${sid} 已有 ${formatThousands(silence)} ms（会话超时的三分之二）没有收到 ZooKeeper 的消息，于是主动放弃 Leader 身份（SUSPENDED）。`,
     "led-on": ({ sid }) => `S${sid} 仍自认为是 Leader，直到 Curator 通知它连接已断开（SUSPENDED）；要多久取决于机器。`,
     closed: ({ sid, led }) =>
       led ? `S${sid} 的 znode 立即删除，不必等会话过期。` : `S${sid} 的 znode 立即删除，它离开队列。`,
     turns: ({ order, ms, inTurns }, isNew) =>
       isNew("turns")
-        ? `每任 ${grouped(ms)} ms，依次是 ${inOrder(order)}；任期结束后${inTurns === "again" ? "重新排到队尾" : "离开队列"}。`
-        : `依次是 ${inOrder(order)}。`,
+        ? `每任 ${formatThousands(ms)} ms，依次是 ${serversInOrder(order)}；任期结束后${inTurns === "again" ? "重新排到队尾" : "离开队列"}。`
+        : `依次是 ${serversInOrder(order)}。`,
     keeps: () => undefined,
     policy: () => undefined,
     listener: ({ interrupted }) =>

@@ -1,8 +1,8 @@
 /** What Curator says about itself, in simplified Chinese. */
-import type { CuratorTexts } from "../en/index.ts";
+import type { CuratorMessages } from "../en/index.ts";
 import { zhCN as words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 
-export const texts: CuratorTexts = { short, words };
+export const texts: CuratorMessages = { short, words };
 
 export { texts as traditional } from "./index.ts" with { script: "traditional" };

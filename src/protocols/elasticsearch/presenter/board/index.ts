@@ -1,19 +1,19 @@
 import type { Block } from "../../../../render/blocks.ts";
 import { viewOf } from "../../../../trace/view/trace-view.ts";
 import type { BoardOptions } from "../../../api/presenter.ts";
-import { protocolBoard } from "../../../board/board.ts";
+import { renderProtocolBoard } from "../../../board/board.ts";
 import type { ZenTrace } from "../../explain/collect-facts.ts";
-import { eligibleIn, explain, needIn } from "../../explain/explain.ts";
+import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain.ts";
 import { sidesAt } from "../../explain/masters.ts";
-import { isByVersion } from "../../explain/order.ts";
-import type { ZenBoardWords } from "../en/board.ts";
-import { textsOf } from "../messages.ts";
-import { attemptRows, choiceText } from "./rows.ts";
+import { ordersByStateVersion } from "../../explain/order.ts";
+import type { ZenBoardMessages } from "../en/board.ts";
+import { messagesOf } from "../messages.ts";
+import { buildAttemptRows, describeChoice } from "./rows.ts";
 
 /** An election of masters on one screen: a row an attempt, and why it came so. */
-export function board(trace: ZenTrace, options: BoardOptions): Block[] {
-  const words = textsOf(options.language).board;
-  const eligible = eligibleIn(trace);
+export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] {
+  const words = messagesOf(options.language).board;
+  const eligible = countEligibleNodes(trace);
   const view = viewOf(trace);
   const atFirst = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
     sid,
@@ -21,11 +21,11 @@ export function board(trace: ZenTrace, options: BoardOptions): Block[] {
   ]);
   const looking = view.follow(new Map(atFirst), (event) => {
     if (event.type === "state") return { looks: words.pings };
-    return event.type === "pinged" ? { looks: choiceText(event, words) } : undefined;
+    return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
   });
-  return protocolBoard(trace, options, {
+  return renderProtocolBoard(trace, options, {
     leaderTitle: "master",
-    above: [words.needed(eligible, needIn(trace), isByVersion(trace))],
+    above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
     counts: words.seen,
     cell(sid, { state }, index) {
       if (state === "LEADING") return { text: words.master, tone: "leads" };
@@ -34,13 +34,13 @@ export function board(trace: ZenTrace, options: BoardOptions): Block[] {
       const own = sides.find(({ nodes }) => nodes.includes(sid));
       return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
     },
-    rows: (segment) => attemptRows(trace, segment, eligible, words, options.signs.check),
+    rows: (segment) => buildAttemptRows(trace, segment, eligible, words, options.signs.check),
     below: (segments) => reasons(trace, new Set(segments.map(({ number }) => number)), words),
   });
 }
 
 /** Why masters were chosen, given up, or several; each rule is told once. */
-function reasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardWords): Block[] {
+function reasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
   const { steps } = viewOf(trace);

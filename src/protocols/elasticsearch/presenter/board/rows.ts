@@ -1,26 +1,26 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
 import type { Occurrence } from "../../../../trace/view/occurrence.ts";
 import type { Range } from "../../../../trace/view/trace-view.ts";
-import type { OwnRow } from "../../../board/board-extension.ts";
-import { ownEvents, type ZenTrace } from "../../explain/collect-facts.ts";
-import type { Pinged } from "../../rules/events.ts";
-import type { ZenBoardWords } from "../en/board.ts";
+import type { ProtocolRow } from "../../../board/board-extension.ts";
+import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";
+import type { PingRoundEvent } from "../../rules/events.ts";
+import type { ZenBoardMessages } from "../en/board.ts";
 
 /** Nodes that ping each other are done within this time, in ms, at most. */
 const togetherMs = 1_000;
 
-type Ping = Occurrence<Pinged & { readonly t: number }>;
+type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
 /** A row an attempt: whom each node wants as master after its pings. Attempts in a row that end alike share one. */
-export function attemptRows(
+export function buildAttemptRows(
   trace: ZenTrace,
   range: Range,
   eligible: number,
-  words: ZenBoardWords,
+  words: ZenBoardMessages,
   check: string,
-): OwnRow[] {
+): ProtocolRow[] {
   const attempts: Ping[][] = [];
-  for (const one of ownEvents(trace, range)) {
+  for (const one of listZenEvents(trace, range)) {
     // Who hears of a master joins it: that is no attempt to elect one.
     if (one.event.type !== "pinged" || one.event.why === "named") continue;
     const ping = one as Ping;
@@ -32,7 +32,7 @@ export function attemptRows(
     if (isSame) last.push(ping);
     else attempts.push([ping]);
   }
-  const rows: (OwnRow & { readonly looks: string; readonly first: number })[] = [];
+  const rows: (ProtocolRow & { readonly looks: string; readonly first: number })[] = [];
   attempts.forEach((pings, at) => {
     const row = rowOf(pings, at + 1, eligible, words, check);
     const before = rows.at(-1);
@@ -43,14 +43,14 @@ export function attemptRows(
 }
 
 /** Whom a node wants as master after its pings. */
-export function choiceText({ chosen }: Pick<Pinged, "chosen">, words: ZenBoardWords): string {
+export function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: ZenBoardMessages): string {
   return chosen === null ? words.nobody : words.chooses(chosen);
 }
 
-function rowOf(pings: readonly Ping[], number: number, eligible: number, words: ZenBoardWords, check: string) {
+function rowOf(pings: readonly Ping[], number: number, eligible: number, words: ZenBoardMessages, check: string) {
   const cells = new Map(
     pings.map(({ event }): [number, BoardCell] => {
-      return [event.sid, { text: choiceText(event, words) }];
+      return [event.sid, { text: describeChoice(event, words) }];
     }),
   );
   const most = Math.max(...pings.map(({ event }) => event.sees.length));

@@ -1,5 +1,5 @@
-import { duration, form, plural, shortServers } from "../../../../locales/en/grammar.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { duration, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { ZenFact } from "../../explain/facts.ts";
 
 const givenUp = {
@@ -39,7 +39,7 @@ export const en = {
     lost: ({ sids, master, why, afterMs, tries }) =>
       why === "no-longer-master"
         ? undefined
-        : `${shortServers(sids)} ${form(sids, "gives", "give")} up master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries)}.`,
+        : `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries)}.`,
     "stepped-down"({ sid, why, have, need }, isNew) {
       if (why === "not-enough-nodes") isNew("too few");
       return `S${sid} is master no longer: ${steppedDown[why](have, need)}.`;
@@ -47,16 +47,16 @@ export const en = {
     round({ sids, sees, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        return `${shortServers(sids)} ${form(sids, "sees", "see")} ${plural(sees.length, "master-eligible node")}, ${need} are needed: nobody is chosen.`;
+        return `${shortServers(sids)} ${pluralForm(sids, "sees", "see")} ${plural(sees.length, "master-eligible node")}, ${need} are needed: nobody is chosen.`;
       }
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named")
-        return `${shortServers(sids)} ${form(sids, "hears", "hear")} that S${chosen} is master, and ${form(sids, "joins", "join")} it.`;
+        return `${shortServers(sids)} ${pluralForm(sids, "hears", "hear")} that S${chosen} is master, and ${pluralForm(sids, "joins", "join")} it.`;
       if (sees.length === 1) return `S${chosen} sees no other master-eligible node, and one is enough.`;
       const newest = versions[sees.indexOf(chosen)] ?? 0;
       const isLowest = chosen === Math.min(...sees);
       return isLowest
-        ? `S${chosen} has the lowest id of ${shortServers(sees)}, which see each other; ${need} ${form(need, "is", "are")} needed.`
+        ? `S${chosen} has the lowest id of ${shortServers(sees)}, which see each other; ${need} ${pluralForm(need, "is", "are")} needed.`
         : `S${chosen} has the newest cluster state, version ${newest}, of ${shortServers(sees)}, which see each other.`;
     },
     "another-master": ({ sid, other, yields }) =>
@@ -67,7 +67,7 @@ export const en = {
       need < majority && isNew("split brain")
         ? `minimum_master_nodes is ${need}: two sides had enough. With ${majority}, more than half of ${eligible}, only one could have.`
         : undefined,
-  } as ShortWords<ZenFact>,
+  } as ShortFactMessages<ZenFact>,
 };
 
-export type ZenBoardWords = typeof en;
+export type ZenBoardMessages = typeof en;

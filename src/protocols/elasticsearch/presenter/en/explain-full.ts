@@ -1,7 +1,7 @@
-import { form, serverList, shortServers } from "../../../../locales/en/grammar.ts";
+import { pluralForm, serverList, shortServers } from "../../../../locales/en/grammar.ts";
 import { en as tables } from "../../../../locales/en/tables.ts";
 import { serverCell } from "../../../../locales/shared/lists.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { RoundFact, Side, ZenFact } from "../../explain/facts.ts";
 import type { ZenEvent } from "../../rules/events.ts";
 
@@ -36,7 +36,7 @@ const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (ha
   "told-to": () => "the other master told it to rejoin",
 };
 
-const facts: Words<ZenFact> = {
+const facts: FactMessages<ZenFact> = {
   master: ({ sid, sees, newest, alike, have, need, eligible }) => {
     const rule =
       newest === undefined
@@ -46,7 +46,7 @@ const facts: Words<ZenFact> = {
       sees.length === 1
         ? "it sees no other master-eligible node"
         : `of the master-eligible nodes that it saw (${serverList(sees)}), it has ${rule}`;
-    return `S${sid} is master: ${which}. Of ${eligible} such nodes ${need} ${form(need, "is", "are")} needed; ${have === 1 ? "it alone was enough" : `${have} were for it, itself counted: a join is a vote`}.`;
+    return `S${sid} is master: ${which}. Of ${eligible} such nodes ${need} ${pluralForm(need, "is", "are")} needed; ${have === 1 ? "it alone was enough" : `${have} were for it, itself counted: a join is a vote`}.`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} still is master, as before the first step, with ${shortServers(its)}; while there is a master, nobody is elected.`,
@@ -59,37 +59,37 @@ const facts: Words<ZenFact> = {
 
   step: ({ number, of, action }) => tables.step(number, of, action),
   started: ({ sids }) =>
-    `${shortServers(sids)} ${form(sids, "starts", "start")}, and ${form(sids, "looks", "look")} for a master.`,
+    `${shortServers(sids)} ${pluralForm(sids, "starts", "start")}, and ${pluralForm(sids, "looks", "look")} for a master.`,
   lost: ({ sids, master, why, afterMs, tries: count }) =>
-    `${shortServers(sids)} ${form(sids, "gives", "give")} up master S${master} ${after(afterMs)}: ${lost[why](count)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up master S${master} ${after(afterMs)}: ${lost[why](count)}.`,
   removed: ({ master, nodes: gone, why, afterMs, tries: count }) =>
     `Master S${master} takes ${shortServers(gone)} out of its cluster ${after(afterMs)}: ${
       why === "crashed"
-        ? `${form(gone, "its connection", "their connections")} broke`
+        ? `${pluralForm(gone, "its connection", "their connections")} broke`
         : `${tries(count)} went unanswered`
     }.`,
   "stepped-down": ({ sid, why, have, need }) => `S${sid} no longer is master: ${steppedDown[why](have, need)}.`,
   round: (fact) => {
     const { sids, sees, masters, need, chosen, why, times } = fact;
     const often = times > 1 ? ` ${times} times` : "";
-    const who = `${shortServers(sids)} ${form(sids, "pings", "ping")}${often}`;
+    const who = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")}${often}`;
     const seen = sees.length === 0 ? "no master-eligible node" : serverList(sees);
     switch (why) {
       case "named":
-        return `${who}: others name ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of whom S${chosen} has the lowest id`}, so ${form(sids, "it joins", "they join")} that one.`;
+        return `${who}: others name ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of whom S${chosen} has the lowest id`}, so ${pluralForm(sids, "it joins", "they join")} that one.`;
       case "unreachable":
-        return `${who}: others name master S${chosen}, which does not answer, so ${form(sids, "it pings", "they ping")} again.`;
+        return `${who}: others name master S${chosen}, which does not answer, so ${pluralForm(sids, "it pings", "they ping")} again.`;
       case "first":
-        return `${who} and ${form(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} ${form(need, "is", "are")} needed. The first is S${chosen}: ${form(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : chosen}.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} ${pluralForm(need, "is", "are")} needed. The first is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : chosen}.`;
       case "too-few":
-        return `${who} and ${form(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} are needed. Nobody is chosen; ${form(sids, "it pings", "they ping")} again.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} are needed. Nobody is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
     }
   },
   again: ({ sids, chosen, why }) =>
-    `${shortServers(sids)} ${form(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid} is master ${after(afterMs)}: ${have} ${form(have, "is", "are")} for it, itself counted, ${need} ${form(need, "is", "are")} needed, and as many have acknowledged its cluster state.`,
-  joined: ({ sids, master }) => `${shortServers(sids)} ${form(sids, "follows", "follow")} master S${master}.`,
+    `S${sid} is master ${after(afterMs)}: ${have} ${pluralForm(have, "is", "are")} for it, itself counted, ${need} ${pluralForm(need, "is", "are")} needed, and as many have acknowledged its cluster state.`,
+  joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
     `Master S${sid} is pinged by another master, S${other}, three times. Their cluster states are ${version} and ${otherVersion}: S${yields} has the ${version === otherVersion ? "same, and is the one told" : "older, and is"} to give up.`,
   sides: ({ sides }) => {
@@ -97,7 +97,7 @@ const facts: Words<ZenFact> = {
     const [only] = sides;
     if (only && sides.length === 1) {
       const others = without(only.nodes, only.master);
-      return `S${only.master} is master${others.length === 0 ? ", and alone" : `; ${shortServers(others)} ${form(others, "follows", "follow")}`}.`;
+      return `S${only.master} is master${others.length === 0 ? ", and alone" : `; ${shortServers(others)} ${pluralForm(others, "follows", "follow")}`}.`;
     }
     return `${sides.length} masters: ${sides.map(side).join("; ")}.`;
   },
@@ -178,4 +178,4 @@ export const en = {
   },
 };
 
-export type Texts = typeof en;
+export type ZenFullMessages = typeof en;

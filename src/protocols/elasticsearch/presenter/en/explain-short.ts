@@ -1,21 +1,21 @@
 import { en as board } from "../../../../locales/en/board.ts";
-import { form, plural, sentence, shortServers } from "../../../../locales/en/grammar.ts";
-import { sidsIn } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { plural, pluralForm, sentence, shortServers } from "../../../../locales/en/grammar.ts";
+import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { ZenFact } from "../../explain/facts.ts";
 import { en as onBoard } from "./board.ts";
 
 /** What a short explanation says of Elasticsearch, in English. */
-export const en: ShortWords<ZenFact> = {
+export const en: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {
     if (sees.length === 1) return `S${sid} is the master: it sees no other master-eligible node, and needs none.`;
     const rule = newest === undefined ? "the lowest id" : `the newest cluster state, version ${newest},`;
-    return `S${sid} is the master: it has ${rule} of ${shortServers(sees)}, which see each other${alike ? " and have equally new cluster states" : ""}. Of ${eligible} master-eligible nodes ${need} ${form(need, "is", "are")} needed.`;
+    return `S${sid} is the master: it has ${rule} of ${shortServers(sees)}, which see each other${alike ? " and have equally new cluster states" : ""}. Of ${eligible} master-eligible nodes ${need} ${pluralForm(need, "is", "are")} needed.`;
   },
   stays: ({ sid }) => `S${sid} is still the master: while there is one, nobody is elected.`,
   two: ({ sides, need }) =>
-    `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the ${plural(need, "node")} that ${form(need, "is", "are")} needed.`,
+    `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the ${plural(need, "node")} that ${pluralForm(need, "is", "are")} needed.`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "Nobody is master: enough nodes see each other, but they had not agreed on one at the end."
@@ -24,7 +24,9 @@ export const en: ShortWords<ZenFact> = {
         : `Nobody is master: ${need} of ${eligible} master-eligible nodes must see each other, and no more than ${most} do.`,
   step: ({ action }) =>
     sentence(
-      Array.isArray(action["partition"]) ? board.sides(action["partition"].map(sidsIn)) : board.step(action, undefined),
+      Array.isArray(action["partition"])
+        ? board.sides(action["partition"].map(parseSidList))
+        : board.step(action, undefined),
     ),
   started: () => undefined,
   removed: () => undefined,

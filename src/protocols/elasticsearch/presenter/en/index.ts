@@ -6,4 +6,4 @@ import { en as short } from "./explain-short.ts";
 export const texts = { board, short, words };
 
 /** What a language must provide. */
-export type ZenTexts = typeof texts;
+export type ZenMessages = typeof texts;

@@ -1,9 +1,9 @@
 import { serverCell } from "../../../../locales/shared/lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { Side, ZenFact } from "../../explain/facts.ts";
-import type { Texts } from "../en/explain-full.ts";
+import type { ZenFullMessages } from "../en/explain-full.ts";
 
 const after = (ms: number) => (ms === 0 ? " 立即" : ` 在 ${ms} ms 后`);
 const tries = (count: number) => (count === 1 ? "一次 ping " : `连续 ${count} 次 ping `);
@@ -36,7 +36,7 @@ const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (ha
   "told-to": () => "另一个 master 要求它重新加入",
 };
 
-const facts: Words<ZenFact> = {
+const facts: FactMessages<ZenFact> = {
   master: ({ sid, sees, newest, alike, have, need, eligible }) => {
     const rule =
       newest === undefined ? `${alike ? "集群状态同样新，" : ""}它的 id 最小` : `它的集群状态最新（版本 ${newest}）`;
@@ -146,7 +146,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
 };
 
 /** Every text of Elasticsearch's discovery, in simplified Chinese. */
-export const zhCN: Texts = {
+export const zhCN: ZenFullMessages = {
   facts,
   decides: "集群状态最新的节点，相同则 id 最小者；在场节点须达到 minimum_master_nodes（5.0 到 6.8）",
 

@@ -1,12 +1,12 @@
 import { zhCN as board } from "../../../../locales/zh-CN/board.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import { sidsIn } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { ZenFact } from "../../explain/facts.ts";
 import { zhCN as onBoard } from "./board.ts";
 
 /** The same in simplified Chinese. */
-export const zhCN: ShortWords<ZenFact> = {
+export const zhCN: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {
     if (sees.length === 1) return `master 是 S${sid}：它看不到其他有 master 资格的节点，也不需要。`;
@@ -24,7 +24,7 @@ export const zhCN: ShortWords<ZenFact> = {
         ? "没有 master：没有在线的、有 master 资格的节点。"
         : `没有 master：${eligible} 个有 master 资格的节点中，需要 ${need} 个互相可见，而最多只有 ${most} 个。`,
   step: ({ action }) =>
-    `${Array.isArray(action["partition"]) ? board.sides(action["partition"].map(sidsIn)) : board.step(action, undefined)}。`,
+    `${Array.isArray(action["partition"]) ? board.sides(action["partition"].map(parseSidList)) : board.step(action, undefined)}。`,
   started: () => undefined,
   removed: () => undefined,
   elected: ({ sid, have }) =>

@@ -1,9 +1,9 @@
 /** What Elasticsearch says about itself, in simplified Chinese. */
-import type { ZenTexts } from "../en/index.ts";
+import type { ZenMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { zhCN as words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 
-export const texts: ZenTexts = { board, short, words };
+export const texts: ZenMessages = { board, short, words };
 
 export { texts as traditional } from "./index.ts" with { script: "traditional" };

@@ -1,9 +1,9 @@
-import { capital, form, inOrder, list, plural, servers } from "../../../../locales/en/grammar.ts";
+import { capitalize, list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
 import { en as tables } from "../../../../locales/en/tables.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
 import type { Selector } from "../../rules/model/selectors.ts";
-import type { TableWords } from "./table-messages.ts";
+import type { KafkaTableMessages } from "./table-messages.ts";
 
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
@@ -24,8 +24,8 @@ function standing({ partitions: all, offline, lost }: ReplicaState): string {
       ? all === 1
         ? "The partition has a leader."
         : `All ${all} partitions have a leader.`
-      : `${offline} of ${plural(all, "partition")} ${form(offline, "has", "have")} no leader.`;
-  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${form(lost, "is", "are")} lost.`;
+      : `${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`;
+  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${pluralForm(lost, "is", "are")} lost.`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
@@ -33,20 +33,20 @@ type Changed = Extract<KafkaFact, { kind: "changed" }>;
 /** "in-sync replicas 3, 4 and 5 become 4 and 5" */
 function replicasText({ isr, isrWas }: Changed): string {
   if (isr.length === 0 || String(isr) === String(isrWas)) return "";
-  return ` In sync: ${inOrder(isrWas)} before, ${inOrder(isr)} now.`;
+  return ` In sync: ${serversInOrder(isrWas)} before, ${serversInOrder(isr)} now.`;
 }
 
 function changedText(fact: Changed): string {
   const { was, fromBefore, leader, replicas, reason, selector, epoch, partitions: which } = fact;
-  const of = replicas === null ? "its replicas" : `its replicas ${inOrder(replicas)}`;
+  const of = replicas === null ? "its replicas" : `its replicas ${serversInOrder(replicas)}`;
   const epochs = epoch === null ? "" : `, leader epoch ${epoch}`;
   const them = which.count > 1 ? `${partitions(which)}: ` : "";
   const before = `${them}ZooKeeper still names ${who(was)} as leader, from before the first step;`;
-  const led = `${them}${them ? who(was) : capital(who(was))} led, now ${who(leader)}`;
+  const led = `${them}${them ? who(was) : capitalize(who(was))} led, now ${who(leader)}`;
   const change = fromBefore ? `${before} now ${who(leader)} leads` : led;
   const stays = fromBefore
     ? `${before} it is live and leads${epochs}`
-    : `${them}${them ? who(leader) : capital(who(leader))} goes on leading${epochs}`;
+    : `${them}${them ? who(leader) : capitalize(who(leader))} goes on leading${epochs}`;
   const by = selector === null || selector === "no-op" ? "" : ` (${classOf[selector]})`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change}${epochs}: of ${of} the first that is live and in sync${by}.`,
@@ -55,24 +55,24 @@ function changedText(fact: Changed): string {
     "no-replica-live": `${change}: none of ${of} is live${by}.`,
     "replica-gone": `${stays}; a replica that is gone leaves the in-sync ones.`,
     preferred: `${change}${epochs}: it is the first of ${of}, live and in sync${by}.`,
-    reassigning: `${stays}; until the new replicas are in sync old and new ones hold it: ${replicas === null ? "both" : inOrder(replicas)}.`,
+    reassigning: `${stays}; until the new replicas are in sync old and new ones hold it: ${replicas === null ? "both" : serversInOrder(replicas)}.`,
     reassigned:
       was === leader
         ? `${stays}${by}: all new replicas are in sync, and it is one of them. The old ones leave.`
-        : `${change}${epochs}: all new replicas are in sync, and of ${replicas === null ? "them" : inOrder(replicas)} it is the first that is live${by}. The old ones leave.`,
+        : `${change}${epochs}: all new replicas are in sync, and of ${replicas === null ? "them" : serversInOrder(replicas)} it is the first that is live${by}. The old ones leave.`,
     "shutting-down":
       was === leader
         ? `${stays}; the broker that shuts down is no longer in sync.`
         : `${change}${epochs}: of ${of} the first that is live, in sync and not shutting down${by}.`,
   };
   const still = fact.leaderStill
-    ? ` ${capital(who(leader))} does not run, but its session has not expired yet: to ZooKeeper it is live.`
+    ? ` ${capitalize(who(leader))} does not run, but its session has not expired yet: to ZooKeeper it is live.`
     : "";
   const { missing } = fact;
   const waits =
     missing.length === 0
       ? ""
-      : ` ${servers(missing)} ${form(missing, "does", "do")} not run: the move cannot end before ${form(missing, "it is", "they are")} back and in sync.`;
+      : ` ${servers(missing)} ${pluralForm(missing, "does", "do")} not run: the move cannot end before ${pluralForm(missing, "it is", "they are")} back and in sync.`;
   return rules[reason] + still + waits + replicasText(fact);
 }
 
@@ -95,22 +95,22 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
 function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
-    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr to ${inOrder(leaderAndIsr)}`] : []),
-    ...(updateMetadata.length > 0 ? [`UpdateMetadata to ${inOrder(updateMetadata)}`] : []),
-    ...(stopReplica.length > 0 ? [`StopReplica to ${inOrder(stopReplica)}`] : []),
+    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr to ${serversInOrder(leaderAndIsr)}`] : []),
+    ...(updateMetadata.length > 0 ? [`UpdateMetadata to ${serversInOrder(updateMetadata)}`] : []),
+    ...(stopReplica.length > 0 ? [`StopReplica to ${serversInOrder(stopReplica)}`] : []),
   ];
   return `Controller S${by} tells the brokers by RPC, with controller epoch ${epoch}: ${list(parts)}.${underway ? " All of this is still on its way when the step ends." : ""}`;
 }
 
 function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaFact, { kind: "inSync" }>): string {
   const changes = [
-    ...(joined.length > 0 ? [`${servers(joined)} ${form(joined, "has", "have")} caught up`] : []),
-    ...(fell.length > 0 ? [`${servers(fell)} ${form(fell, "has", "have")} not fetched for too long`] : []),
+    ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "has", "have")} caught up`] : []),
+    ...(fell.length > 0 ? [`${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched for too long`] : []),
   ];
-  return `${partitions(which)}: ${list(changes)}, so leader S${by} now counts ${inOrder(isr)} as in sync.`;
+  return `${partitions(which)}: ${list(changes)}, so leader S${by} now counts ${serversInOrder(isr)} as in sync.`;
 }
 
-export const words: Words<KafkaFact> = {
+export const words: FactMessages<KafkaFact> = {
   wonRace: ({ sid, epoch, tried, ...end }) =>
     `S${sid} is the controller, epoch ${epoch}: of ${tried.length} that asked for /controller (${servers(tried)}) it was the first that ZooKeeper heard. ${standing(end)}`,
   alone: ({ sid, epoch, ...end }) =>
@@ -129,7 +129,7 @@ export const words: Words<KafkaFact> = {
         : `S${sid} closes its session, after ${ms} ms.`
     } /brokers/ids/${sid} goes${controller ? ", and /controller with it" : ""}.`,
   woken: ({ woken, again, partitions: count, followers }) =>
-    `${plural(woken, "watch", "watches")} on /controller ${form(woken, "fires", "fire")}, one a broker. If every follower watched the leader of its partition instead, ${followers} would have to be held for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000`}; here it is ${woken}, however many partitions there are. The controller has others of its own: here one, on /brokers/ids; in Kafka also some on /admin and /brokers/topics, one a topic and, since 1.1, one a broker.${again > 0 ? ` A watch fires once: the brokers set it again, and ${plural(again, "watch", "watches")} ${form(again, "tells", "tell")} of the new /controller.` : ""}`,
+    `${plural(woken, "watch", "watches")} on /controller ${pluralForm(woken, "fires", "fire")}, one a broker. If every follower watched the leader of its partition instead, ${followers} would have to be held for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000`}; here it is ${woken}, however many partitions there are. The controller has others of its own: here one, on /brokers/ids; in Kafka also some on /admin and /brokers/topics, one a topic and, since 1.1, one a broker.${again > 0 ? ` A watch fires once: the brokers set it again, and ${plural(again, "watch", "watches")} ${pluralForm(again, "tells", "tell")} of the new /controller.` : ""}`,
   race: ({ tried, winner, epoch, ms }) =>
     `${servers(tried)} try to create /controller. ZooKeeper hears S${winner} first; the others find it there and watch it. ${ms} ms into the step S${winner} has raised /controller_epoch to ${epoch} and is the controller.`,
   unopposed: ({ sid, epoch, ms }) =>
@@ -146,14 +146,14 @@ export const words: Words<KafkaFact> = {
   kept: keptText,
   told: toldText,
   fenced: ({ from, by, rpcs, epoch, current }) =>
-    `${plural(rpcs, "RPC")} that S${from} sent as controller of epoch ${epoch} ${form(rpcs, "arrives", "arrive")}. ${servers(by)} ${form(by, "has", "have")} seen epoch ${current} and ${form(by, "refuses", "refuse")} (StaleControllerEpoch): ${epoch} < ${current}. Nothing changes.`,
+    `${plural(rpcs, "RPC")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")}. ${servers(by)} ${pluralForm(by, "has", "have")} seen epoch ${current} and ${pluralForm(by, "refuses", "refuse")} (StaleControllerEpoch): ${epoch} < ${current}. Nothing changes.`,
   inSync: inSyncText,
   notWritten: () => "Nobody takes what clients write: no partition has a leader that is up.",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) => {
     const two =
       twoLeaders === 0
         ? ""
-        : `, ${count === 1 ? "which has" : `${twoLeaders} of which ${form(twoLeaders, "has", "have")}`} two leaders, each with records of its own`;
+        : `, ${count === 1 ? "which has" : `${twoLeaders} of which ${pluralForm(twoLeaders, "has", "have")}`} two leaders, each with records of its own`;
     const fetched = "in-sync replicas have fetched";
     const done =
       committed === records
@@ -164,18 +164,18 @@ export const words: Words<KafkaFact> = {
           ? records === 1
             ? `Not all ${fetched} it: it is not committed.`
             : `Not all ${fetched} them: none is committed.`
-          : `All ${fetched} ${committed} of them: ${form(committed, "that one is", "those are")} committed. The other ${records - committed === 1 ? "is" : `${records - committed} are`} not.`;
-    const those = later < records - committed ? `${later} of them` : form(later, "it", "them");
+          : `All ${fetched} ${committed} of them: ${pluralForm(committed, "that one is", "those are")} committed. The other ${records - committed === 1 ? "is" : `${records - committed} are`} not.`;
+    const those = later < records - committed ? `${later} of them` : pluralForm(later, "it", "them");
     const after = later === 0 ? "" : ` A later step commits ${those}.`;
-    return `${plural(records, "record")} ${form(records, "is", "are")} appended to ${plural(count, "partition")}${two}. ${done}${after}`;
+    return `${plural(records, "record")} ${pluralForm(records, "is", "are")} appended to ${plural(count, "partition")}${two}. ${done}${after}`;
   },
   uncommitted: ({ partitions: which, sid, kept, lost }) =>
     `${partitions(which)}: ${
       kept > 0 && lost > 0
         ? `of the records that were not committed S${sid} has ${kept}, which stay, and lacks ${lost}, which are lost`
         : kept > 0
-          ? `${plural(kept, "record")} that ${form(kept, "was", "were")} not committed ${form(kept, "is", "are")} kept: S${sid} has ${form(kept, "it", "them")}, and leads`
-          : `${plural(lost, "record")} that ${form(lost, "was", "were")} not committed ${form(lost, "is", "are")} lost: ${form(lost, "it was", "they were")} not on every in-sync replica`
+          ? `${plural(kept, "record")} that ${pluralForm(kept, "was", "were")} not committed ${pluralForm(kept, "is", "are")} kept: S${sid} has ${pluralForm(kept, "it", "them")}, and leads`
+          : `${plural(lost, "record")} that ${pluralForm(lost, "was", "were")} not committed ${pluralForm(lost, "is", "are")} lost: ${pluralForm(lost, "it was", "they were")} not on every in-sync replica`
     }.`,
   dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
     `${partitions(which)}: S${sid} leads without having been in sync and lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} not committed` : ""}${which.count > 1 ? " each" : ""}. They are lost, though clients were told that they were safe.`,
@@ -202,7 +202,7 @@ export const words: Words<KafkaFact> = {
     "Simulated are a race as in Kafka up to 2.0 (create /controller, then raise /controller_epoch by version), logs that are cut by leader epoch, as since 0.11, and a new controller that takes replicas that are gone out of the in-sync ones, as since 2.3 (before that their leaders did, after replica.lag.time.max.ms). A follower that lags is out of sync after replica.lag.time.max.ms, in Kafka up to half as much later, for it looks only that often. The selectors are called as in 0.8 to 1.0; since 1.1 they are functions (PartitionLeaderElectionAlgorithms). The fifth, NoOpLeaderSelector, is a default that no election uses. A controller writes partitions only in the session that owns /controller, and only if their version is the one that it read. Left out are transactions, quotas, min.insync.replicas (while fewer are in sync, a leader refuses writes with acks=all), and what clients do when a write fails.",
 };
 
-export const tableWords: TableWords = {
+export const tableWords: KafkaTableMessages = {
   race: ["broker", "asks after", "outcome"],
   won: (epoch) => `creates it, controller epoch ${epoch}`,
   late: (winner) => (winner === null ? "too late" : `too late, S${winner} has it`),

@@ -1,20 +1,20 @@
-import { form, inOrder, list, plural, servers } from "../../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
-import { grouped } from "../../../../locales/shared/numbers.ts";
+import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { Absence as Away } from "../../../znodes/explain/absence.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
 import { words } from "./explain-full.ts";
 
 /** Why a broker is not the controller: it asked `late`, or when /controller was `taken`; it was the controller `before`. */
-export type Why = Away | "late" | "taken" | "before" | "back";
+export type LossReason = Away | "late" | "taken" | "before" | "back";
 
 /** What a language must provide. */
-export interface ShortKafkaWords {
-  readonly facts: ShortWords<KafkaFact>;
-  readonly why: (why: Why) => string;
+export interface KafkaShortMessages {
+  readonly facts: ShortFactMessages<KafkaFact>;
+  readonly why: (why: LossReason) => string;
   /** What a command does, as a clause; undefined for a step without one. */
   readonly command: (action: StepAction) => string | undefined;
   /** The same as the label of a row. */
@@ -34,11 +34,11 @@ const partitions = ({ count, names }: Alike) =>
 function standing({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline > 0
-      ? ` ${offline} of ${plural(all, "partition")} ${form(offline, "has", "have")} no leader.`
+      ? ` ${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`
       : all === 1
         ? " The partition has a leader."
         : ` ${all === 2 ? "Both" : `All ${all}`} partitions have a leader.`;
-  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${form(lost, "is", "are")} lost.`;
+  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${pluralForm(lost, "is", "are")} lost.`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
@@ -55,7 +55,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
         : `S${leader} leads${instead}`;
   const change = `${partitions(which)}: ${led}`;
   if (!isNew(`changed ${reason}`)) return `${change}.`;
-  const of = replicas === null ? "the replicas" : `its replicas ${inOrder(replicas)}`;
+  const of = replicas === null ? "the replicas" : `its replicas ${serversInOrder(replicas)}`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `, the first of ${of} that is live and in sync`,
     unclean: `, the first of ${of} that is live: none in sync is, and unclean election is allowed`,
@@ -77,7 +77,7 @@ function commandText({ command }: StepAction): string | undefined {
   const given = (command ?? {}) as Readonly<Record<string, unknown>>;
   if (Array.isArray(given["shut-down"])) {
     const sids = given["shut-down"] as number[];
-    return `${servers(sids)} ${form(sids, "shuts", "shut")} down in order`;
+    return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down in order`;
   }
   if (given["preferred-election"]) return "each partition is to go back to its preferred replica, the first one";
   if (!given["reassign"]) return undefined;
@@ -86,7 +86,7 @@ function commandText({ command }: StepAction): string | undefined {
 }
 
 /** What a short explanation says of Kafka, in English. */
-export const en: ShortKafkaWords = {
+export const en: KafkaShortMessages = {
   command: commandText,
   label: (action) => {
     const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
@@ -116,19 +116,19 @@ export const en: ShortKafkaWords = {
       const gone = controller ? `, and /controller goes with it` : "";
       if (how === "closed") return `S${sid} closes its session${gone}.`;
       return isNew("session")
-        ? `ZooKeeper does not see a failure: only after ${grouped(ms)} ms S${sid}'s session expires${gone}.`
-        : `After ${grouped(ms)} ms S${sid}'s session expires${gone}.`;
+        ? `ZooKeeper does not see a failure: only after ${formatThousands(ms)} ms S${sid}'s session expires${gone}.`
+        : `After ${formatThousands(ms)} ms S${sid}'s session expires${gone}.`;
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `${woken === 1 ? "1 watch fires" : `${woken} watches fire`}, one a broker. If each replica watched the leader of its partition, it would be ${grouped(followers)}: the controller is there to avoid that herd.`
+        ? `${woken === 1 ? "1 watch fires" : `${woken} watches fire`}, one a broker. If each replica watched the leader of its partition, it would be ${formatThousands(followers)}: the controller is there to avoid that herd.`
         : undefined,
     race: ({ tried, winner, epoch }) =>
       `${servers(tried)} try to create it; S${winner} is first, and is the controller of epoch ${epoch}.`,
     unopposed: ({ sid, epoch }) => `S${sid} creates /controller, and is the controller of epoch ${epoch}.`,
-    vacant: ({ ms }) => `There was no controller for ${grouped(ms)} ms.`,
+    vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
     stale: ({ sid, ms, step }) =>
-      `S${sid} does not know, and takes itself for the controller ${ms !== null ? `for ${grouped(ms)} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
+      `S${sid} does not know, and takes itself for the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
     resigned: ({ sid, reason }) =>
       reason === "session-expired"
         ? `S${sid} learns that its session has expired: it is no longer the controller.`
@@ -140,18 +140,18 @@ export const en: ShortKafkaWords = {
     told: ({ by, underway }) =>
       underway ? `What S${by} tells the brokers about it is still on its way when the next step begins.` : undefined,
     fenced: ({ from, by, rpcs, epoch, current }) =>
-      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${form(rpcs, "comes", "come")} only now. ${servers(by)} ${form(by, "knows", "know")} epoch ${current}, and ${form(by, "refuses", "refuse")} ${form(rpcs, "it", "them")}.`,
+      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "comes", "come")} only now. ${servers(by)} ${pluralForm(by, "knows", "know")} epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")}.`,
     inSync: ({ joined, fell }) => {
       const parts = [
-        ...(joined.length > 0 ? [`${servers(joined)} ${form(joined, "is", "are")} in sync now`] : []),
-        ...(fell.length > 0 ? [`${servers(fell)} ${form(fell, "is", "are")} no longer in sync`] : []),
+        ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
+        ...(fell.length > 0 ? [`${servers(fell)} ${pluralForm(fell, "is", "are")} no longer in sync`] : []),
       ];
       return `${parts.join(", and ")}.`;
     },
     notWritten: words.notWritten,
     written: (fact) =>
       fact.committed === fact.records && fact.twoLeaders === 0
-        ? `${plural(fact.records, "record")} ${form(fact.records, "is", "are")} committed: every in-sync replica has ${form(fact.records, "it", "them")}.`
+        ? `${plural(fact.records, "record")} ${pluralForm(fact.records, "is", "are")} committed: every in-sync replica has ${pluralForm(fact.records, "it", "them")}.`
         : words.written(fact),
     dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
       `${partitions(which)}: S${sid} lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} not committed` : ""}${which.count > 1 ? " each" : ""}. They are lost, though clients were told that they were safe.`,

@@ -6,4 +6,4 @@ import { en as short } from "./explain-short.ts";
 export const texts = { decides, office, short, tableWords, words };
 
 /** What a language must provide. */
-export type KafkaTexts = typeof texts;
+export type KafkaMessages = typeof texts;

@@ -1,8 +1,8 @@
-import type { Why } from "../../rules/model/events.ts";
+import type { PartitionChangeReason } from "../../rules/model/events.ts";
 import type { Selector } from "../../rules/model/selectors.ts";
 
 /** Words of the tables, in one language. */
-export interface TableWords {
+export interface KafkaTableMessages {
   readonly race: readonly [broker: string, asks: string, outcome: string];
   won(epoch: number): string;
   late(winner: number | null): string;
@@ -11,7 +11,7 @@ export interface TableWords {
   readonly partitionsTitle: string;
   readonly partitions: readonly [partition: string, replicas: string, inSync: string, leader: string, why: string];
   readonly nobody: string;
-  readonly why: Readonly<Record<Why, string>>;
+  readonly why: Readonly<Record<PartitionChangeReason, string>>;
   readonly selectors: Readonly<Record<Selector, string>>;
   /** Why, and by which selector. */
   by(selector: Selector, why: string): string;

@@ -1,9 +1,9 @@
-import { inOrder, list } from "../../../../locales/zh-CN/grammar.ts";
+import { list, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
 import { classOf } from "../en/explain-full.ts";
-import type { TableWords } from "../en/table-messages.ts";
+import type { KafkaTableMessages } from "../en/table-messages.ts";
 
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? `分区 ${list(names)}` : `${count} 个分区（${list(names)} 等）`;
@@ -23,12 +23,12 @@ type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
 function replicasText({ isr, isrWas }: Changed): string {
   if (isr.length === 0 || String(isr) === String(isrWas)) return "";
-  return `ISR 由 ${inOrder(isrWas)} 变为 ${inOrder(isr)}。`;
+  return `ISR 由 ${serversInOrder(isrWas)} 变为 ${serversInOrder(isr)}。`;
 }
 
 function changedText(fact: Changed): string {
   const { was, fromBefore, leader, replicas, reason, selector, epoch, partitions: which } = fact;
-  const of = replicas === null ? "副本" : `副本 ${inOrder(replicas)} `;
+  const of = replicas === null ? "副本" : `副本 ${serversInOrder(replicas)} `;
   const them = which.count > 1 ? `${partitions(which)}：` : "";
   const epochs = epoch === null ? "" : `（leader epoch ${epoch}）`;
   const change = `${them}${was === null ? "原来没有 Leader" : fromBefore ? `ZooKeeper 里记录的 Leader 仍是先前的 ${who(was)}` : `Leader 原是 ${who(was)}`}，现在${leader === null ? "没有" : `是 ${who(leader)}${epochs}`}`;
@@ -43,7 +43,7 @@ function changedText(fact: Changed): string {
     "no-replica-live": `${change}：${of}没有一个在线${by}。`,
     "replica-gone": `${stays}；已离线的副本退出 ISR。`,
     preferred: `${change}：它是${of}中的第一个，在线且在 ISR 里${by}。`,
-    reassigning: `${stays}；在新副本全部进入 ISR 之前，新旧副本同时保留${replicas === null ? "" : `：${inOrder(replicas)}`}。`,
+    reassigning: `${stays}；在新副本全部进入 ISR 之前，新旧副本同时保留${replicas === null ? "" : `：${serversInOrder(replicas)}`}。`,
     reassigned:
       was === leader
         ? `新副本已全部进入 ISR。${stays}，它本身就是新副本之一${by}；旧副本退出。`
@@ -55,7 +55,7 @@ function changedText(fact: Changed): string {
   };
   const still = fact.leaderStill ? `${who(leader)} 其实已不在运行，只是会话尚未过期，在 ZooKeeper 看来仍然在线。` : "";
   const { missing } = fact;
-  const waits = missing.length === 0 ? "" : `${inOrder(missing)} 不在运行：要等它回来并进入 ISR，迁移才会完成。`;
+  const waits = missing.length === 0 ? "" : `${serversInOrder(missing)} 不在运行：要等它回来并进入 ISR，迁移才会完成。`;
   return rules[reason] + still + waits + replicasText(fact);
 }
 
@@ -80,24 +80,24 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
 function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
-    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr 发给 ${inOrder(leaderAndIsr)}`] : []),
-    ...(updateMetadata.length > 0 ? [`UpdateMetadata 发给 ${inOrder(updateMetadata)}`] : []),
-    ...(stopReplica.length > 0 ? [`StopReplica 发给 ${inOrder(stopReplica)}`] : []),
+    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr 发给 ${serversInOrder(leaderAndIsr)}`] : []),
+    ...(updateMetadata.length > 0 ? [`UpdateMetadata 发给 ${serversInOrder(updateMetadata)}`] : []),
+    ...(stopReplica.length > 0 ? [`StopReplica 发给 ${serversInOrder(stopReplica)}`] : []),
   ];
   return `控制器 S${by} 用 RPC 通知各 broker，带上控制器 epoch ${epoch}：${parts.join("，")}。${underway ? "本步结束时，这些 RPC 都还在途中。" : ""}`;
 }
 
 function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaFact, { kind: "inSync" }>): string {
   const changes = [
-    ...(joined.length > 0 ? [`${inOrder(joined)} 已经追上`] : []),
-    ...(fell.length > 0 ? [`${inOrder(fell)} 太久没有拉取`] : []),
+    ...(joined.length > 0 ? [`${serversInOrder(joined)} 已经追上`] : []),
+    ...(fell.length > 0 ? [`${serversInOrder(fell)} 太久没有拉取`] : []),
   ];
-  return `${partitions(which)}：${changes.join("，")}，Leader S${by} 把 ISR 改为 ${inOrder(isr)}。`;
+  return `${partitions(which)}：${changes.join("，")}，Leader S${by} 把 ISR 改为 ${serversInOrder(isr)}。`;
 }
 
-export const words: Words<KafkaFact> = {
+export const words: FactMessages<KafkaFact> = {
   wonRace: ({ sid, epoch, tried, ...end }) =>
-    `S${sid} 成为控制器，epoch 为 ${epoch}：有 ${tried.length} 台 broker（${inOrder([...tried].sort((a, b) => a - b))}）争着创建 /controller，ZooKeeper 最先收到它的请求。${standing(end)}`,
+    `S${sid} 成为控制器，epoch 为 ${epoch}：有 ${tried.length} 台 broker（${serversInOrder([...tried].sort((a, b) => a - b))}）争着创建 /controller，ZooKeeper 最先收到它的请求。${standing(end)}`,
   alone: ({ sid, epoch, ...end }) =>
     `S${sid} 成为控制器，epoch 为 ${epoch}：在它创建 /controller 之前，没有其他 broker 来争。${standing(end)}`,
   stayed: ({ sid, epoch, ...end }) =>
@@ -106,7 +106,7 @@ export const words: Words<KafkaFact> = {
     `没有控制器：${up.length === 0 ? "没有 broker 在线" : "在线的 broker 中没有一台既有 ZooKeeper 会话又拥有 /controller"}。${standing(end)}`,
   step: ({ number, of, action }) => tables.step(number, of, action),
   before: ({ brokers, partitions: count, replicas }) =>
-    `broker ${inOrder(brokers)} 保存 ${count} 个分区，共 ${replicas} 个副本。其中一台是控制器，由它为各分区挑选 Leader：谁拥有 ZooKeeper 里的临时 znode /controller，谁就是控制器。其他 broker 都在它上面设置 watch。`,
+    `broker ${serversInOrder(brokers)} 保存 ${count} 个分区，共 ${replicas} 个副本。其中一台是控制器，由它为各分区挑选 Leader：谁拥有 ZooKeeper 里的临时 znode /controller，谁就是控制器。其他 broker 都在它上面设置 watch。`,
   ended: ({ sid, how, ms, controller }) =>
     `${
       how === "expired"
@@ -116,7 +116,7 @@ export const words: Words<KafkaFact> = {
   woken: ({ woken, again, partitions: count, followers }) =>
     `/controller 上触发了 ${woken} 个 watch，每台 broker 一个。如果改成每个跟随者都监听自己分区的 Leader，${count === 1 ? "这个分区" : `这 ${count} 个分区`}就要维持 ${followers} 个 watch${count === 0 || count === 1000 ? "" : `，1000 个分区要 ${Math.round((followers / count) * 1000)} 个`}；现在无论有多少分区，都只有 ${woken} 个。控制器另有自己的 watch：这里只有 /brokers/ids 上的一个；真实的 Kafka 在 /admin 和 /brokers/topics 上也有，每个 topic 还有一个，从 1.1 起每台 broker 也有一个。${again > 0 ? `watch 只触发一次，各 broker 会重新设置；新的 /controller 出现时又触发 ${again} 个。` : ""}`,
   race: ({ tried, winner, epoch, ms }) =>
-    `${inOrder([...tried].sort((a, b) => a - b))} 都去创建 /controller。ZooKeeper 最先收到 S${winner} 的请求；其他 broker 发现它已经存在，就在上面设置 watch。本步开始后 ${ms} ms，S${winner} 把 /controller_epoch 增加到 ${epoch}，成为控制器。`,
+    `${serversInOrder([...tried].sort((a, b) => a - b))} 都去创建 /controller。ZooKeeper 最先收到 S${winner} 的请求；其他 broker 发现它已经存在，就在上面设置 watch。本步开始后 ${ms} ms，S${winner} 把 /controller_epoch 增加到 ${epoch}，成为控制器。`,
   unopposed: ({ sid, epoch, ms }) =>
     `S${sid} 抢在其他 broker 之前创建了 /controller，把 /controller_epoch 增加到 ${epoch}，在本步开始后 ${ms} ms 成为控制器。`,
   vacant: ({ ms }) => `此前有 ${ms} ms 没有控制器。`,
@@ -131,7 +131,7 @@ export const words: Words<KafkaFact> = {
   kept: keptText,
   told: toldText,
   fenced: ({ from, by, rpcs, epoch, current }) =>
-    `S${from} 以控制器身份（epoch ${epoch}）发出的 ${rpcs} 个 RPC 到达。${inOrder(by)} 已经见过 epoch ${current}，予以拒绝（StaleControllerEpoch）：${epoch} < ${current}。什么都没有改变。`,
+    `S${from} 以控制器身份（epoch ${epoch}）发出的 ${rpcs} 个 RPC 到达。${serversInOrder(by)} 已经见过 epoch ${current}，予以拒绝（StaleControllerEpoch）：${epoch} < ${current}。什么都没有改变。`,
   inSync: inSyncText,
   notWritten: () => "写入无人接受：没有一个分区的 Leader 在线。",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) =>
@@ -148,7 +148,7 @@ export const words: Words<KafkaFact> = {
     `${partitions(which)}：S${sid} 不在 ISR 里却成为 Leader，${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。这些记录早已向客户端确认过，却丢失了。`,
   truncated: ({ partitions: which, sid, records }) =>
     `${partitions(which)}：S${sid} 截掉自己日志末尾新 Leader 没有的 ${records} 条记录。`,
-  registered: ({ sids }) => `${inOrder(sids)} 在 ZooKeeper 的 /brokers/ids 下用临时 znode 注册。`,
+  registered: ({ sids }) => `${serversInOrder(sids)} 在 ZooKeeper 的 /brokers/ids 下用临时 znode 注册。`,
   "not-started": ({ sid }) =>
     `S${sid} 启动时，ZooKeeper 还没有结束它先前的会话，/brokers/ids/${sid} 仍被占用：它无法注册，进程随即退出。要等那个会话过期之后再启动一次，它才会恢复。Kafka 0.9 到 3.9 都是如此；0.8 会等待并重试。`,
   left: ({ sid, remaining }) =>
@@ -166,7 +166,7 @@ export const words: Words<KafkaFact> = {
     "这里模拟的是 Kafka 2.0 及以前的争抢方式（先创建 /controller，再按版本号递增 /controller_epoch）、0.11 起按 leader epoch 截断日志的做法，以及 2.3 起由新控制器把已宕机的副本移出 ISR 的做法（此前要等 replica.lag.time.max.ms，由各分区的 Leader 移出）。落后的跟随者在 replica.lag.time.max.ms 后退出 ISR；真实的 Kafka 每隔这个时间的一半才检查一次，所以最多再晚一半。各 selector 用的是 0.8 到 1.0 的类名，从 1.1 起它们是函数（PartitionLeaderElectionAlgorithms）；第五个 NoOpLeaderSelector 只是默认值，没有选举会用到。控制器只在拥有 /controller 的那个会话里写分区状态，而且只在版本号与读到的一致时才能写入。没有模拟的：事务、配额、min.insync.replicas（ISR 里的副本少于这个数时，Leader 拒绝 acks=all 的写入），以及写入失败后客户端的处理。",
 };
 
-export const tableWords: TableWords = {
+export const tableWords: KafkaTableMessages = {
   race: ["broker", "多久后请求", "结果"],
   won: (epoch) => `创建成功，控制器 epoch ${epoch}`,
   late: (winner) => (winner === null ? "晚了" : `晚了，已属于 S${winner}`),
@@ -204,7 +204,7 @@ export const tableWords: TableWords = {
     `/controller 上触发的 watch：消失时 ${deleted} 个，创建时 ${created} 个；在模拟的 watch 中，ZooKeeper 现有 ${held} 个${ofController ? "，其中一个是控制器在 /brokers/ids 上设置的" : ""}。`,
   ended: (sid, ms, controller) => `${ms} ms 后，S${sid} 的会话结束${controller ? "，/controller 消失" : ""}。`,
   fenced: (from, epoch, by, current) =>
-    `已拦下：S${from} 发出的控制器 epoch 为 ${epoch} 的 RPC 被 ${inOrder(by)} 拒绝，它们已见过 ${current}。`,
+    `已拦下：S${from} 发出的控制器 epoch 为 ${epoch} 的 RPC 被 ${serversInOrder(by)} 拒绝，它们已见过 ${current}。`,
   offline: (names) => `离线：${names}。`,
   lost: (committed, uncommitted) =>
     `丢失的记录：已提交 ${committed} 条${uncommitted > 0 ? `，未提交 ${uncommitted} 条` : ""}。`,

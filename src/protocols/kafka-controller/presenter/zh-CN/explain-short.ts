@@ -1,10 +1,10 @@
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
-import { grouped } from "../../../../locales/shared/numbers.ts";
-import { inOrder, list, servers } from "../../../../locales/zh-CN/grammar.ts";
+import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import { list, servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
-import type { ShortKafkaWords } from "../en/explain-short.ts";
+import type { KafkaShortMessages } from "../en/explain-short.ts";
 import { words } from "./explain-full.ts";
 
 const partitions = ({ count, names }: Alike) =>
@@ -32,7 +32,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
         : `Leader ${was === null ? "" : `由 S${was} `}换成 S${leader}`;
   const change = `${partitions(which)}：${led}`;
   if (!isNew(`changed ${reason}`)) return `${change}。`;
-  const of = replicas === null ? "副本" : `副本 ${inOrder(replicas)} `;
+  const of = replicas === null ? "副本" : `副本 ${serversInOrder(replicas)} `;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `，它是${of}中第一个在线且在 ISR 里的`,
     unclean: `，它是${of}中第一个在线的：ISR 里没有副本在线，而 unclean 选举是允许的`,
@@ -53,11 +53,11 @@ function commandText({ command }: StepAction): string | undefined {
   if (given["preferred-election"]) return "要求各分区换回首选副本，即第一个副本";
   if (!given["reassign"]) return undefined;
   const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
-  return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${inOrder(sids)}`).join("，");
+  return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${serversInOrder(sids)}`).join("，");
 }
 
 /** What a short explanation says of Kafka, in simplified Chinese. */
-export const zhCN: ShortKafkaWords = {
+export const zhCN: KafkaShortMessages = {
   command: commandText,
   label: (action) => {
     const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
@@ -84,18 +84,18 @@ export const zhCN: ShortKafkaWords = {
       const gone = controller ? "，/controller 随之消失" : "";
       if (how === "closed") return `S${sid} 关闭会话${gone}。`;
       return isNew("session")
-        ? `ZooKeeper 看不到宕机：${grouped(ms)} ms 后 S${sid} 的会话才过期${gone}。`
-        : `${grouped(ms)} ms 后 S${sid} 的会话过期${gone}。`;
+        ? `ZooKeeper 看不到宕机：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
+        : `${formatThousands(ms)} ms 后 S${sid} 的会话过期${gone}。`;
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个副本都 watch 自己分区的 Leader，就是 ${grouped(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
+        ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个副本都 watch 自己分区的 Leader，就是 ${formatThousands(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
         : undefined,
     race: ({ tried, winner, epoch }) => `${servers(tried)} 争抢创建它；S${winner} 最先，成为 epoch ${epoch} 的控制器。`,
     unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
-    vacant: ({ ms }) => `有 ${grouped(ms)} ms 没有控制器。`,
+    vacant: ({ ms }) => `有 ${formatThousands(ms)} ms 没有控制器。`,
     stale: ({ sid, ms, step }) =>
-      `S${sid} 并不知道，仍自认为是控制器，${ms !== null ? `持续 ${grouped(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
+      `S${sid} 并不知道，仍自认为是控制器，${ms !== null ? `持续 ${formatThousands(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
     resigned: ({ sid, reason }) =>
       reason === "session-expired"
         ? `S${sid} 得知会话已过期，不再是控制器。`

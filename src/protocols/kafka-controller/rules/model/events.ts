@@ -11,7 +11,7 @@ export interface PartitionEntry {
   readonly epoch: number;
 }
 
-export type Why =
+export type PartitionChangeReason =
   | "in-sync"
   | "unclean"
   | "no-isr-live"
@@ -22,7 +22,7 @@ export type Why =
   | "reassigned"
   | "shutting-down";
 
-export type WhyKept =
+export type PartitionKeptReason =
   | "leader-live"
   | "no-isr-live"
   | "no-replica-live"
@@ -77,7 +77,7 @@ export type KafkaEvent =
       readonly epoch: number;
       /** null: nobody was to be picked, only replicas taken out. */
       readonly selector: Selector | null;
-      readonly reason: Why;
+      readonly reason: PartitionChangeReason;
     }
   /** The controller looked at partitions, and left them as they are. */
   | {
@@ -86,7 +86,7 @@ export type KafkaEvent =
       readonly controllerEpoch: number;
       readonly partitions: readonly string[];
       readonly selector: Selector;
-      readonly reason: WhyKept;
+      readonly reason: PartitionKeptReason;
     }
   /** A broker refuses an RPC: it has seen a higher controller epoch. */
   | {

@@ -1,11 +1,11 @@
 /** What brokers and ZooKeeper tell each other. RPCs have the names of Kafka's protocol. */
 import type { Reply, Request } from "../../../znodes/rules/messages.ts";
-import type { Why } from "./events.ts";
+import type { PartitionChangeReason } from "./events.ts";
 import type { Batch } from "./replica-log.ts";
 import type { Selector } from "./selectors.ts";
 
 /** A partition as the controller tells it. `version` is that of its znode. */
-export interface ToldPartition {
+export interface AnnouncedPartition {
   readonly partition: string;
   readonly leader: number | null;
   readonly leaderEpoch: number;
@@ -17,7 +17,7 @@ export interface ToldPartition {
   readonly target: readonly number[] | null;
 }
 
-export interface Wanted {
+export interface PartitionFetchRequest {
   readonly partition: string;
   /** Leader epoch, as the follower knows it. */
   readonly epoch: number;
@@ -26,7 +26,7 @@ export interface Wanted {
   readonly last: number;
 }
 
-export interface Fetched {
+export interface PartitionFetchResponse {
   readonly partition: string;
   readonly epoch: number;
   readonly records?: Batch;
@@ -37,7 +37,11 @@ export interface Fetched {
 
 /** To brokers, of a controller. */
 export type ControllerRpc =
-  | { readonly kind: "LeaderAndIsr"; readonly controllerEpoch: number; readonly partitions: readonly ToldPartition[] }
+  | {
+      readonly kind: "LeaderAndIsr";
+      readonly controllerEpoch: number;
+      readonly partitions: readonly AnnouncedPartition[];
+    }
   | {
       readonly kind: "UpdateMetadata";
       readonly controllerEpoch: number;
@@ -57,15 +61,19 @@ export type BrokerMessage =
   | { readonly kind: "ControlledShutdown" }
   | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
   /** What changed since the last one; a follower that has everything sends an empty one now and then. */
-  | { readonly kind: "Fetch"; readonly partitions: readonly Wanted[] }
-  | { readonly kind: "FetchResponse"; readonly partitions: readonly Fetched[]; readonly refused: readonly string[] };
+  | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
+  | {
+      readonly kind: "FetchResponse";
+      readonly partitions: readonly PartitionFetchResponse[];
+      readonly refused: readonly string[];
+    };
 
 /** Why a controller writes a partition's state: not for ZooKeeper, only for the trace. */
-export interface Because {
+export interface StateWriteReason {
   readonly selector: Selector | null;
-  readonly reason: Why;
+  readonly reason: PartitionChangeReason;
 }
 
-type SetRequest = Extract<Request, { kind: "set" }> & { readonly because?: Because };
+type SetRequest = Extract<Request, { kind: "set" }> & { readonly because?: StateWriteReason };
 
 export type KafkaMessage = Exclude<Request, { kind: "set" }> | SetRequest | Reply | BrokerMessage;

@@ -70,7 +70,7 @@ export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
 }
 
 /** Where a follower's log parts from its leader's, which says where that epoch ends there; null: it does not. */
-export function partingFrom(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
+export function findDivergence(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
   if (epoch < 0) return null;
   const there = endOfEpoch(leader, epoch);
   return there.epoch === epoch && end <= there.end ? null : there;

@@ -1,13 +1,13 @@
 /** What a broker knows. */
 import type { Effect } from "../../../../simulation/actors/protocol.ts";
 import { type Client, newClient } from "../../../znodes/rules/client.ts";
-import { SpreadMap } from "../../../znodes/rules/sharded-map.ts";
-import type { KafkaEvent, StateEvent, Why, WhyKept } from "./events.ts";
-import type { Because, KafkaMessage } from "./messages.ts";
+import { ShardedMap } from "../../../znodes/rules/sharded-map.ts";
+import type { KafkaEvent, PartitionChangeReason, PartitionKeptReason, StateEvent } from "./events.ts";
+import type { KafkaMessage, StateWriteReason } from "./messages.ts";
 import type { Options } from "./options.ts";
 import type { ReplicaLog } from "./replica-log.ts";
 import type { Selector } from "./selectors.ts";
-import type { Stored } from "./znodes.ts";
+import type { StoredPartition } from "./znodes.ts";
 
 /** One replica. Its log and high watermark are on the disk. */
 export interface Replica {
@@ -20,11 +20,11 @@ export interface Replica {
   /** It follows, and its leader has not answered yet. */
   readonly waiting: boolean;
   /** It leads. */
-  readonly led: Led | null;
+  readonly led: LeaderPartitionState | null;
 }
 
 /** What a leader keeps of a partition. */
-export interface Led {
+export interface LeaderPartitionState {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
   /** In-sync replicas that ZooKeeper has been asked to hold. Until it answers, both lists count. */
@@ -54,14 +54,14 @@ export type Task =
   | { readonly kind: "shut-down"; readonly broker: number };
 
 /** A task that the controller is at. */
-export interface Work {
+export interface ActiveTask {
   readonly task: Task;
   /** Znodes of which ZooKeeper still has to say something. */
-  readonly awaited: SpreadMap<true>;
+  readonly awaited: ShardedMap<true>;
   /** Brokers found so far, each with the transaction that registered it. */
   readonly found: ReadonlyMap<number, number>;
   /** What ZooKeeper has been asked to hold, and what it held before. */
-  readonly asked: SpreadMap<Asked>;
+  readonly asked: ShardedMap<PendingStateWrite>;
   /** Replicas that a partition no longer has. */
   readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
   readonly changed: readonly string[];
@@ -71,12 +71,12 @@ export interface Work {
 
 /** What the controller makes of a partition: another state, or the one it has. */
 export type Decision =
-  | { readonly next: Stored; readonly selector: Selector | null; readonly reason: Why }
-  | { readonly kept: Selector; readonly reason: WhyKept };
+  | { readonly next: StoredPartition; readonly selector: Selector | null; readonly reason: PartitionChangeReason }
+  | { readonly kept: Selector; readonly reason: PartitionKeptReason };
 
-export interface Asked {
-  readonly was: Stored;
-  readonly decision: Extract<Decision, { next: Stored }>;
+export interface PendingStateWrite {
+  readonly was: StoredPartition;
+  readonly decision: Extract<Decision, { next: StoredPartition }>;
 }
 
 export interface Controller {
@@ -85,16 +85,16 @@ export interface Controller {
   readonly live: ReadonlyMap<number, number>;
   readonly leaving: ReadonlySet<number>;
   /** As last read or written. */
-  readonly partitions: SpreadMap<Stored & { readonly version: number }>;
+  readonly partitions: ShardedMap<StoredPartition & { readonly version: number }>;
   readonly tasks: readonly Task[];
-  readonly work: Work | null;
+  readonly work: ActiveTask | null;
 }
 
 /** As the controller, or as the leader in that leader epoch. */
 export type Writer = "controller" | number;
 
 /** It has been told to shut down, and waits for the controller, or to ask it again. */
-export interface Leaving {
+export interface ShutdownState {
   /** Attempts so far after which it still led something. */
   readonly failed: number;
   /** What it led after the last of them. */
@@ -120,11 +120,11 @@ export interface Broker {
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /** Who asked ZooKeeper to hold a partition's state, in order. */
-  readonly writers: SpreadMap<readonly Writer[]>;
+  readonly writers: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
   /** Records that each server has before the first step. */
   readonly counts: ReadonlyMap<number, number>;
-  readonly leaving: Leaving | null;
+  readonly leaving: ShutdownState | null;
 }
 
 /** A broker whose process is down, with what its disk has. */
@@ -146,7 +146,7 @@ export function downBroker(
     replicas,
     reach: null,
     lagging: new Set(),
-    writers: SpreadMap.empty,
+    writers: ShardedMap.empty,
     controller: null,
     counts,
     leaving: null,
@@ -159,12 +159,12 @@ export type KafkaEffect = Effect<KafkaMessage, KafkaEvent | StateEvent>;
 export type Draft = { -readonly [K in keyof Broker]: Broker[K] } & { readonly effects: KafkaEffect[] };
 
 /** Puts that into the trace. */
-export function tell(draft: Draft, event: KafkaEvent | StateEvent): void {
+export function emitEvent(draft: Draft, event: KafkaEvent | StateEvent): void {
   draft.effects.push({ kind: "event", event });
 }
 
 /** What it asks of ZooKeeper, unless it has no session. */
-export function ask(draft: Draft, make: (session: number) => KafkaMessage): boolean {
+export function sendToZooKeeper(draft: Draft, make: (session: number) => KafkaMessage): boolean {
   const { session } = draft.client;
   if (session === null) return false;
   draft.effects.push({ kind: "send", to: "zookeeper", message: make(session) });
@@ -172,16 +172,16 @@ export function ask(draft: Draft, make: (session: number) => KafkaMessage): bool
 }
 
 /** Asks ZooKeeper to hold a partition's state, unless it holds another version by then. */
-export function askState(
+export function requestStateWrite(
   draft: Draft,
   writer: Writer,
   path: string,
   data: string,
   version: number,
-  because?: Because,
+  because?: StateWriteReason,
 ): boolean {
   const why = because && { because };
-  if (!ask(draft, (session) => ({ kind: "set", session, path, data, version, ...why }))) return false;
+  if (!sendToZooKeeper(draft, (session) => ({ kind: "set", session, path, data, version, ...why }))) return false;
   draft.writers = draft.writers.with(path, [...(draft.writers.get(path) ?? []), writer]);
   return true;
 }
@@ -194,12 +194,12 @@ export function takeWriter(draft: Draft, path: string): Writer | undefined {
 }
 
 /** Changes its role, and tells of that if it had another. */
-export function become(draft: Draft, to: Broker["role"], reason: string): void {
+export function changeRole(draft: Draft, to: Broker["role"], reason: string): void {
   const from = draft.role;
   draft.role = to;
   const term = draft.controller?.epoch;
   if (from !== to) {
     const led = to === "LEADING" && term !== undefined;
-    tell(draft, { type: "state", sid: draft.sid, from, to, reason, ...(led && { term }) });
+    emitEvent(draft, { type: "state", sid: draft.sid, from, to, reason, ...(led && { term }) });
   }
 }

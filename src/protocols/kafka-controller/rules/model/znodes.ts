@@ -27,19 +27,26 @@ export function brokerOf(path: string): number | null {
 }
 
 /** A partition as its znode has it. Kafka keeps its replicas, and those it moves to, in the znode of the topic. */
-export interface Stored extends PartitionState {
+export interface StoredPartition extends PartitionState {
   readonly leaderEpoch: number;
   readonly controllerEpoch: number;
   /** It moves to these. */
   readonly target?: readonly number[];
 }
 
-export function stateData({ leader, isr, leaderEpoch, controllerEpoch, replicas, target }: Stored): string {
+export function encodePartitionState({
+  leader,
+  isr,
+  leaderEpoch,
+  controllerEpoch,
+  replicas,
+  target,
+}: StoredPartition): string {
   const written = { controller_epoch: controllerEpoch, leader: leader ?? -1, leader_epoch: leaderEpoch, isr, replicas };
   return JSON.stringify(target ? { ...written, target } : written);
 }
 
-export function stateOf(data: string): Stored {
+export function decodePartitionState(data: string): StoredPartition {
   const {
     controller_epoch: controllerEpoch,
     leader,

@@ -1,24 +1,28 @@
 import type { Block } from "../../../../render/blocks.ts";
 import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
 import { viewOf } from "../../../../trace/view/trace-view.ts";
-import { type BoardOptions, titleOfLeader } from "../../../api/presenter.ts";
-import { protocolBoard } from "../../../board/board.ts";
-import type { BoardPart } from "../../../board/board-extension.ts";
-import { membersBefore, type RaftTrace, storyOf, type TimedRaftEvent } from "../../explain/analyze-run.ts";
+import { type BoardOptions, defaultLeaderTitle } from "../../../api/presenter.ts";
+import { renderProtocolBoard } from "../../../board/board.ts";
+import type { BoardExtension } from "../../../board/board-extension.ts";
+import { analyzeRun, initialMembers, type RaftTrace, type TimedRaftEvent } from "../../explain/analyze-run.ts";
 import { explain } from "../../explain/explain.ts";
-import type { RaftBoardWords } from "../en/board.ts";
-import { textsOf } from "../messages.ts";
-import { termRows } from "./rows.ts";
+import type { RaftBoardMessages } from "../en/board.ts";
+import { messagesOf } from "../messages.ts";
+import { buildTermRows } from "./rows.ts";
 
 /** Raft on one screen: a row a term, and why it came so. */
-export function board(trace: RaftTrace, options: BoardOptions): Block[] {
-  return protocolBoard(trace, options, partOf(trace, textsOf(options.language).board, options));
+export function renderRaftBoard(trace: RaftTrace, options: BoardOptions): Block[] {
+  return renderProtocolBoard(trace, options, partOf(trace, messagesOf(options.language).board, options));
 }
 
-function partOf(trace: RaftTrace, words: RaftBoardWords, { language, signs }: BoardOptions): BoardPart<TimedRaftEvent> {
-  const story = storyOf(trace);
+function partOf(
+  trace: RaftTrace,
+  words: RaftBoardMessages,
+  { language, signs }: BoardOptions,
+): BoardExtension<TimedRaftEvent> {
+  const story = analyzeRun(trace);
   const view = viewOf(trace);
-  const before = membersBefore(trace);
+  const before = initialMembers(trace);
   const asking = view.follow(new Map([...before.keys()].map((sid) => [sid, { pre: false }])), (event) => {
     return event.type === "candidate" ? { pre: event.pre } : undefined;
   });
@@ -28,7 +32,7 @@ function partOf(trace: RaftTrace, words: RaftBoardWords, { language, signs }: Bo
   const [first] = view.leaderships;
   const firstTerm = first?.term ?? before.get(first?.sid ?? 0)?.term ?? 1;
   return {
-    leaderTitle: titleOfLeader(language),
+    leaderTitle: defaultLeaderTitle(language),
     above: [
       words.needed(story.voters.length, story.majority, firstTerm),
       words.rule,
@@ -43,14 +47,14 @@ function partOf(trace: RaftTrace, words: RaftBoardWords, { language, signs }: Bo
     },
     rows({ from }) {
       const step = story.steps.find((one) => one.from === from);
-      return step ? termRows(step, { story, words, check: signs.check }) : [];
+      return step ? buildTermRows(step, { story, words, check: signs.check }) : [];
     },
     below: (segments) => reasons(trace, new Set(segments.map(({ number }) => number)), words),
   };
 }
 
 /** Why terms were won or not, and what became of entries; each rule is told once. */
-function reasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardWords): Block[] {
+function reasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
   const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));

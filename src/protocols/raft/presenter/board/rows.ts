@@ -1,13 +1,13 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
 import { maxOf, minOf } from "../../../../trace/cluster/extremes.ts";
-import type { OwnRow } from "../../../board/board-extension.ts";
-import type { Candidacy, Step, Story } from "../../explain/analyze-run.ts";
+import type { ProtocolRow } from "../../../board/board-extension.ts";
+import type { Candidacy, RaftRun, Step } from "../../explain/analyze-run.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/rounds.ts";
-import type { RaftBoardWords } from "../en/board.ts";
+import type { RaftBoardMessages } from "../en/board.ts";
 
 interface Context {
-  readonly story: Story;
-  readonly words: RaftBoardWords;
+  readonly story: RaftRun;
+  readonly words: RaftBoardMessages;
   readonly check: string;
 }
 
@@ -15,7 +15,7 @@ interface Context {
 const mostInVain = 3;
 
 /** A row a term: who stands, and whom the others vote for. Terms that follow each other and look alike share a row. */
-export function termRows(step: Step, context: Context): OwnRow[] {
+export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
   const { shown, likewise, rest } = roundsOf(step, context.story);
   const alike: Round[][] = [];
   let lastLooks: string | undefined;
@@ -36,7 +36,7 @@ function isWon({ candidacies }: Round): boolean {
   return candidacies.some(({ won }) => won);
 }
 
-function labelOf(rounds: readonly Round[], words: RaftBoardWords): string {
+function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
   const terms = rounds.map(({ term }) => term);
   const [first, last] = [minOf(terms), maxOf(terms)];
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
@@ -49,7 +49,7 @@ function looksOf(round: Round, { story, words }: Context): string {
   return `${sorted.join()} ${most} ${wins}`;
 }
 
-function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Context): OwnRow {
+function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Context): ProtocolRow {
   const { cells, most, wins } = answersOf(rounds, story, words);
   const first = rounds[0]?.candidacies[0];
   return {
@@ -67,7 +67,7 @@ function beginOf({ event, line }: Candidacy, { events }: Step): number {
   return state?.event.t === event.t ? state.line : line;
 }
 
-function answersOf(rounds: readonly Round[], { majority }: Story, words: RaftBoardWords) {
+function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftBoardMessages) {
   const candidacies = rounds.flatMap((round) => round.candidacies);
   const cells = new Map<number, BoardCell>();
   for (const candidacy of candidacies) answer(candidacy, cells, words);
@@ -77,7 +77,7 @@ function answersOf(rounds: readonly Round[], { majority }: Story, words: RaftBoa
 }
 
 /** What voters said to a candidate; who votes for one in a term refuses the others. */
-function answer({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardWords): void {
+function answer({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
   for (const { event: ballot } of ballots) {
     if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
     else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: words.refuses });

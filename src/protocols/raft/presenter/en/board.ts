@@ -1,14 +1,14 @@
-import { capital, form, plural, shortServers } from "../../../../locales/en/grammar.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { capitalize, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { Answer, Entries, RaftFact } from "../../explain/facts.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
 /** Which number makes a log older than those of the voters that refuse. */
-export function older({ sids, end, candidate }: Answer): string {
-  const theirs = `${form(sids, "that", "those")} of ${shortServers(sids)}`;
-  if (candidate.index === 0) return `it is empty, and ${theirs} ${form(sids, "is", "are")} not`;
+export function describeOlderLog({ sids, end, candidate }: Answer): string {
+  const theirs = `${pluralForm(sids, "that", "those")} of ${shortServers(sids)}`;
+  if (candidate.index === 0) return `it is empty, and ${theirs} ${pluralForm(sids, "is", "are")} not`;
   return end.term === candidate.term
     ? `it ends at entry ${candidate.index}, ${theirs} at ${end.index}`
     : `it ends in term ${candidate.term}, ${theirs} in term ${end.term}`;
@@ -34,7 +34,7 @@ export const en = {
 
   /** @param term of the first leader on the board */
   needed: (voters: number, need: number, term: number) =>
-    `${plural(voters, "server")}, so ${need} vote${form(need, " is", "s are")} needed. LEADS t${term}: it leads in term ${term}.`,
+    `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. LEADS t${term}: it leads in term ${term}.`,
   rule: "Who hears no leader until its random timeout ends stands for a new term. Each server votes for the first that asks in a term, unless its own log is newer.",
   preVote: "Before it stands, it asks who would vote for it (pre-vote).",
 
@@ -54,7 +54,7 @@ export const en = {
       const behind = no.find(({ why }) => why === "log-behind");
       if (behind) {
         return isNew(`behind ${sid}`)
-          ? `S${sid} stood ${first ? "first" : "too"}, after ${ms} ms, but its log is older: ${older(behind)}.`
+          ? `S${sid} stood ${first ? "first" : "too"}, after ${ms} ms, but its log is older: ${describeOlderLog(behind)}.`
           : undefined;
       }
       if (votes >= need) return `S${sid} had the votes of term ${term}, but a later term began before they came.`;
@@ -71,8 +71,8 @@ export const en = {
       `S${sid} still takes itself for the leader, beside ${shortServers(beside)}, until it reads what came meanwhile. It can commit nothing, but may answer reads with old data.`,
     "steps-down": ({ sid, from }) => `S${sid} steps down, for S${from} is in a higher term: that is always believed.`,
     written({ leader, entries: written, on, of, need, committed, later }) {
-      const what = `${capital(entries(written))} of leader S${leader}`;
-      const have = `${shortServers(on)} ${form(on, "has", "have")} it, ${on.length} of ${of}`;
+      const what = `${capitalize(entries(written))} of leader S${leader}`;
+      const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} it, ${on.length} of ${of}`;
       if (committed) return `${what}: committed, for ${have}.`;
       const why = on.length < need ? `only ${have}` : `S${leader} does not hear that ${have}`;
       return later === undefined
@@ -82,16 +82,16 @@ export const en = {
     "not-written": () => "Nobody takes what clients write: there is no leader.",
     discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
-      const deletes = `${shortServers(sids)} ${form(sids, "deletes its", "delete their")} ${entries(lost)}`;
+      const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes its", "delete their")} ${entries(lost)}`;
       return wiped
-        ? `${deletes}, committed or not: leader S${leader} has another there, since ${shortServers(wiped)} got ${form(wiped, "an empty disk", "empty disks")}.`
+        ? `${deletes}, committed or not: leader S${leader} has another there, since ${shortServers(wiped)} got ${pluralForm(wiped, "an empty disk", "empty disks")}.`
         : `${deletes}, never committed: leader S${leader} has another there.`;
     },
     "caught-up": ({ sids }, isNew) =>
       !isNew(`log ${sids}`)
         ? undefined
-        : `${shortServers(sids)} ${form(sids, "gets", "get")} the entries that ${form(sids, "it lacks", "they lack")}.`,
-  } as ShortWords<RaftFact>,
+        : `${shortServers(sids)} ${pluralForm(sids, "gets", "get")} the entries that ${pluralForm(sids, "it lacks", "they lack")}.`,
+  } as ShortFactMessages<RaftFact>,
 };
 
-export type RaftBoardWords = typeof en;
+export type RaftBoardMessages = typeof en;

@@ -1,7 +1,7 @@
-import { capital, form, plural, shortServers } from "../../../../locales/en/grammar.ts";
+import { capitalize, plural, pluralForm, shortServers } from "../../../../locales/en/grammar.ts";
 import { en as steps } from "../../../../locales/en/tables.ts";
-import { joined } from "../../../../locales/shared/lists.ts";
-import type { Words } from "../../../api/presenter.ts";
+import { joinList } from "../../../../locales/shared/lists.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "../../explain/facts.ts";
 import type { End } from "../../rules/log.ts";
 
@@ -21,9 +21,9 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
   const [sid] = sids;
   switch (why) {
     case "granted":
-      return `${shortServers(sids)} ${form(sids, "agrees", "agree")}`;
+      return `${shortServers(sids)} ${pluralForm(sids, "agrees", "agree")}`;
     case "log-behind":
-      return `${shortServers(sids)} ${form(sids, "refuses", "refuse")}: ${many ? "their logs end" : "its log ends"} at ${log(end)}, more up to date than ${log(candidate)}`;
+      return `${shortServers(sids)} ${pluralForm(sids, "refuses", "refuse")}: ${many ? "their logs end" : "its log ends"} at ${log(end)}, more up to date than ${log(candidate)}`;
     case "already-voted":
       if (votedFor === sid)
         return `${shortServers(sids)} ${many ? "have voted for themselves" : "has voted for itself"}`;
@@ -33,32 +33,32 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
     case "leader-alive":
       return leader === sid
         ? `S${sid} leads itself`
-        : `${shortServers(sids)} still ${form(sids, "hears", "hear")} leader S${leader}`;
+        : `${shortServers(sids)} still ${pluralForm(sids, "hears", "hear")} leader S${leader}`;
   }
 }
 
 const wherever = (end: End) => `its log ends at ${log(end)}`;
 
 /** Raft's explanation in English. */
-export const words: Words<RaftFact> = {
+export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of, ms, end, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);
     const good =
       others.length > 0
-        ? `its log ${log(end)} is at least as up to date as ${form(others, "that", "those")} of ${shortServers(others)}`
+        ? `its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}`
         : "it is the only voter";
     const because = first
       ? `its timeout ran out first, ${ms} ms into the step, and ${good}`
       : `its timeout ran out ${ms} ms into the step, and ${good}`;
     const before =
       behind.length > 0
-        ? ` ${capital(shortServers(behind))} asked before, with ${form(behind, "a log that is", "logs that are")} behind.`
+        ? ` ${capitalize(shortServers(behind))} asked before, with ${pluralForm(behind, "a log that is", "logs that are")} behind.`
         : "";
     return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}): ${because}.${before}${split > 0 ? ` In the ${split === 1 ? "term" : `${split} terms`} before, the votes were split.` : ""}`;
   },
   "leads-late": ({ leader, term, votes, of, end }) => {
     const others = votes.filter((sid) => sid !== leader);
-    return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}), for which it had asked in an earlier step; its log ${log(end)} is at least as up to date as ${form(others, "that", "those")} of ${shortServers(others)}.`;
+    return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}), for which it had asked in an earlier step; its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}.`;
   },
   "still-leads": ({ leader, term }) =>
     `S${leader} leads in term ${term}, as it did from the beginning: nobody won an election against it.`,
@@ -95,17 +95,17 @@ export const words: Words<RaftFact> = {
       : encouraged
         ? `So S${sid} begins term ${term} and votes for itself; ${wherever(end)}.`
         : `It begins term ${term} and votes for itself; ${wherever(end)}.`;
-    const verb = pre ? "would" : `${form(yes, "votes", "vote")} for it`;
-    const agree = yes.length > 0 ? ` ${capital(shortServers(yes))} ${verb}.` : "";
+    const verb = pre ? "would" : `${pluralForm(yes, "votes", "vote")} for it`;
+    const agree = yes.length > 0 ? ` ${capitalize(shortServers(yes))} ${verb}.` : "";
     const refuse =
       no.length > 0
-        ? ` ${joined(
+        ? ` ${joinList(
             no.map((answer) => refusal(answer)),
             "; and ",
           )}.`
         : "";
     const quiet =
-      silent.length > 0 ? ` ${capital(shortServers(silent))} ${form(silent, "does", "do")} not answer.` : "";
+      silent.length > 0 ? ` ${capitalize(shortServers(silent))} ${pluralForm(silent, "does", "do")} not answer.` : "";
     const result = won
       ? ` With ${votes} of ${of} it leads.`
       : votes >= need
@@ -116,12 +116,12 @@ export const words: Words<RaftFact> = {
     return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks}${agree}${refuse}${quiet}${result}`;
   },
   likewise: ({ pre, first, last, candidates, unanswered, need }) =>
-    `${pre ? `Before term ${first}, again and again` : `Terms ${first} to ${last}`}: ${shortServers(candidates)} ${form(candidates, "tries", "try")} on in the same way, ${unanswered ? `and no majority (${need}) answers` : "and nobody gets a majority"}.`,
+    `${pre ? `Before term ${first}, again and again` : `Terms ${first} to ${last}`}: ${shortServers(candidates)} ${pluralForm(candidates, "tries", "try")} on in the same way, ${unanswered ? `and no majority (${need}) answers` : "and nobody gets a majority"}.`,
   late: ({ candidate, pre, first, last, yes, no }) => {
     const what = pre ? `before term ${last}` : first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
     const refuse =
       pre && no.length > 0
-        ? ` ${joined(
+        ? ` ${joinList(
             no.map((answer) => refusal(answer)),
             "; and ",
           )}.`
@@ -131,7 +131,7 @@ export const words: Words<RaftFact> = {
         ? ""
         : pre
           ? ` ${shortServers(yes)} would vote for it.`
-          : ` ${shortServers(yes)} ${form(yes, "votes", "vote")} for it in term ${last}.`;
+          : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for it in term ${last}.`;
     return `What S${candidate} asked ${what} arrives only now.${agree}${refuse}`;
   },
   "won-late": ({ sid, term, votes, of }) =>
@@ -143,20 +143,20 @@ export const words: Words<RaftFact> = {
   written({ leader, term, entries, on, of, need, committed, later }) {
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
     if (committed) return `${appends} On ${shortServers(on)}, ${on.length} of ${of}: committed.`;
-    const have = `${shortServers(on)} ${form(on, "has", "have")} ${entries.first === entries.last ? "it" : "them"}`;
+    const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} ${entries.first === entries.last ? "it" : "them"}`;
     return on.length < need
       ? `${appends} Only ${have}: ${on.length} of ${of}, and ${need} are needed; ${unfinished(later)}.`
-      : `${appends} ${capital(have)}, ${on.length} of ${of}, but S${leader} does not hear so; ${unfinished(later)}.`;
+      : `${appends} ${capitalize(have)}, ${on.length} of ${of}, but S${leader} does not hear so; ${unfinished(later)}.`;
   },
   "not-written": () => "Nobody takes what clients write: there is no leader.",
   "caught-up": ({ sids, last }) =>
-    `${capital(shortServers(sids))} lacked entries, and now ${form(sids, "has", "have")} all up to ${log(last)}.`,
+    `${capitalize(shortServers(sids))} lacked entries, and now ${pluralForm(sids, "has", "have")} all up to ${log(last)}.`,
   discards: ({ sids, entries, leader, wiped }) => {
-    const them = form(entries.last - entries.first + 1, "It", "They");
+    const them = pluralForm(entries.last - entries.first + 1, "It", "They");
     const promised = wiped
       ? `${them} may have been committed: the disks of ${shortServers(wiped)} were replaced by empty ones, and a majority keeps what is committed only as long as it keeps its disks.`
-      : `${them} ${form(entries.last - entries.first + 1, "was", "were")} not committed, so nothing that was promised is lost.`;
-    return `${capital(shortServers(sids))} ${form(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has others there (§5.3). ${promised}`;
+      : `${them} ${pluralForm(entries.last - entries.first + 1, "was", "were")} not committed, so nothing that was promised is lost.`;
+    return `${capitalize(shortServers(sids))} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has others there (§5.3). ${promised}`;
   },
   quiet: ({ leader, term }) =>
     leader === undefined ? "Nothing changes." : `Nothing changes: S${leader} leads in term ${term}.`,
@@ -233,7 +233,7 @@ export const tables = {
   },
   entries: (range: string, term: number) => `${range}, term ${term}`,
   nowLeads: (leader: number, term: number, with_: readonly number[]) =>
-    `S${leader} leads in term ${term}${with_.length > 0 ? `; ${shortServers(with_)} ${form(with_, "follows", "follow")}` : ""}.`,
+    `S${leader} leads in term ${term}${with_.length > 0 ? `; ${shortServers(with_)} ${pluralForm(with_, "follows", "follow")}` : ""}.`,
   believes: (sid: number, term: number) => `S${sid} still believes that it leads, in term ${term}.`,
   stepsDown: (sid: number, was: number, term: number) =>
     `S${sid}, leader of term ${was}, hears of term ${term} and steps down.`,
@@ -244,6 +244,6 @@ export const tables = {
 };
 
 /** What a language must provide. */
-export type RaftTables = typeof tables;
+export type RaftTableMessages = typeof tables;
 
 export const decides = "the first to time out whose log is as new as a majority's (so do etcd, Consul, Kafka's KRaft)";

@@ -1,12 +1,12 @@
 import { en as board } from "../../../../locales/en/board.ts";
-import { form, sentence, shortServers } from "../../../../locales/en/grammar.ts";
-import { sidsIn } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { pluralForm, sentence, shortServers } from "../../../../locales/en/grammar.ts";
+import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { RaftFact } from "../../explain/facts.ts";
 import { en as onBoard } from "./board.ts";
 
 /** What a short explanation says of Raft, in English. */
-export const en: ShortWords<RaftFact> = {
+export const en: ShortFactMessages<RaftFact> = {
   ...onBoard.reasons,
   leads({ leader, term, votes, of, behind, split }) {
     const others = votes.filter((sid) => sid !== leader);
@@ -22,10 +22,12 @@ export const en: ShortWords<RaftFact> = {
     `S${leader} leads: ${shortServers(votes)} vote for it, ${votes.length} of ${of}. It had asked for these votes before they could reach it.`,
   "still-leads": ({ leader, term }) => `S${leader} still leads, in term ${term}: nobody won an election against it.`,
   "too-few": ({ up, of, need }) =>
-    `Nobody leads: ${need} of ${of} votes are needed, and only ${up} server${form(up, " is", "s are")} up.`,
+    `Nobody leads: ${need} of ${of} votes are needed, and only ${up} server${pluralForm(up, " is", "s are")} up.`,
   step: ({ action }) =>
     sentence(
-      Array.isArray(action["partition"]) ? board.sides(action["partition"].map(sidsIn)) : board.step(action, undefined),
+      Array.isArray(action["partition"])
+        ? board.sides(action["partition"].map(parseSidList))
+        : board.step(action, undefined),
     ),
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone") ? undefined : "No follower is told: each waits until its own timeout, a random one, ends.",

@@ -6,4 +6,4 @@ import { en as short } from "./explain-short.ts";
 export const texts = { board, decides, short, tables, words };
 
 /** What a language must provide. */
-export type RaftTexts = typeof texts;
+export type RaftMessages = typeof texts;

@@ -1,6 +1,6 @@
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import type { Answer, Entries } from "../../explain/facts.ts";
-import type { RaftBoardWords } from "../en/board.ts";
+import type { RaftBoardMessages } from "../en/board.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
@@ -14,7 +14,7 @@ export function older({ sids, end, candidate }: Answer): string {
 }
 
 /** The same in simplified Chinese. */
-export const zhCN: RaftBoardWords = {
+export const zhCN: RaftBoardMessages = {
   votes: "得票",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 过半"}`,
   term: (term) => `term ${term}`,

@@ -1,9 +1,9 @@
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as steps } from "../../../../locales/zh-CN/tables.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { Answer, Entries, RaftFact } from "../../explain/facts.ts";
 import type { End } from "../../rules/log.ts";
-import type { RaftTables } from "../en/explain-full.ts";
+import type { RaftTableMessages } from "../en/explain-full.ts";
 
 const log = ({ term, index }: End) => `(${term}, ${index})`;
 
@@ -34,7 +34,7 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
 }
 
 /** Raft's explanation in simplified Chinese. */
-export const words: Words<RaftFact> = {
+export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of, ms, end, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);
     const good = others.length > 0 ? `日志 ${log(end)} 不比 ${servers(others)} 的旧` : "有投票权的只有它一台";
@@ -152,7 +152,7 @@ export const words: Words<RaftFact> = {
 };
 
 /** Raft's tables in simplified Chinese. */
-export const tables: RaftTables = {
+export const tables: RaftTableMessages = {
   term: (term) => `term ${term}`,
   before: (term) => `term ${term} 之前的 pre-vote`,
   firstTimeout: (sid, ms) => `${ms} ms 后，S${sid} 的选举超时最先到期`,

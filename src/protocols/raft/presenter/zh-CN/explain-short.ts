@@ -1,12 +1,12 @@
 import { zhCN as board } from "../../../../locales/zh-CN/board.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import { sidsIn } from "../../../../trace/trackers/leadership-tracker.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { RaftFact } from "../../explain/facts.ts";
 import { zhCN as onBoard } from "./board.ts";
 
 /** The same in simplified Chinese. */
-export const zhCN: ShortWords<RaftFact> = {
+export const zhCN: ShortFactMessages<RaftFact> = {
   ...onBoard.reasons,
   leads({ leader, term, votes, of, behind, split }) {
     if (votes.length < 2) return `Leader 是 S${leader}：有投票权的只有它一台。`;
@@ -19,7 +19,7 @@ export const zhCN: ShortWords<RaftFact> = {
   "still-leads": ({ leader, term }) => `Leader 仍是 S${leader}，term ${term}：没有谁在竞选中取代它。`,
   "too-few": ({ up, of, need }) => `没有 Leader：需要 ${of} 票中的 ${need} 票，而在线的只有 ${up} 台。`,
   step: ({ action }) =>
-    `${Array.isArray(action["partition"]) ? board.sides(action["partition"].map(sidsIn)) : board.step(action, undefined)}。`,
+    `${Array.isArray(action["partition"]) ? board.sides(action["partition"].map(parseSidList)) : board.step(action, undefined)}。`,
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone") ? undefined : "没有谁会通知跟随者：它们各自等到自己随机的选举超时到期。",
   likewise: () => undefined,

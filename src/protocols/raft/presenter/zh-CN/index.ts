@@ -1,9 +1,9 @@
 /** What Raft says about itself, in simplified Chinese. */
-import type { RaftTexts } from "../en/index.ts";
+import type { RaftMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { decides, tables, words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 
-export const texts: RaftTexts = { board, decides, short, tables, words };
+export const texts: RaftMessages = { board, decides, short, tables, words };
 
 export { texts as traditional } from "./index.ts" with { script: "traditional" };

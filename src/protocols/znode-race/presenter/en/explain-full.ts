@@ -1,5 +1,5 @@
-import { form, inOrder, list, plural, servers } from "../../../../locales/en/grammar.ts";
-import type { Words } from "../../../api/presenter.ts";
+import { list, plural, pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
 import type { RaceFact } from "../../explain/facts.ts";
 
@@ -12,8 +12,8 @@ export type Row =
   | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
 
 /** What a language must provide. */
-export interface RaceWords {
-  readonly facts: Words<RaceFact>;
+export interface RaceFullMessages {
+  readonly facts: FactMessages<RaceFact>;
   readonly decides: string;
   /** Above the board: how they elect. */
   readonly above: (partitions: number) => readonly string[];
@@ -31,7 +31,7 @@ export interface RaceWords {
 const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
 
 /** What is said of a race, in English. */
-export const en: RaceWords = {
+export const en: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
@@ -55,12 +55,12 @@ export const en: RaceWords = {
     },
     race({ order, winner }) {
       if (order.length === 1)
-        return `${inOrder(order)} alone tried to create /partition-1/leader${winner === null ? ", in vain" : ", and did"}.`;
+        return `${serversInOrder(order)} alone tried to create /partition-1/leader${winner === null ? ", in vain" : ", and did"}.`;
       const won =
         winner === null
           ? "it was there already: all got NodeExists"
           : `S${winner} was first, every other got NodeExists and set a watch`;
-      return `The race for /partition-1/leader: requests arrived in the order ${inOrder(order)}; ${won}.`;
+      return `The race for /partition-1/leader: requests arrived in the order ${serversInOrder(order)}; ${won}.`;
     },
     "own-znode": ({ sid }) =>
       `S${sid} reads its own name in the znode, left over from its earlier session, and takes itself for the leader.`,
@@ -97,7 +97,7 @@ export const en: RaceWords = {
           return `connection of S${row.of} breaks: ${watches(row.dropped)} gone, session stays`;
         case "expires":
           if (row.znodes === 0) return `session of S${row.of} expires`;
-          return `session of S${row.of} expires, its ${form(row.znodes, "znode goes", "znodes go")}`;
+          return `session of S${row.of} expires, its ${pluralForm(row.znodes, "znode goes", "znodes go")}`;
         case "fires":
           return "watch fires";
         case "first":

@@ -1,52 +1,52 @@
-import { form, list, servers } from "../../../../locales/en/grammar.ts";
-import { grouped } from "../../../../locales/shared/numbers.ts";
-import type { ShortWords } from "../../../api/presenter.ts";
+import { list, pluralForm, servers } from "../../../../locales/en/grammar.ts";
+import { formatThousands } from "../../../../locales/shared/numbers.ts";
+import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { Absence } from "../../../znodes/explain/absence.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { RaceFact } from "../../explain/facts.ts";
 
 /** Why a server does not lead: its request came `late`; it led `before`; the znode was `taken` all along. */
-export type Why = Absence | "late" | "before" | "taken";
+export type LossReason = Absence | "late" | "before" | "taken";
 
 /** What a language must provide. */
-export interface ShortRaceWords {
-  readonly facts: ShortWords<RaceFact>;
-  readonly why: (why: Why) => string;
+export interface RaceShortMessages {
+  readonly facts: ShortFactMessages<RaceFact>;
+  readonly why: (why: LossReason) => string;
 }
 
 /** What a short explanation says of a race, in English. */
-export const en: ShortRaceWords = {
+export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,
     leads({ leader, tried, partitions, led }) {
       const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in all`;
       if (tried === 0) return `S${leader} ${what}: its znode was never lost.`;
       if (tried === 1) return `S${leader} ${what}: it alone tried to create the znode.`;
-      return `S${leader} ${what}: of ${grouped(tried)} servers that tried to create the leader's znode it was first. That is chance: with another --seed another may win.`;
+      return `S${leader} ${what}: of ${formatThousands(tried)} servers that tried to create the leader's znode it was first. That is chance: with another --seed another may win.`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const many =
         partitions === 1 ? "" : `, one for each of ${partitions} partitions and each of ${woken.length} servers`;
       const name = isNew("herd") ? ": that is the herd" : "";
-      return `${fired === 1 ? "1 watch fires" : `${grouped(fired)} watches fire at once`}${many}, and ${form(fired, "wakes", "wake")} ${servers(woken)}${fired === 1 ? "" : name}.`;
+      return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`}${many}, and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}${fired === 1 ? "" : name}.`;
     },
     race({ order, winner }) {
       const late = order.filter((sid) => sid !== winner);
       if (winner === null)
-        return `${servers(order)} ${form(order, "tries", "try")} to create the znode, which is there already.`;
+        return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the znode, which is there already.`;
       if (late.length === 0) return `S${winner} creates the znode.`;
-      return `S${winner}'s request comes first and creates the znode; ${servers(late)} ${form(late, "is", "are")} too late (NodeExists).`;
+      return `S${winner}'s request comes first and creates the znode; ${servers(late)} ${pluralForm(late, "is", "are")} too late (NodeExists).`;
     },
     spread({ won, tried, refused }) {
       if (won.length === 0) return undefined;
       const shares = won.map(([sid, partitions]) => `S${sid} wins ${partitions}`);
-      return `Of ${grouped(tried)} requests in all ${grouped(refused)} come too late: ${list(shares)}.`;
+      return `Of ${formatThousands(tried)} requests in all ${formatThousands(refused)} come too late: ${list(shares)}.`;
     },
     views: () => undefined,
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `That takes ${grouped(messages)} messages, and ${grouped(partitions * replicas)} new watches.`,
+        : `That takes ${formatThousands(messages)} messages, and ${formatThousands(partitions * replicas)} new watches.`,
     choice: () => "How to avoid the herd: each watches only the one before it, as Curator does (--protocol curator).",
     kafka: () => undefined,
   },

@@ -1,9 +1,9 @@
-import { inOrder, servers } from "../../../../locales/zh-CN/grammar.ts";
+import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-full.ts";
-import type { RaceWords } from "../en/explain-full.ts";
+import type { RaceFullMessages } from "../en/explain-full.ts";
 
 /** What is said of a race, in simplified Chinese. */
-export const zhCN: RaceWords = {
+export const zhCN: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
@@ -23,12 +23,12 @@ export const zhCN: RaceWords = {
     },
     race({ order, winner }) {
       if (order.length === 1)
-        return `只有 ${inOrder(order)} 尝试创建 /partition-1/leader，${winner === null ? "没有成功" : "并且成功"}。`;
+        return `只有 ${serversInOrder(order)} 尝试创建 /partition-1/leader，${winner === null ? "没有成功" : "并且成功"}。`;
       const won =
         winner === null
           ? "znode 已经存在，全部得到 NodeExists"
           : `S${winner} 最先，其余的都得到 NodeExists，于是设置 watch`;
-      return `争抢 /partition-1/leader：请求到达的顺序是 ${inOrder(order)}；${won}。`;
+      return `争抢 /partition-1/leader：请求到达的顺序是 ${serversInOrder(order)}；${won}。`;
     },
     "own-znode": ({ sid }) => `S${sid} 读到 znode 里是自己的名字（它之前的会话留下的），于是自认为是 Leader。`,
     spread({ won, tried, refused }) {

@@ -1,22 +1,22 @@
-import { grouped } from "../../../../locales/shared/numbers.ts";
+import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
-import type { ShortRaceWords } from "../en/explain-short.ts";
+import type { RaceShortMessages } from "../en/explain-short.ts";
 
 /** What a short explanation says of a race, in simplified Chinese. */
-export const zhCN: ShortRaceWords = {
+export const zhCN: RaceShortMessages = {
   facts: {
     ...sessions.facts,
     leads({ leader, tried, partitions, led }) {
       const what = partitions === 1 ? "是 Leader" : `是分区 1 的 Leader，${partitions} 个分区中共领导 ${led} 个`;
       if (tried === 0) return `S${leader} ${what}：它的 znode 从未消失。`;
       if (tried === 1) return `S${leader} ${what}：只有它尝试创建 znode。`;
-      return `S${leader} ${what}：${grouped(tried)} 台服务器争抢创建 Leader 的 znode，它最先。这是偶然的：换一个 --seed，可能是另一台。`;
+      return `S${leader} ${what}：${formatThousands(tried)} 台服务器争抢创建 Leader 的 znode，它最先。这是偶然的：换一个 --seed，可能是另一台。`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const many = partitions === 1 ? "" : `（${partitions} 个分区 × ${woken.length} 台服务器）`;
       const name = fired > 1 && isNew("herd") ? "，这就是羊群效应（惊群）" : "";
-      return `${grouped(fired)} 个 watch ${fired === 1 ? "触发" : "同时触发"}${many}，唤醒 ${servers(woken)}${name}。`;
+      return `${formatThousands(fired)} 个 watch ${fired === 1 ? "触发" : "同时触发"}${many}，唤醒 ${servers(woken)}${name}。`;
     },
     race({ order, winner }) {
       const late = order.filter((sid) => sid !== winner);
@@ -27,13 +27,13 @@ export const zhCN: ShortRaceWords = {
     spread({ won, tried, refused }) {
       if (won.length === 0) return undefined;
       const shares = won.map(([sid, partitions]) => `S${sid} 抢到 ${partitions} 个`).join("，");
-      return `共 ${grouped(tried)} 个请求，其中 ${grouped(refused)} 个晚了：${shares}。`;
+      return `共 ${formatThousands(tried)} 个请求，其中 ${formatThousands(refused)} 个晚了：${shares}。`;
     },
     views: () => undefined,
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `为此共有 ${grouped(messages)} 条消息，并重新设置 ${grouped(partitions * replicas)} 个 watch。`,
+        : `为此共有 ${formatThousands(messages)} 条消息，并重新设置 ${formatThousands(partitions * replicas)} 个 watch。`,
     choice: () => "如何避免羊群效应：各自只 watch 排在前面的那一台，Curator 就是这样（--protocol curator）。",
     kafka: () => undefined,
   },

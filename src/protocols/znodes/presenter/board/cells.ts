@@ -3,7 +3,7 @@ import type { ServerState } from "../../../../trace/format/events.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { TraceView } from "../../../../trace/view/trace-view.ts";
 import { absenceOf } from "../../explain/absence.ts";
-import type { ZnodeBoardWords } from "../en/board.ts";
+import type { ZnodeBoardMessages } from "../en/board.ts";
 
 /**
  * What a running server is. Who is cut off from ZooKeeper may still take itself for the leader.
@@ -15,7 +15,7 @@ export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,
   { sid, state, index }: { readonly sid: number; readonly state: ServerState; readonly index: number },
   own: { readonly leads: string; readonly follows: BoardCell },
-  words: ZnodeBoardWords,
+  words: ZnodeBoardMessages,
 ): BoardCell | undefined {
   if (state === "LEADING") return { text: own.leads, tone: "leads" };
   if (absenceOf(view, sid, index) === "cut-off") return { text: words.cutOff, tone: "gone" };

@@ -1,15 +1,15 @@
 /** Why it came so, below a board: some sentences of the short explanation. */
 import type { Block } from "../../../../render/blocks.ts";
-import type { Fact, ProtocolExplanation, ShortWords } from "../../../api/presenter.ts";
+import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/presenter.ts";
 
 /**
  * Sentences for some of the facts, a line each.
  *
  * @param steps the numbers of the steps that are told of
  */
-export function sentencesBelow<F extends Fact>(
+export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,
-  words: ShortWords<F>,
+  words: ShortFactMessages<F>,
   isTold: (fact: F) => boolean,
   steps: readonly number[],
 ): Block[] {

@@ -2,9 +2,9 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { Range, TraceView } from "../../../../trace/view/trace-view.ts";
-import type { OwnRow } from "../../../board/board-extension.ts";
+import type { ProtocolRow } from "../../../board/board-extension.ts";
 import type { ZnodeEvent } from "../../rules/events.ts";
-import type { ZnodeBoardWords } from "../en/board.ts";
+import type { ZnodeBoardMessages } from "../en/board.ts";
 
 type Of<T extends ZnodeEvent["type"]> = Extract<ZnodeEvent, { type: T }> & { readonly t: number };
 
@@ -14,7 +14,7 @@ interface IndexedEvent<T extends ZnodeEvent["type"]> {
 }
 
 /** What happens at the service, of one kind. */
-export function atService<E extends AnyEvent, T extends ZnodeEvent["type"]>(
+export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["type"]>(
   view: TraceView<E>,
   type: T,
   range?: Range,
@@ -33,7 +33,7 @@ export function ownerAt<E extends AnyEvent>(
   before: number | null,
   index: number,
 ): number | null {
-  const last = atService(view, "znode", { from: 0, to: index }).findLast(
+  const last = serviceEventsOfType(view, "znode", { from: 0, to: index }).findLast(
     ({ event }) => event.path === path && event.change !== "changed",
   );
   if (!last) return before;
@@ -41,27 +41,27 @@ export function ownerAt<E extends AnyEvent>(
 }
 
 /** Rows for each time that the znode goes, and each race for the next one. */
-export function znodeRows<E extends AnyEvent>(
+export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
   path: string,
-  words: ZnodeBoardWords,
-): OwnRow[] {
-  return atService(view, "znode", range).flatMap(({ event, index }): OwnRow[] => {
+  words: ZnodeBoardMessages,
+): ProtocolRow[] {
+  return serviceEventsOfType(view, "znode", range).flatMap(({ event, index }): ProtocolRow[] => {
     if (event.path !== path) return [];
-    if (event.change === "deleted") return [endRow(view, { event, index }, words)];
+    if (event.change === "deleted") return [buildDeletionRow(view, { event, index }, words)];
     return event.change === "created" ? raceRow(view, range, { event, index }, words) : [];
   });
 }
 
 /** A znode goes, and the watches on it fire. */
-export function endRow<E extends AnyEvent>(
+export function buildDeletionRow<E extends AnyEvent>(
   view: TraceView<E>,
   { event, index }: IndexedEvent<"znode">,
-  words: ZnodeBoardWords,
-): OwnRow {
+  words: ZnodeBoardMessages,
+): ProtocolRow {
   const { first, last } = momentOf(view, index);
-  const fired = atService(view, "watch", { from: first, to: last + 1 }).filter(
+  const fired = serviceEventsOfType(view, "watch", { from: first, to: last + 1 }).filter(
     ({ event: watch }) => watch.change === "fired" && watch.path === event.path,
   );
   const woken = fired.map(({ event: { sid } }): [number, BoardCell] => [sid, { text: words.woken }]);
@@ -86,12 +86,15 @@ function raceRow<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
   { event, index }: IndexedEvent<"znode">,
-  words: ZnodeBoardWords,
-): OwnRow[] {
+  words: ZnodeBoardMessages,
+): ProtocolRow[] {
   const { path, owner } = event;
-  const next = atService(view, "znode", { from: index + 1, to: range.to }).find((one) => one.event.path === path);
-  const late = atService(view, "refused", { from: index, to: next?.index ?? range.to }).flatMap(({ event: refused }) =>
-    refused.request === "create" && refused.path === path && refused.sid !== owner ? [refused.sid] : [],
+  const next = serviceEventsOfType(view, "znode", { from: index + 1, to: range.to }).find(
+    (one) => one.event.path === path,
+  );
+  const late = serviceEventsOfType(view, "refused", { from: index, to: next?.index ?? range.to }).flatMap(
+    ({ event: refused }) =>
+      refused.request === "create" && refused.path === path && refused.sid !== owner ? [refused.sid] : [],
   );
   if (owner === null || late.length === 0) return [];
   const cells = new Map(late.map((sid): [number, BoardCell] => [sid, { text: words.late }]));

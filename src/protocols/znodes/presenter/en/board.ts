@@ -1,4 +1,4 @@
-import { form, servers } from "../../../../locales/en/grammar.ts";
+import { pluralForm, servers } from "../../../../locales/en/grammar.ts";
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
 
 /** In English. */
@@ -30,10 +30,10 @@ export const en = {
   ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
     why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode goes`,
   race: (sids: readonly number[]) => `${sids.length} race for it`,
-  controlsNow: (sids: readonly number[]) => `${servers(sids)} ${form(sids, "controls", "control")}`,
-  leadsNow: (sids: readonly number[]) => `${servers(sids)} ${form(sids, "leads", "lead")}`,
+  controlsNow: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "controls", "control")}`,
+  leadsNow: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "leads", "lead")}`,
   oldMessages: (sid: number) => `S${sid}'s old messages`,
 };
 
 /** What a language must provide. */
-export type ZnodeBoardWords = typeof en;
+export type ZnodeBoardMessages = typeof en;

@@ -1,9 +1,9 @@
 import { en as tables } from "../../../../locales/en/tables.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { SessionFact } from "../../explain/facts.ts";
 
 /** Words for what recipes share, in English. */
-export const en: Words<SessionFact> = {
+export const en: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {
     const gone = znodes === 0 ? "" : `; only then ${znodes === 1 ? "did its znode go" : `did its ${znodes} znodes go`}`;

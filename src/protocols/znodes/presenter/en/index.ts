@@ -4,4 +4,4 @@ import { en as board } from "./board.ts";
 export const texts = { board };
 
 /** What a language must provide. */
-export type ZnodeTexts = typeof texts;
+export type ZnodeMessages = typeof texts;

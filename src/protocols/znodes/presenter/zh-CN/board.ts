@@ -1,9 +1,9 @@
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
-import type { ZnodeBoardWords } from "../en/board.ts";
+import type { ZnodeBoardMessages } from "../en/board.ts";
 
 /** In simplified Chinese. */
-export const zhCN: ZnodeBoardWords = {
+export const zhCN: ZnodeBoardMessages = {
   woken: "被唤醒",
   creates: "创建",
   late: "晚了",

@@ -1,9 +1,9 @@
 import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
-import type { Words } from "../../../api/presenter.ts";
+import type { FactMessages } from "../../../api/presenter.ts";
 import type { SessionFact } from "../../explain/facts.ts";
 
 /** Words for what recipes share, in simplified Chinese. */
-export const zhCN: Words<SessionFact> = {
+export const zhCN: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {
     const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${znodes} 个`} znode 这时才被删除`;
