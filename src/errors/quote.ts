@@ -24,11 +24,6 @@ export function quote(text: string): string {
   return escapeControlCharacters(JSON.stringify(shorten(text)));
 }
 
-/** The text without the sequences by which terminals are coloured, of which their visible part would be left. */
-export function stripColours(text: string): string {
-  return text.replace(/(?!\s)\p{Cc}\[[0-9;:?]*[ -/]*[@-~]/gu, "");
-}
-
 /** The text with every character that could move a cursor, break or reverse the line written as `\uXXXX`. */
 export function escapeControlCharacters(text: string): string {
   return text.replace(

@@ -6,10 +6,10 @@ import {
   loadComparedProtocols,
   maxRuns,
 } from "../app/run/compare.ts";
+import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
 import { pathToLocation } from "../scenario/model/description.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";
-import { unknownNameErrorCode } from "../text/did-you-mean.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { createStyle } from "./style.ts";

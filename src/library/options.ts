@@ -1,9 +1,9 @@
 /** Options of programs, which types cannot hold to what they say: checked as the command line checks its own. */
 
+import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../locales/languages.ts";
 import { isMapping } from "../scenario/schema/builders.ts";
-import { unknownNameErrorCode } from "../text/did-you-mean.ts";
 
 /** How text is to look. */
 export interface TextOptions {

@@ -1,5 +1,3 @@
-import { stripColours } from "../errors/quote.ts";
-
 /**
  * A text from a file or a trace, fit for a terminal: control characters (and with them escape sequences, and the
  * invisible ones that reorder text) are dropped, line breaks become spaces.
@@ -12,4 +10,9 @@ export function sanitize(text: string): string {
 export function stripControlCharacters(text: string): string {
   // Joiners make one sign of several.
   return stripColours(text).replace(/(?![\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
+}
+
+/** Removes whole terminal colour sequences. Dropping only their escape character would leave the rest visible. */
+export function stripColours(text: string): string {
+  return text.replace(/(?!\s)\p{Cc}\[[0-9;:?]*[ -/]*[@-~]/gu, "");
 }

@@ -1,5 +1,6 @@
 /** Cluster descriptions as this program reads them: they may speak to every protocol of the registry. */
 
+import { findClosestWord } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote.ts";
 import * as settings from "../../scenario/flags/set-option.ts";
@@ -11,7 +12,6 @@ import * as normalizing from "../../scenario/normalize/normalize.ts";
 import * as protocol from "../../scenario/normalize/protocol-options.ts";
 import * as ignored from "../../scenario/warnings/ignored-fields.ts";
 import * as changes from "../../scenario/what-if/apply-changes.ts";
-import { findClosestWord } from "../../text/did-you-mean.ts";
 import { protocolExtensions } from "./registry.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import { comparableProtocolNames, maxRuns } from "../../app/run/compare.ts";
+import { resolveProtocolAlias, unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { resolveProtocolAlias, unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { type SetOptions, setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions } from "../options/scenario-options.ts";

@@ -1,8 +1,8 @@
 /** Completion for shells: a short script each, which asks the program itself what may come next. */
 import { Argument, Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { langOption } from "../options/language.ts";
 
 /** Where nothing is known of the next word, each completes the names of files. */

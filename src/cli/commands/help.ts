@@ -1,11 +1,11 @@
 import { Command, Help, type HelpConfiguration, type Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { CommandHelp, Example, HelpMessages } from "../../locales/en/help.ts";
 import { helpMessagesOf, helpTopicsOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { widthOf, wrap } from "../../render/width.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { langOption, resolveLanguage } from "../options/language.ts";
 
 /**

@@ -1,6 +1,7 @@
 import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts";
+import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
@@ -8,7 +9,6 @@ import type { Language } from "../../locales/languages.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtins.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
-import { findClosestWord } from "../../text/did-you-mean.ts";
 import { langOption, resolveLanguage } from "../options/language.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import { writeOutput } from "../terminal/write-output.ts";

@@ -1,10 +1,10 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { protocolExtensions, protocols } from "../../app/protocols/registry.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { helpMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { langOption, resolveLanguage } from "../options/language.ts";
 import { outputOption } from "../options/output-options.ts";
 import { writeOutput } from "../terminal/write-output.ts";

@@ -1,8 +1,8 @@
 import type { Command } from "commander";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { formatsByExtension } from "./format-names.ts";
 
 /** Formats of other programs, which have them behind `-o`. */

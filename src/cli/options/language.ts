@@ -1,10 +1,10 @@
 import { Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { type Language, languageOfLocale, languages, parseLanguageName } from "../../locales/languages.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 
 /** Countries and languages, as they are typed; a locale has none of them. */
 const otherNames: Readonly<Record<string, string>> = {

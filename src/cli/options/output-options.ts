@@ -1,6 +1,7 @@
 import { Chalk } from "chalk";
 import { type Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote.ts";
@@ -9,7 +10,6 @@ import type { Language } from "../../locales/languages.ts";
 import { pictureFormats } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { isStdout } from "../terminal/write-output.ts";
 import { resolveFormatName } from "./format-names.ts";
 import { langOption, resolveLanguage } from "./language.ts";

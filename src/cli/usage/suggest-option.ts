@@ -2,11 +2,11 @@
 import { CommanderError } from "commander";
 import { isLogName } from "../../app/files/find-logs.ts";
 import type { Io } from "../../app/files/io.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 
 const story = `servers zxid epoch observers leader start fail restart pause resume partition heal write wipe latency loss seed`;

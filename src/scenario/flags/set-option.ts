@@ -1,8 +1,8 @@
 /** `--protocol` and `--set`: a description under another protocol, or with other options of one. */
 
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { parseShallowJson } from "../../text/json-depth.ts";
 import { type Description, formatPath, type Path, parsePath } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";

@@ -1,5 +1,6 @@
 /** From the text of a file to what it describes. */
 
+import { findClosestWord } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFaultsBySource } from "../../errors/mask-errors.ts";
@@ -9,7 +10,6 @@ import { JsonSyntaxError, type ParsedJson, readJson } from "../../parsers/json.t
 import { joinQuotedLines } from "../../parsers/quoted-cells.ts";
 import { readYaml } from "../../parsers/yaml.ts";
 import { findPunctuationTypo } from "../../parsers/yaml-errors.ts";
-import { findClosestWord } from "../../text/did-you-mean.ts";
 import { positionAt } from "../../text/lines.ts";
 import { maxZxid } from "../../zxid.ts";
 import { type Description, type Path, pathToLocation } from "../model/description.ts";

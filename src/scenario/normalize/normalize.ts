@@ -1,6 +1,6 @@
 /** From a description to the cluster that it means, or to everything that is wrong with it. */
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { stripColours } from "../../errors/quote.ts";
+import { stripColours } from "../../text/sanitize.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";

@@ -3,8 +3,8 @@
  * the servers, say) is checked where the description is normalised.
  */
 import * as v from "valibot";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { describeValue } from "../../errors/quote.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { maxCount, maxLinks, maxLog, maxMs, maxSeed, maxServers, maxSid, maxSteps, maxTicks } from "../model/limits.ts";

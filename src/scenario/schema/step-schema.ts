@@ -1,8 +1,8 @@
 /** The shape of one step of a scenario: an object with one action, and optionally `for`. */
 import * as v from "valibot";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { describeValue, escapeControlCharacters } from "../../errors/quote.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-extension.ts";

@@ -1,8 +1,9 @@
 /** Reads the text of `--what-if`. */
+
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote.ts";
-import { unknownNameErrorCode } from "../../text/did-you-mean.ts";
 import { parseZxid } from "../../zxid.ts";
 import { toAsciiPunctuation } from "../flags/parse-flags.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";

@@ -1,9 +1,10 @@
 /** Whether the commands of a description's steps are about brokers and partitions that there are. */
+
+import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { formatPath, type Path } from "../../../scenario/model/description.ts";
 import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/steps.ts";
-import { unknownNameErrorCode } from "../../../text/did-you-mean.ts";
 
 /** Each name of a partition, and each sid, that is nobody's. */
 export function validateCommands({ steps, servers }: Cluster, partitions: readonly string[]): LocatedError[] {

@@ -1,9 +1,10 @@
 /** What a table says of servers: a row is one of them, and a column a field, or an answer to a question. */
+
+import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import type { Cell, Row } from "../../../parsers/table-rows.ts";
-import { unknownNameErrorCode } from "../../../text/did-you-mean.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
 import { type Description, pathToLocation } from "../../model/description.ts";
 import { findLetteredServers, sidFromName } from "../../model/server-names.ts";

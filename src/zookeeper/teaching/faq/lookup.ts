@@ -1,10 +1,10 @@
 /** Finds what answers a phrase, by the names that it has in any language. */
 
+import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import { type Language, languages } from "../../../locales/languages.ts";
-import { unknownNameErrorCode } from "../../../text/did-you-mean.ts";
 import { en } from "../../locales/en/faq.ts";
 import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../locales/messages.ts";
 import { sourceTourNames } from "../content/source-tour.ts";

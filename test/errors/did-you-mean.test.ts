@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { findClosestWord, unknownNameErrorCode } from "../../src/text/did-you-mean.ts";
+import { findClosestWord, unknownNameErrorCode } from "../../src/errors/did-you-mean.ts";
 
 const known = ["start", "fail", "restart", "pause", "resume", "partition", "heal", "write", "wait"];
 

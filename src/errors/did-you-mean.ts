@@ -1,6 +1,6 @@
 /** What a mistyped word was probably meant to be. */
-import type { ErrorCode, UnknownNameKind } from "../errors/error-codes.ts";
-import { quote } from "../errors/quote.ts";
+import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
+import { quote } from "./quote.ts";
 
 /**
  * The known word nearest to `word`, when it is near enough to be a slip: at most one edit in three letters
