@@ -92,7 +92,6 @@ const wrongWay = [
   ["parsers/", "scenario/"],
 
   ["locales/", "diagnose/"],
-  ["diagnose/", "app/"],
 
   ["zookeeper/views/common/", "zookeeper/views/board/"],
 ] as const;

@@ -2,11 +2,11 @@
 
 import { isBareIpv6 } from "../deployment/server-address.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { decodeAsLatin1, invisibleCharacters } from "./as-java.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard, membersOf } from "./evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
 import type { PortUse } from "./model/findings/configs.ts";
+import { decodeAsLatin1, invisibleCharacters } from "./parse/java-text.ts";
 
 export function configFindings(about: Facts): Finding[] {
   // A server that complains of a limit shows that the lines are all there are.

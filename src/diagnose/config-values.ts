@@ -1,11 +1,10 @@
 /** Lines of a zoo.cfg that the server reads otherwise than a person does (QuorumPeerConfig.parseProperties). */
 import { parseServerAddress } from "../deployment/server-address.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { decodeAsLatin1, invisibleCharacters } from "./as-java.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner } from "./evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "./facts/facts.ts";
 import type { Evidence, Finding } from "./model/finding.ts";
-import { hasTrailingComment } from "./trailing-comment.ts";
+import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "./parse/java-text.ts";
 
 const numbers = [
   ...["tickTime", "initLimit", "syncLimit", "clientPort", "secureClientPort", "observerMasterPort", "electionAlg"],

@@ -4,7 +4,6 @@ import type { Setup } from "../deployment/images.ts";
 import { areNamesZeroBased, sidFromName } from "../logs/identity/id-from-name.ts";
 import { sidsOf, sortUnique } from "../trace/cluster/sids.ts";
 import { groupBy } from "../trace/view/group-by.ts";
-import { decodeAsLatin1 } from "./as-java.ts";
 import { databaseFinding } from "./database-finding.ts";
 import { diskFinding } from "./disk.ts";
 import { classifyBindError, findDetachedDiskError } from "./ending.ts";
@@ -18,6 +17,7 @@ import { type Facts, findingFromFiles, findingFromLogs, graceMs, singleOccurrenc
 import type { Finding } from "./model/finding.ts";
 import { evidenceAt } from "./model/occurrence.ts";
 import { classifyDiskError, isUnreadableDataError } from "./parse/java-errors.ts";
+import { decodeAsLatin1 } from "./parse/java-text.ts";
 import { findBindRemedy, withHostBound } from "./rules/startup/cannot-bind.ts";
 
 /** Two logs of one server may overlap by this much where one is the continuation of the other, in ms. */

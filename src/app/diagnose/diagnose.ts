@@ -148,7 +148,7 @@ async function diagnoseFiles(
       const client = readClientLog(file, tail.text, tail.isWhole);
       if (isServerLog(tail.text)) diagnoser.addQuiet(file, tail);
       else if (client) diagnoser.addClient(client);
-      else if (!ofUse.has(file)) others.push({ file, fault: await unrelatedFileErrorCode(file, tail) });
+      else if (!ofUse.has(file)) others.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
     }
     chosen.end(diagnoser.endMs);
     diagnoses.push(diagnoser.diagnose(tally.elections, isTold));
@@ -186,6 +186,11 @@ async function diagnoseFiles(
     others: [...others, ...Array.from(idle, (file) => ({ file, fault: faultOf(file) }))],
     faults,
   };
+}
+
+/** Loads the scenario readers on demand, because few diagnoses need them. */
+async function readScenario(text: string, file: string): Promise<unknown> {
+  return (await import("../protocols/scenarios.ts")).readScenario(text, file);
 }
 
 /** Configurations alone are judged by themselves; where more was given, and not understood, that may say otherwise. */

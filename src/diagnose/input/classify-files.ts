@@ -103,8 +103,16 @@ function refusal(error: unknown): { readonly faults: readonly LocatedError[] } {
   throw error;
 }
 
-/** Why a file has nothing to do with a diagnosis. */
-export async function unrelatedFileErrorCode(file: string, { text, isWhole }: TailBuffer): Promise<ErrorCode> {
+/**
+ * Returns the reason why a file is of no use to a diagnosis.
+ *
+ * @param readScenario rejects unless the text is a scenario
+ */
+export async function unrelatedFileErrorCode(
+  file: string,
+  { text, isWhole }: TailBuffer,
+  readScenario: (text: string, file: string) => Promise<unknown>,
+): Promise<ErrorCode> {
   // The tail of a file that ends with a very long line is empty, too.
   if (text === "" && isWhole) return ["emptyFile"];
   const printed = detectDataDump(text);
@@ -112,7 +120,6 @@ export async function unrelatedFileErrorCode(file: string, { text, isWhole }: Ta
   const ofKeeper = detectKeeperConfig(text);
   if (ofKeeper) return ofKeeper;
   if (!isWhole) return ["notLog"];
-  const { readScenario } = await import("../../app/protocols/scenarios.ts");
   return readScenario(text, file).then(
     () => ["isDescription"],
     (error: unknown) => {

@@ -6,13 +6,19 @@ import { MonotonicClock } from "../../logs/time/monotonic-clock.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { mergeObservations, type Observations } from "../besides.ts";
 import { findDuplicateLogs } from "../copies.ts";
 import { withComplaints } from "../engine/merge.ts";
 import { sortFindings } from "../engine/order.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
 import { type ExpiredSession, readExpiredSessions } from "../evidence/clients/expired-sessions.ts";
 import { selectActiveConfigs } from "../evidence/config/zoo-cfg.ts";
+import {
+  type HostObservations,
+  mergeHostObservations,
+  mergeObservations,
+  type Observations,
+  sourceFilesOf,
+} from "../evidence/readers.ts";
 import { FailureCounts } from "../evidence/server-log/failure-counts.ts";
 import { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { ServerLog } from "../evidence/server-log/server-log.ts";
@@ -24,7 +30,6 @@ import { groupLogsByEnsemble } from "../facts/ensemble-groups.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { determineLeadership, isServerGone } from "../facts/leadership.ts";
 import { collectServerNames } from "../facts/server-names.ts";
-import { type HostObservations, mergeHostObservations, sourceFilesOf } from "../machines.ts";
 import type { Member, Members } from "../members.ts";
 import { determineMembers, findLatestMemberList } from "../members-by.ts";
 import type { Assumed, Diagnosis } from "../model/diagnosis.ts";

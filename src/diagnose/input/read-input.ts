@@ -9,17 +9,16 @@ import { readWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { shortenLongRuns } from "../../logs/model/long-runs.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
 import { detectUtf16 } from "../../text/encoding.ts";
-import { readObservations } from "../besides.ts";
 import { isMyidFile } from "../evidence/config/myid.ts";
 import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
 import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
 import { parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
 import { findEmptyTransactionLogs } from "../evidence/data-dir/ls-listing.ts";
+import { blankOutLogLines } from "../evidence/document/document.ts";
 import { findEmbeddedFiles, hasMultipleConfigs, hasSurroundingText } from "../evidence/document/embedded-files.ts";
+import { readHostObservations, readObservations } from "../evidence/readers.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
-import { readHostObservations } from "../machines.ts";
-import { blankOutLogLines } from "../unlogged.ts";
 import type { Collector } from "./collector.ts";
 
 /** How a file that is no log, or a part of one, is added to what is known of an ensemble. */

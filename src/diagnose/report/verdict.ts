@@ -1,12 +1,12 @@
 /** What a diagnosis comes to: whether all is well, and where that cannot be said, why not. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
+import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/readers.ts";
 import { maxFragmentLines } from "../evidence/server-log/fragments.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { currentResponses, isServerGone, lastLogs } from "../facts/leadership.ts";
-import { hasOnlyServiceUnits, sourceFilesOf } from "../machines.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { findLeaderByOpenPort } from "../port-findings.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { TailBuffer } from "../../../src/diagnose/evidence/server-log/tail-summary.ts";
 import { decodeAllText, readFileHead } from "../../../src/diagnose/input/read-input.ts";
-import { stripTrailingComment } from "../../../src/diagnose/trailing-comment.ts";
+import { stripTrailingComment } from "../../../src/diagnose/parse/java-text.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-runs.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/to-utf8.ts";
 import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";

@@ -6,11 +6,10 @@ import { parseServerAddress, type ServerAddress } from "../../../deployment/serv
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
-import { invisibleCharacters } from "../../as-java.ts";
 import type { Member } from "../../members.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { LineContext } from "../../shown.ts";
-import { stripTrailingComment } from "../../trailing-comment.ts";
+import { invisibleCharacters, stripTrailingComment } from "../../parse/java-text.ts";
+import type { LineContext } from "../document/document.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";
 

@@ -1,6 +1,6 @@
 /** Configurations within a longer text: people paste them into issues and mails, beside their logs. */
 
-import { buildLineContexts, codeFencePattern, type LineContext, showsFile } from "../../shown.ts";
+import { buildLineContexts, codeFencePattern, type LineContext, showsFile } from "./document.ts";
 import { readPrintedMyids } from "./printed-myids.ts";
 
 export interface EmbeddedFile {

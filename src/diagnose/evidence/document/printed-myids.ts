@@ -1,9 +1,9 @@
 /** Myid files as a terminal shows them: one, or those of several hosts by one command. */
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { buildLineContexts } from "../../shown.ts";
 import { showsMissingMyid } from "../config/myid.ts";
 import { commandTarget } from "./command-target.ts";
+import { buildLineContexts } from "./document.ts";
 import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
 
 export interface PrintedMyid {

@@ -2,8 +2,8 @@
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { readProcessList } from "../../programs.ts";
 import { commandTarget } from "../document/command-target.ts";
+import { readProcessList } from "./process-list.ts";
 
 export interface ManualKill {
   readonly sid: number | undefined;

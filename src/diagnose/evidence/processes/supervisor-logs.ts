@@ -3,7 +3,7 @@
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
-import { buildLineContexts, type LineContext } from "../../shown.ts";
+import { buildLineContexts, type LineContext } from "../document/document.ts";
 
 type Event = "stops" | "serves" | "down" | "list" | "other";
 

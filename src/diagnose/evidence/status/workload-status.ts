@@ -1,9 +1,9 @@
 /** What lists of processes say of servers that run: `kubectl get pods`, `docker ps`, `systemctl status`. */
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { parseRunningContainer } from "../../running-processes.ts";
 import { areDeploymentsZeroBased } from "../document/workload-names.ts";
 import { type PodRow, parsePodRow } from "../kubernetes/pod-rows.ts";
+import { parseRunningContainer } from "../processes/process-list.ts";
 import { emptyStatusDetails, type StatusResponse } from "./status-response.ts";
 
 /** So young a pod is not expected to be ready. */

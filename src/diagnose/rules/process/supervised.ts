@@ -1,9 +1,9 @@
 /** What is wrong by the logs of the programs that start servers. */
 
+import type { LineContext } from "../../evidence/document/document.ts";
 import type { SupervisorReport } from "../../evidence/processes/supervisor-logs.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { LineContext } from "../../shown.ts";
 
 /** A name that no other host knows a machine by. */
 const nameless = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;

@@ -1,7 +1,30 @@
-/** Hosts that find their own name at the loopback interface, by their /etc/hosts or by what ping says, as a terminal showed it. */
-import { commandTarget } from "./evidence/document/command-target.ts";
-import type { Evidence } from "./model/finding.ts";
-import { evidenceAt } from "./model/occurrence.ts";
+/** Reads /etc/hosts as a terminal shows it, possibly for several hosts. */
+
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import { commandTarget } from "../document/command-target.ts";
+
+export interface HostEntry {
+  /** The machine on which it is shown, "" where nothing says. */
+  readonly host: string;
+  readonly address: string;
+  readonly names: readonly string[];
+  readonly evidence: Evidence;
+}
+
+const entry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][\w. \t-]*)/i;
+
+export function readHostEntries(file: string, text: string): HostEntry[] {
+  // Every such file begins with it.
+  if (!/^[^\S\n]*127\.0\.0\.1\s+\S*localhost\b|\/etc\/hosts\b/m.test(text)) return [];
+  let host = "";
+  return text.split(/\r\n|\r|\n/).flatMap((line, at): HostEntry[] => {
+    host = commandTarget(line)?.host ?? host;
+    const [, address, names = ""] = entry.exec(line) ?? [];
+    if (address === undefined || address.startsWith("127.")) return [];
+    return [{ host, address, names: names.trim().split(/\s+/), evidence: evidenceAt(file, at, line) }];
+  });
+}
 
 export interface LocalHostName {
   readonly name: string;
@@ -11,7 +34,7 @@ export interface LocalHostName {
   readonly evidence: Evidence;
 }
 
-const entry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
+const localEntry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
 const pinged = /^PING ([\w.-]+) \((\d{1,3}(?:\.\d{1,3}){3})\)/;
 
 /**
@@ -25,7 +48,7 @@ export function readLocalHostNames(file: string, text: string, whole = text): Lo
   for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
     host = commandTarget(line)?.host ?? host;
     const [, target = "", answering = ""] = pinged.exec(line) ?? [];
-    const [, address = answering, names = target] = entry.exec(line) ?? [];
+    const [, address = answering, names = target] = localEntry.exec(line) ?? [];
     if (host === "" || found.has(host) || !names.trim().split(/\s+/).includes(host)) continue;
     const evidence = evidenceAt(file, at, line);
     found.set(host, { name: host, address, hasOthers: hasOthers(host, whole), evidence });
