@@ -12,7 +12,7 @@ import { pathToLocation } from "../scenario/model/description.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
 import { traceHeader } from "../simulation/header.ts";
 import { encodeLine } from "../trace/format/encode.ts";
-import type { AnyEvent } from "../trace/format/protocol-events.ts";
+import type { TraceEvent } from "../trace/format/events.ts";
 import { TraceView } from "../trace/view/trace-view.ts";
 import { en as film } from "../zookeeper/locales/en/animation.ts";
 import { zhCN as traditionalFilm } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
@@ -30,7 +30,7 @@ const words = {
 
 const engine: Engine = {
   films: (description) => {
-    const events: AnyEvent[] = [];
+    const events: TraceEvent[] = [];
     const lines: number[] = [];
     let line = 1;
     const { header, result } = run(description, (event) => {

@@ -6,7 +6,8 @@ import type { Language } from "../../locales/languages.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
-import { TraceView } from "../../trace/view/trace-view.ts";
+import type { TraceEvent } from "../../trace/format/events.ts";
+import { TraceView, type WholeTrace } from "../../trace/view/trace-view.ts";
 import { quizMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { buildQuestions, type QuestionCounts, selectQuestions } from "../../zookeeper/teaching/questions/index.ts";
 import type { Mistake, Question } from "../../zookeeper/teaching/questions/question.ts";
@@ -54,7 +55,7 @@ export async function createQuiz(
 ): Promise<Quiz> {
   const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
   if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
-  const view = new TraceView(toWholeTrace(await collectTrace(source)));
+  const view = new TraceView(toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>);
   const words = { quiz: quizMessagesOf(language), board: boardMessagesOf(language), signs: symbolsFor(ascii) };
   const all = buildQuestions(view).filter(
     ({ kind, choices }) =>

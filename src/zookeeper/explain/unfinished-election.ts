@@ -1,8 +1,8 @@
 /** Logs that end in the middle of an election: nobody has lost it yet. */
 
 import { supportOf } from "../../trace/cluster/quorum.ts";
-import type { Header, ServerState, TraceServer, VoteEvent } from "../../trace/format/events.ts";
-import type { TraceView } from "../../trace/view/trace-view.ts";
+import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
 /** Votes for one leader settle in less, and servers that agree decide 200 ms later: an election without news for longer is stuck. */
 const stuckMs = 2000;
@@ -28,12 +28,12 @@ export function endsMidElection({ source, cluster }: Header, { t, lastVote, stat
 }
 
 /** The same of a whole trace, where nobody leads in the end. */
-export function isElectionUnfinished(view: TraceView): boolean {
+export function isElectionUnfinished(view: ZooKeeperView): boolean {
   const { header, result, events } = view.trace;
   if (header.source !== "log" || !result || view.leadersAt(events.length).length > 0) return false;
   return endsMidElection(header as Header, {
     t: result.t,
-    lastVote: (view.ofType("vote").at(-1)?.event as unknown as VoteEvent | undefined)?.t,
-    states: new Map(view.ofType("state").map(({ event }) => [event["sid"] as number, event["to"] as ServerState])),
+    lastVote: view.ofType("vote").at(-1)?.event.t,
+    states: new Map(view.ofType("state").map(({ event }) => [event.sid, event.to])),
   });
 }

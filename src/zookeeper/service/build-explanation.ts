@@ -7,6 +7,7 @@ import { traceHeader } from "../../simulation/header.ts";
 import { toJson } from "../../trace/format/encode.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 import { BriefExplainer, Explainer } from "../explain/explainer.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
@@ -24,7 +25,9 @@ export async function buildExplanation(source: Source, options: { readonly conde
 }
 
 /** The same, and a view of the trace without its notifications. */
-export async function buildExplanationWithView(source: Source): Promise<{ explanation: Explanation; view: TraceView }> {
+export async function buildExplanationWithView(
+  source: Source,
+): Promise<{ explanation: Explanation; view: ZooKeeperView }> {
   const events: TraceEvent[] = [];
   let told: { readonly header: Header; readonly explainer: Explainer } | undefined;
   const { result, line } = await feed(source, (header) => {

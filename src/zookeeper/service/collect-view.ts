@@ -1,19 +1,19 @@
 import type { TracePrinter } from "../../protocols/api/protocol-service.ts";
 import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
-import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
 /** The events that are shown, and where they stand. */
 interface Gathered {
   readonly header: Header;
-  readonly events: AnyEvent[];
+  readonly events: TraceEvent[];
   readonly lines: number[];
 }
 
 /** Prints a trace when its last line has come. */
 export function collectView(
   isShown: (type: TraceEvent["type"]) => boolean,
-  print: (view: TraceView) => string,
+  print: (view: ZooKeeperView) => string,
 ): TracePrinter {
   let trace: Gathered | undefined;
   let number = 0;

@@ -1,6 +1,5 @@
-import type { TraceEvent } from "../../../trace/format/events.ts";
 import type { ServerTimeline } from "../../../trace/trackers/server-timeline.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
 interface LastWrite {
   readonly zxid: bigint;
@@ -10,14 +9,13 @@ interface LastWrite {
  * The last transaction that each server has, at any moment. A zxid whose counter is 0 begins an epoch and is no
  * transaction: who got it with a snapshot has what the leader had.
  */
-export function trackLastWrites(view: TraceView): ServerTimeline<LastWrite> {
+export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
   const set = (sid: number, zxid: bigint) => {
     now.set(sid, zxid);
     return { zxid };
   };
-  return view.follow(new Map([...now].map(([sid, zxid]) => [sid, { zxid }])), (any) => {
-    const event = any as unknown as TraceEvent;
+  return view.follow(new Map([...now].map(([sid, zxid]) => [sid, { zxid }])), (event) => {
     switch (event.type) {
       case "propose":
       case "logged":

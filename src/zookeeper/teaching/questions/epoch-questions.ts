@@ -1,25 +1,18 @@
 /** Two numbers that are taken for each other: the epoch that a leader begins, and the election that servers are in. */
-import type {
-  DecideEvent,
-  EpochEvent,
-  ReceiveEvent,
-  StateEvent,
-  TraceEvent,
-  VoteEvent,
-} from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question.ts";
 
 const ascending = (a: number, b: number) => a - b;
 
-export function epochQuestions(view: TraceView): EpochQuestion[] {
-  return view.ofType("epoch").flatMap(({ event: any, index, line }) => {
-    const { sid, leader, file, epoch, heard } = any as unknown as EpochEvent;
+export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
+  return view.ofType("epoch").flatMap(({ event, index, line }) => {
+    const { sid, leader, file, epoch, heard } = event;
     if (sid !== leader || file !== "acceptedEpoch" || !heard) return [];
     const accepted = Math.max(...heard.map((one) => one.epoch));
     const decisions = view.ofType("decide", { from: 0, to: index });
-    const decision = decisions.findLast(({ event }) => (event as unknown as DecideEvent).sid === sid);
-    const election = (decision?.event as unknown as DecideEvent | undefined)?.electionEpoch;
+    const decision = decisions.findLast(({ event }) => event.sid === sid);
+    const election = decision?.event.electionEpoch;
     const choices = buildChoices<number>(
       epoch,
       [
@@ -42,11 +35,10 @@ interface Search {
   last: number;
 }
 
-export function clockQuestions(view: TraceView): ClockQuestion[] {
+export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
   const questions: ClockQuestion[] = [];
   const searches = new Map<number, Search>();
-  view.trace.events.forEach((any, index) => {
-    const event = any as unknown as TraceEvent;
+  view.trace.events.forEach((event, index) => {
     if (event.type === "state") begin(event, index);
     if (event.type === "vote" && event.by !== "initial") change(event, index);
     if (event.type === "receive" && event.by === "electionEpoch" && event.outcome !== "replied") hear(event);

@@ -1,4 +1,4 @@
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
 import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
 import type { Question } from "./question.ts";
@@ -10,7 +10,7 @@ import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
  *
  * @param view of a whole trace of ZooKeeper's, with its notifications
  */
-export function buildQuestions(view: TraceView): Question[] {
+export function buildQuestions(view: ZooKeeperView): Question[] {
   const all: Question[] = [
     ...leaderQuestions(view),
     ...voteQuestions(view),

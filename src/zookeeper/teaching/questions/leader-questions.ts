@@ -2,9 +2,9 @@
 
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { DecideEvent, SettledEvent, TallyEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
-import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import {
   buildChoices,
@@ -25,13 +25,12 @@ interface Candidate {
 }
 
 /** Who leads at the end of each step, and how many votes that takes. */
-export function leaderQuestions(view: TraceView): (LeaderQuestion | NeededQuestion)[] {
+export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQuestion)[] {
   const own = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
   const reached = new Map<number, Vote>();
   return view.segments.flatMap((segment) => {
     const decided = [...reached.values()].at(-1);
-    for (const any of segment.events) {
-      const event = any as unknown as TraceEvent;
+    for (const event of segment.events) {
       if (event.type === "state") reached.delete(event.sid);
       if (event.type === "tally" && event.quorum) reached.set(event.sid, event.vote);
       if (event.type !== "vote" || event.by !== "initial" || event.vote.leader === null) continue;
@@ -51,15 +50,13 @@ export function leaderQuestions(view: TraceView): (LeaderQuestion | NeededQuesti
 }
 
 /** The first thing that others than the servers themselves bring about: until then nothing is given away. */
-function opening({ events, from }: Segment): number | undefined {
-  const isOwn = (any: (typeof events)[number]) => {
-    const event = any as unknown as TraceEvent;
+function opening({ events, from }: ZooKeeperSegment): number | undefined {
+  const isOwn = (event: TraceEvent) => {
     if (event.type === "receive") return event.from === event.sid;
     if (event.type === "vote") return event.by === "initial";
     return ["step", "state", "send", "tally", "timeout"].includes(event.type);
   };
-  const looks = events.findIndex((any) => {
-    const event = any as unknown as TraceEvent;
+  const looks = events.findIndex((event) => {
     return event.type === "vote" && event.by === "initial" && event.vote.leader !== null;
   });
   if (looks < 0) return undefined;
@@ -70,7 +67,7 @@ function opening({ events, from }: Segment): number | undefined {
 const bySidOrNobody = (a: number | null, b: number | null) => (a ?? Infinity) - (b ?? Infinity) || (a === b ? 0 : 1);
 
 function leaderIn(
-  view: TraceView,
+  view: ZooKeeperView,
   settled: Occurrence<SettledEvent>,
   asked: Pick<LeaderQuestion, "before" | "lines" | "leads">,
   candidates: readonly Candidate[],
@@ -118,7 +115,7 @@ function leaderIn(
 }
 
 /** Where some are down: more than half of whom? */
-function neededIn(view: TraceView, segment: Segment, before: number): NeededQuestion[] {
+function neededIn(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
   const { cluster } = view.trace.header;
   const { unit, need, of } = supportOf(cluster, []);
   const tally = view.ofType("tally", segment)[0];
@@ -140,16 +137,15 @@ function neededIn(view: TraceView, segment: Segment, before: number): NeededQues
 const moments: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
 /** When a server that counts enough votes decides: only where no better vote came in between. */
-export function decisionQuestions(view: TraceView): DecisionQuestion[] {
+export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
   const { cluster } = view.trace.header;
-  return view.ofType("decide").flatMap(({ event: any, index, line }) => {
-    const decision = any as unknown as DecideEvent;
+  return view.ofType("decide").flatMap(({ event: decision, index, line }) => {
     const { sid, leader, via, t } = decision;
     if (via !== "quorum" || sid !== leader) return [];
-    const tallies = view.ofType("tally", { from: 0, to: index }).filter(({ event }) => tallyOf(event).sid === sid);
+    const tallies = view.ofType("tally", { from: 0, to: index }).filter(({ event }) => event.sid === sid);
     const last = tallies.at(-1);
-    if (!last || !tallyOf(last.event).quorum || t <= tallyOf(last.event).t) return [];
-    const support = supportOf(cluster, tallyOf(last.event).supporters);
+    if (!last || !last.event.quorum || t <= last.event.t) return [];
+    const support = supportOf(cluster, last.event.supporters);
     const order = (a: DecisionTiming, b: DecisionTiming) => moments.indexOf(a) - moments.indexOf(b);
     const choices = buildChoices<DecisionTiming>(
       "after-wait",
@@ -160,11 +156,9 @@ export function decisionQuestions(view: TraceView): DecisionQuestion[] {
       order,
     );
     if (!choices) return [];
-    const waitMs = t - tallyOf(last.event).t;
+    const waitMs = t - last.event.t;
     const asked = { before: last.index + 1, lines: [last.line, line] };
     const voters = cluster.servers.filter(({ role }) => role === "participant").length;
     return [{ kind: "decision", sid, leader, support, voters, waitMs, choices, ...asked }];
   });
 }
-
-const tallyOf = (event: unknown) => event as TallyEvent;

@@ -1,5 +1,5 @@
-import type { ReceiveEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ReceiveEvent, Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { sameVote } from "../../explain/trackers/vote-comparison.ts";
 import { buildChoices, type IncomingVote, type VoteQuestion } from "./question.ts";
 import { mistakenVotes } from "./vote-rules.ts";
@@ -76,7 +76,7 @@ class Listener {
 }
 
 /** What each server votes once it has heard a few others. */
-export function voteQuestions(view: TraceView): VoteQuestion[] {
+export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   const { events, header } = view.trace;
   const voters = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
   const listeners = new Map<number, Listener>();
@@ -85,8 +85,7 @@ export function voteQuestions(view: TraceView): VoteQuestion[] {
     const question = listeners.get(sid)?.end((index) => view.lineOf(index));
     if (question) questions.push(question);
   };
-  events.forEach((any, index) => {
-    const event = any as unknown as TraceEvent;
+  events.forEach((event, index) => {
     if (event.type === "step") {
       for (const [sid, listener] of listeners) {
         end(sid);

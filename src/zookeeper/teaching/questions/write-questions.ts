@@ -1,6 +1,6 @@
 /** What becomes of the writes that servers have when a new leader comes. */
-import type { CommitEvent, PhaseEvent, StateEvent, SyncReason } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { SyncReason } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import {
   buildChoices,
@@ -46,10 +46,10 @@ const asked: Partial<
   ],
 };
 
-export function dataQuestions(view: TraceView): DataQuestion[] {
+export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
   const writes = trackLastWrites(view);
-  return view.ofType("phase").flatMap(({ event: any, index, line }) => {
-    const { sid, phase, detail } = any as unknown as PhaseEvent;
+  return view.ofType("phase").flatMap(({ event, index, line }) => {
+    const { sid, phase, detail } = event;
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && asked[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
@@ -64,8 +64,8 @@ export function dataQuestions(view: TraceView): DataQuestion[] {
 }
 
 /** What was committed at a moment: the last commit, or else what more than half had at the beginning. */
-function committedAt(view: TraceView, index: number): bigint {
-  const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event as unknown as CommitEvent | undefined;
+function committedAt(view: ZooKeeperView, index: number): bigint {
+  const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
   if (commit) return commit.zxid;
   const { cluster } = view.trace.header;
   const voters = cluster.servers.filter(({ role }) => role === "participant");
@@ -74,14 +74,14 @@ function committedAt(view: TraceView, index: number): bigint {
 }
 
 /** Where a leader fails while servers differ in their last writes. */
-export function lastWriteQuestions(view: TraceView): LastWriteQuestion[] {
+export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
   const writes = trackLastWrites(view);
   return view.segments.flatMap((segment) => {
     const { from, to, settled } = segment;
     const [before] = view.leadersAt(from);
     const after = settled?.event.leader;
     const crash = view.ofType("state", segment).find(({ event }) => {
-      const { sid, to: state } = event as unknown as StateEvent;
+      const { sid, to: state } = event;
       return sid === before?.sid && state === "DOWN";
     });
     if (!before || !crash || !settled || after == null) return [];

@@ -3,6 +3,7 @@ import type { Block } from "../../../render/blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { buildChapters, type Frame } from "../../views/board/frames.ts";
 import { describeExampleVote } from "../../views/board/header.ts";
 import { createHeaderJoiner, selectStep } from "../../views/board/index.ts";
@@ -14,7 +15,7 @@ import type { Question } from "../questions/question.ts";
 const mostRows = 8;
 
 /** How votes are written in all questions about an election. */
-export function chooseQuizNotation(view: TraceView, questions: readonly Question[]): BoardNotation {
+export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
   const { split, withEpoch } = chooseBoardNotation(
     view,
     buildChapters(view).flatMap(({ frames }) => frames),
@@ -34,7 +35,7 @@ interface BoardWordsAndSigns {
 }
 
 /** The board up to a moment, and what its votes mean: its next row would be the answer. */
-export function renderBoardBefore(view: TraceView, index: number, context: BoardWordsAndSigns): Block[] {
+export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardWordsAndSigns): Block[] {
   const { header, events } = view.trace;
   const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
   const isShown = ({ cause }: Frame) => cause.kind !== "nobody";

@@ -6,7 +6,7 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../explain/trackers/vote-comparison.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../views/common/notation.ts";
@@ -46,7 +46,11 @@ const keys = ["a", "b", "c", "d"];
 /** So many servers fit side by side with such votes. */
 const widestWithEpochs = 4;
 
-export function renderQuestionTexts(view: TraceView, questions: readonly Question[], words: Words): RenderedQuestion[] {
+export function renderQuestionTexts(
+  view: ZooKeeperView,
+  questions: readonly Question[],
+  words: Words,
+): RenderedQuestion[] {
   const notation = chooseQuizNotation(view, questions);
   return questions.map((asked) => {
     const question = turned(asked);
@@ -85,7 +89,7 @@ interface Texts {
   readonly against?: readonly (string | undefined)[];
 }
 
-function textsOf(question: Question, view: TraceView, notation: BoardNotation, words: QuizMessages): Texts {
+function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotation, words: QuizMessages): Texts {
   const { because } = words;
   const zxid = (value: bigint) => formatBoardZxid(value, notation);
   const numbers = (choices: readonly { readonly value: number }[]) => choices.map(({ value }) => String(value));
@@ -194,7 +198,7 @@ function signOf(better: Vote, worse: Vote, notation: BoardNotation): string {
 
 function leaderBecause(
   { choices, leads, before, unheard }: Extract<Question, { kind: "leader" }>,
-  view: TraceView,
+  view: ZooKeeperView,
   notation: BoardNotation,
   { because }: QuizMessages,
 ): string {
@@ -208,7 +212,7 @@ function leaderBecause(
   if (unheard.length > 0) return because.unheard(right, unheard);
   const decision = view
     .ofType("decide", { from: before, to: view.trace.events.length })
-    .map(({ event }) => event as unknown as { sid: number; leader: number; vote: Vote })
+    .map(({ event }) => event)
     .find(({ sid, leader }) => sid === right && leader === right);
   return decision ? because.elected(formatBoardVote(decision.vote, notation)) : because.stays(right);
 }

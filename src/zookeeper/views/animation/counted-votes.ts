@@ -1,5 +1,5 @@
 import type { KnownVote } from "../../../render/film/film.ts";
-import type { DecideEvent, ReceiveEvent, Vote } from "../../../trace/format/events.ts";
+import type { Vote } from "../../../trace/format/events.ts";
 import { type CellState, isSameCellState } from "../board/cell-state.ts";
 import type { Frame } from "../board/frames.ts";
 import { formatBoardVote } from "../common/notation.ts";
@@ -25,9 +25,9 @@ export function findCountedVotes(
   const decided = new Set<number>();
   for (let index = election.from; index < election.to; index++) {
     const event = view.trace.events[index];
-    if (event?.type === "decide") decided.add((event as unknown as DecideEvent).sid);
+    if (event?.type === "decide") decided.add(event.sid);
     if (event?.type !== "receive") continue;
-    const { sid, from, state, vote, round, outcome } = event as unknown as ReceiveEvent;
+    const { sid, from, state, vote, round, outcome } = event;
     const isCounted = state === "LOOKING" && (outcome === "adopted" || outcome === "kept");
     if (!isCounted || decided.has(sid) || from === sid || round >= depth) continue;
     const votes = counted.get(sid) ?? new Map<number, Vote>();

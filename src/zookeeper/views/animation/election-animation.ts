@@ -8,7 +8,7 @@ import type { Film, Scene } from "../../../render/film/film.ts";
 import { maxRowsAbove } from "../../../render/film/film.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
@@ -31,7 +31,7 @@ interface Options {
 }
 
 /** @param view of a trace of ZooKeeper's; `send` and `receive` events may be left out */
-export function buildElectionAnimation(view: TraceView, { words, film, signs, title }: Options): Film {
+export function buildElectionAnimation(view: ZooKeeperView, { words, film, signs, title }: Options): Film {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseBoardNotation(view, frames);

@@ -1,6 +1,6 @@
 import type { Board } from "../../../render/board/board.ts";
 import { maxRowsAbove, type Scene } from "../../../render/film/film.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CellState } from "../board/cell-state.ts";
 import type { Frame } from "../board/frames.ts";
@@ -8,7 +8,7 @@ import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../boa
 
 /** What the scenes of a step have in common. */
 export interface SceneContext {
-  readonly view: TraceView;
+  readonly view: ZooKeeperView;
   readonly context: RowContext;
   readonly film: AnimationMessages;
   readonly board: Board;

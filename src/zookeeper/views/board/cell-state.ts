@@ -1,14 +1,6 @@
-import type {
-  DecideEvent,
-  Header,
-  PhaseEvent,
-  TraceCluster,
-  TraceEvent,
-  Vote,
-  VoteEvent,
-} from "../../../trace/format/events.ts";
+import type { Header, TraceCluster, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { ServerTimeline } from "../../../trace/trackers/server-timeline.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
 /** What a server is or votes at a moment. */
 export type CellState = Kind & {
@@ -36,13 +28,13 @@ interface Course {
 
 /** What each server of a trace holds, at any moment: `at(sid, index)` just before the event at `index`. */
 export class CellStateTimeline {
-  readonly #view: TraceView;
+  readonly #view: ZooKeeperView;
   readonly #courses: ServerTimeline<Course>;
 
-  constructor(view: TraceView) {
+  constructor(view: ZooKeeperView) {
     this.#view = view;
     const { cluster } = view.trace.header;
-    this.#courses = view.follow(coursesBefore(cluster), (event) => courseAfter(event as unknown as TraceEvent));
+    this.#courses = view.follow(coursesBefore(cluster), courseAfter);
   }
 
   at(sid: number, index: number): CellState {
@@ -94,11 +86,11 @@ function courseAfter(event: TraceEvent): Partial<Course> | undefined {
       // A log may begin with a leader that has long served.
       return event.reason === "heard" ? { serves: event.to === "LEADING" } : undefined;
     case "vote":
-      return { vote: (event as VoteEvent).vote };
+      return { vote: event.vote };
     case "decide":
-      return { leader: (event as DecideEvent).leader };
+      return { leader: event.leader };
     case "phase": {
-      const { phase, detail } = event as PhaseEvent;
+      const { phase, detail } = event;
       // Without an election only this shows whom it follows.
       return { leader: detail.leader, ...(phase === "broadcast" && { serves: true }) };
     }

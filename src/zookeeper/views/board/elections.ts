@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { DecideEvent, StateEvent, TraceEvent, VoteEvent } from "../../../trace/format/events.ts";
+import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
-import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
 /** Servers look for a leader together, until each has decided, or the story goes on. */
 export interface Election {
@@ -26,7 +26,7 @@ export interface Election {
 }
 
 /** The elections of a segment, in order. A server that looks anew in the middle of one begins another. */
-export function findElections(segment: Segment, view: TraceView): Election[] {
+export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
     state === "LOOKING" && presence === "up" ? [sid] : [],
@@ -51,8 +51,7 @@ export function findElections(segment: Segment, view: TraceView): Election[] {
     elections.push(current);
     return current;
   };
-  segment.events.forEach((any, at) => {
-    const event = any as unknown as TraceEvent;
+  segment.events.forEach((event, at) => {
     const index = segment.from + at;
     if (event.type === "state" && event.to === "LOOKING") {
       const { sid } = event;

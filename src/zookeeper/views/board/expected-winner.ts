@@ -2,7 +2,7 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import { linkLatency } from "../../../trace/cluster/links.ts";
 import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 
 /** A server that a reader would expect to lead. */
@@ -27,15 +27,15 @@ interface Unexpected {
 type Elected = DecideEvent & { readonly index: number };
 
 /** The election that the last leader won. */
-export function findLastWonElection(view: TraceView): Elected | undefined {
+export function findLastWonElection(view: ZooKeeperView): Elected | undefined {
   const leader = view.trace.result?.leader;
-  const decisions = view.ofType("decide").map(({ event, index }) => ({ ...(event as unknown as DecideEvent), index }));
+  const decisions = view.ofType("decide").map(({ event, index }) => ({ ...event, index }));
   return decisions.findLast((one) => one.sid === leader && one.leader === leader && one.via === "quorum");
 }
 
 /** Why the server does not lead that a reader would expect to: most often its vote was better. */
 export function describeUnexpectedWinner(
-  view: TraceView,
+  view: ZooKeeperView,
   { words }: { readonly words: BoardMessages },
 ): string | undefined {
   const elected = findLastWonElection(view);
@@ -54,11 +54,11 @@ export function describeUnexpectedWinner(
 }
 
 /** Those who found that leader when it was decided. */
-function joinedLate(view: TraceView, elected: Elected): Unexpected[] {
+function joinedLate(view: ZooKeeperView, elected: Elected): Unexpected[] {
   const votes = firstVotes(view);
   const firstVoteOf = (sid: number, until: number) => votes.findLast((event) => event.sid === sid && event.t <= until);
   const began = firstVoteOf(elected.sid, elected.t)?.t ?? 0;
-  const decisions = view.ofType("decide").map(({ event }) => event as unknown as DecideEvent);
+  const decisions = view.ofType("decide").map(({ event }) => event);
   return decisions.flatMap(({ sid, via, t }): Unexpected[] => {
     const first = via === "joined" && t >= elected.t ? firstVoteOf(sid, t) : undefined;
     if (!first) return [];
@@ -77,7 +77,7 @@ function joinedLate(view: TraceView, elected: Elected): Unexpected[] {
 }
 
 /** Those with a better vote that did not count, or did not arrive. */
-function notHeard(view: TraceView, elected: Elected): Unexpected[] {
+function notHeard(view: ZooKeeperView, elected: Elected): Unexpected[] {
   const votes = firstVotes(view);
   const members = view.clusterAt(elected.index);
   return members.servers.flatMap(({ sid, role, weight }): Unexpected[] => {
@@ -91,9 +91,8 @@ function notHeard(view: TraceView, elected: Elected): Unexpected[] {
 }
 
 /** Each server's own vote, with which it begins an election. */
-function firstVotes(view: TraceView): VoteEvent[] {
-  return view.ofType("vote").flatMap(({ event }) => {
-    const vote = event as unknown as VoteEvent;
+function firstVotes(view: ZooKeeperView): VoteEvent[] {
+  return view.ofType("vote").flatMap(({ event: vote }) => {
     return vote.by === "initial" ? [vote] : [];
   });
 }

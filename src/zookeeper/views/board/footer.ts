@@ -4,7 +4,7 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
 import { summarizeOutages } from "../common/outage-text.ts";
 import { isJoinOnly } from "./elections.ts";
@@ -46,10 +46,10 @@ export function formatVoteComparison(
 
 /** @param before up to where the chapters begin, unless they begin the story: what held there is not told again */
 export function renderFooter(
-  view: TraceView,
+  view: ZooKeeperView,
   chapters: readonly Chapter[],
   context: Context,
-  before?: TraceView,
+  before?: ZooKeeperView,
 ): Block[] {
   const { words } = context;
   const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
@@ -71,7 +71,7 @@ const manyRows = 12;
 
 /** There is a leader in a simulation, and nothing happens to it: what shows an election. */
 export function describeIdleCluster(
-  { trace: { events, header } }: TraceView,
+  { trace: { events, header } }: ZooKeeperView,
   words: BoardMessages,
 ): string | undefined {
   const { leader } = header.cluster;
@@ -85,7 +85,11 @@ export function describeRepetitions(chapters: readonly Chapter[], words: BoardMe
 }
 
 /** For how long nobody could write; whether they can again. */
-function serviceText({ trace }: TraceView, words: BoardMessages, before: TraceView | undefined): string | undefined {
+function serviceText(
+  { trace }: ZooKeeperView,
+  words: BoardMessages,
+  before: ZooKeeperView | undefined,
+): string | undefined {
   const { outages, isLost } = summarizeOutages(trace);
   if (isLost) return before ? words.noServiceNow : words.noServiceAnyMore;
   const own = outages.slice(before && summarizeOutages(before.trace).outages.length);

@@ -1,10 +1,10 @@
 import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import type { MembersEvent, StateEvent, StepAction, Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { StepAction, Vote, VoteEvent } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
-import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
 import { type CellState, CellStateTimeline, isSameCellState, isUnresponsive, votersOf } from "./cell-state.ts";
 import { type Election, findElectedLeader, findElections, findServersAheadOfLeader, isJoinOnly } from "./elections.ts";
@@ -82,7 +82,7 @@ export interface VoteChange {
 
 /** A step and what it brings about; in a trace of real logs, everything. */
 export interface Chapter {
-  readonly segment: Segment;
+  readonly segment: ZooKeeperSegment;
   readonly frames: readonly Frame[];
   readonly elections: readonly Election[];
   /** What goes round in it for ever, where it comes to no end. */
@@ -95,16 +95,16 @@ const noticedLaterMs = 100;
 /** Who begins to vote so long after the others has a row of its own. */
 const beginsLaterMs = 1000;
 
-export function buildChapters(view: TraceView): Chapter[] {
+export function buildChapters(view: ZooKeeperView): Chapter[] {
   return new Framing(view).chapters();
 }
 
 class Framing {
-  readonly #view: TraceView;
+  readonly #view: ZooKeeperView;
   readonly #holdings: CellStateTimeline;
   readonly #sids: readonly number[];
 
-  constructor(view: TraceView) {
+  constructor(view: ZooKeeperView) {
     this.#view = view;
     this.#holdings = new CellStateTimeline(view);
     this.#sids = sidsOf(view.trace.header.cluster.servers);
@@ -155,7 +155,7 @@ class Framing {
     return new Map(this.#sids.map((sid) => [sid, this.#holdings.at(sid, index)]));
   }
 
-  #framesOf(segment: Segment, elections: readonly Election[], isLast: boolean): Frame[] {
+  #framesOf(segment: ZooKeeperSegment, elections: readonly Election[], isLast: boolean): Frame[] {
     const { step, from, start, to } = segment;
     const [first] = elections;
     const frames: Frame[] = from === 0 ? [this.before()].filter((frame) => frame !== undefined) : [];
@@ -194,7 +194,7 @@ class Framing {
   #changesIn(from: number, to: number): Frame[] {
     const changes = this.#view.ofType("members", { from, to });
     return changes.map(({ event, index }, at) => {
-      const { voters, observers = [], ...logged } = event as unknown as MembersEvent;
+      const { voters, observers = [], ...logged } = event;
       const sids = sortUnique([...voters, ...observers]);
       const cause = { kind: "members", sids, at: logged.at, index } as const;
       return this.#plain(cause, this.#crashIn(index, changes[at + 1]?.index ?? to));
@@ -202,7 +202,7 @@ class Framing {
   }
 
   /** The last moment before servers notice what the step has done. */
-  #settledBefore(election: Election, { from }: Segment): number {
+  #settledBefore(election: Election, { from }: ZooKeeperSegment): number {
     return Math.max(from + 1, election.from);
   }
 
@@ -218,7 +218,7 @@ class Framing {
   /** The first crash from there on; `to` without one. */
   #crashIn(from: number, to: number): number {
     const states = this.#view.ofType("state", { from, to });
-    return states.find(({ event }) => (event as unknown as StateEvent).to === "DOWN")?.index ?? to;
+    return states.find(({ event }) => event.to === "DOWN")?.index ?? to;
   }
 
   #plain(cause: FrameCause, index: number): Frame {

@@ -4,7 +4,7 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { hexZxid, isEpochStart } from "../../../zxid.ts";
 import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
@@ -19,7 +19,7 @@ interface Context {
 }
 
 /** How it ended, as a clause without a capital or a full stop. */
-export function describeOutcome(view: TraceView, chapters: readonly Chapter[], words: BoardMessages): string {
+export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string {
   const { header, result } = view.trace;
   const leader = result ? result.leader : (view.leadersAt(view.trace.events.length)[0]?.sid ?? null);
   if (leader === null) return isElectionUnfinished(view) ? words.endsOpen : words.nobodyLeads;
@@ -40,7 +40,7 @@ export function describeOutcome(view: TraceView, chapters: readonly Chapter[], w
 
 /** What the story is about where it has no title: its step, if it has only one. */
 export function describeSubject(
-  view: TraceView,
+  view: ZooKeeperView,
   chapters: readonly Chapter[],
   words: BoardMessages,
 ): string | undefined {
@@ -62,7 +62,7 @@ export function describeTrigger(trigger: Trigger, words: BoardMessages): string 
 }
 
 /** A step as the subject of a sentence; of a leader that fails it says so. */
-export function describeStep(view: TraceView, { segment }: Chapter, words: BoardMessages): string | undefined {
+export function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
@@ -81,7 +81,7 @@ function sidsIn(action: StepAction, name: string): number[] {
 }
 
 /** How many votes are needed, and a vote of this board in words. */
-export function renderLegend(view: TraceView, frames: readonly Frame[], { words, notation }: Context): string {
+export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Context): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ weight }) => weight !== 0);
@@ -112,7 +112,7 @@ function highestZxid(frames: readonly Frame[]): bigint {
 }
 
 /** Who votes in the end, where the members have changed, and who runs without being one. */
-function memberSentences(view: TraceView, words: BoardMessages): string[] {
+function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
   const voters = last.servers.filter(({ role }) => role === "participant");

@@ -3,7 +3,7 @@ import type { Block } from "../../../render/blocks.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/view/excerpt.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
 import { collapseChapters, maxScreenRows, maxSlideRows } from "./collapse.ts";
@@ -30,7 +30,7 @@ export interface BoardOptions {
  *
  * @param whole of a trace of ZooKeeper's; `send`, `receive` events may be left out
  */
-export function renderElectionBoard(whole: TraceView, options: BoardOptions): Block[] {
+export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
   const told = buildChapters(view);
@@ -84,7 +84,7 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
 }
 
 /** Where last writes change and no vote shows them, they have a row of their own. */
-function withLastWrites(chapters: readonly Chapter[], view: TraceView): Chapter[] {
+function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
   // Logs say what a server has only when it looks for a leader, or finds one: by then the others have written more.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);

@@ -1,8 +1,8 @@
 /** A step that comes to no end: what happens in it again and again. */
 
-import type { DecideEvent, SettledEvent, StateEvent, StateReason } from "../../../trace/format/events.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Segment, TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
 /** Servers choose somebody, and give up. */
@@ -22,11 +22,11 @@ export interface Repetition {
 }
 
 /** Undefined where the step comes to an end, as nearly all do. */
-export function findRepetition(segment: Segment, view: TraceView): Repetition | undefined {
-  const settled = segment.settled?.event as unknown as SettledEvent | undefined;
+export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
+  const settled = segment.settled?.event;
   if (settled?.repeats === undefined) return undefined;
   const { t, repeats: ms } = settled;
-  const events = segment.events.map((event) => event as unknown as StateEvent | DecideEvent);
+  const { events } = segment;
   const choices = events.flatMap((event, at): AbandonedChoice[] => {
     if (event.type !== "state" || event.to !== "LOOKING" || event.from === "DOWN" || event.t <= t - ms) return [];
     const { sid, reason } = event;

@@ -1,6 +1,5 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import type { StateEvent } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
 /** Why servers of real logs look for a leader: of a simulation its steps say it. */
@@ -13,7 +12,7 @@ export type Trigger =
   | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
 
 /** Undefined where the logs do not show it. */
-export function findTrigger({ from, to, looking }: Election, view: TraceView): Trigger | undefined {
+export function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trigger | undefined {
   if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
   const began = [...looking.values()].map(({ event }) => event);
   if (began.every(({ reason }) => reason === "start" || reason === "restart")) {
@@ -24,8 +23,9 @@ export function findTrigger({ from, to, looking }: Election, view: TraceView): T
   const last = view.leaderships.findLast((one) => (one.began?.index ?? -1) < from);
   if (!last) return undefined;
   const { sid: leader, ended } = last;
-  if (ended && ended.index < until) {
-    const { to: state, reason } = ended.event as unknown as StateEvent;
+  const endedBy = ended && view.occurrence(ended.index).event;
+  if (ended && ended.index < until && endedBy?.type === "state") {
+    const { to: state, reason } = endedBy;
     if (state === "DOWN") return { kind: reason === "exited" ? "exits" : "down", leader };
     if (reason !== "quorum-lost") return { kind: "gives-up", leader };
     const silent = [...view.servers.at(ended.index + 1)].flatMap(([sid, { isUnheard }]) => (isUnheard ? [sid] : []));

@@ -1,8 +1,8 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import type { PhaseEvent, StateEvent, TraceEvent, ZxidRange } from "../../../trace/format/events.ts";
+import type { ZxidRange } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
 import type { Fate } from "../../facts/zab-facts.ts";
@@ -16,7 +16,7 @@ interface Context {
 }
 
 /** What became of the writes: who got what it lacked, what was deleted, kept, or is in doubt. */
-export function describeWrites(view: TraceView, context: Context): string[] {
+export function describeWrites(view: ZooKeeperView, context: Context): string[] {
   return [
     ...unableTexts(view, context),
     ...fatesTexts(view, context),
@@ -27,21 +27,21 @@ export function describeWrites(view: TraceView, context: Context): string[] {
 }
 
 /** Who could not start, once each. */
-function unableTexts(view: TraceView, { words, notation }: Context): string[] {
+function unableTexts(view: ZooKeeperView, { words, notation }: Context): string[] {
   const unable = new Map<number, string>();
   for (const { event } of view.ofType("state")) {
-    const { sid, reason, zxid = 0n } = event as unknown as StateEvent;
+    const { sid, reason, zxid = 0n } = event;
     if (reason === "epoch-behind")
       unable.set(sid, words.cannotStart(sid, formatBoardZxid(zxid, { ...notation, split: true })));
   }
   return [...unable.values()];
 }
 
-function fatesTexts(view: TraceView, context: Context): string[] {
+function fatesTexts(view: ZooKeeperView, context: Context): string[] {
   const { words } = context;
   const account = new TransactionTracker(view.trace.header);
   view.trace.events.forEach((event, index) => {
-    account.add(event as TraceEvent, view.lineOf(index));
+    account.add(event, view.lineOf(index));
   });
   const fates = account.fates();
   return [...snapshotTexts(account, context), ...fates.flatMap(fateText)];
@@ -68,7 +68,7 @@ function fatesTexts(view: TraceView, context: Context): string[] {
 }
 
 /** Why lost writes may have been confirmed to clients. */
-function doubtOf({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: TraceView) {
+function doubtOf({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
 }
@@ -77,10 +77,10 @@ function doubtOf({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: Trace
  * What a TRUNC has cut off a log and left in the tree, until a snapshot takes the place of that; and what comes to others
  * out of such a tree.
  */
-function inTreeTexts(view: TraceView, context: Context): string[] {
+function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
   for (const { event } of view.ofType("phase")) {
-    const { sid, detail } = event as unknown as PhaseEvent;
+    const { sid, detail } = event;
     const ranges = toValidRanges(detail.inTree);
     const isSnapshot = detail.mode === "SNAP";
     if (isSnapshot) last.delete(sid);
@@ -106,7 +106,7 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
 }
 
 /** Who would lead if anybody had written: a snapshot's zxid, which is that of no write, has decided the last election. */
-function anyWriteTexts(view: TraceView, { words }: Context): string[] {
+function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   const elected = findLastWonElection(view);
   if (!elected || view.trace.header.source === "log" || !isEpochStart(elected.vote.zxid)) return [];
   const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
@@ -118,18 +118,17 @@ function anyWriteTexts(view: TraceView, { words }: Context): string[] {
 }
 
 /** What nobody has called into question is worth a word only where it was written before the reader's eyes. */
-function isNews(fates: readonly Fate[], { steps }: TraceView): boolean {
+function isNews(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
 
 /** Whom the last leader has sent what they lacked. */
-function broughtTexts(view: TraceView, { words, notation }: Context): string[] {
-  const crashes = view.ofType("state").flatMap(({ event }) => {
-    const state = event as unknown as StateEvent;
+function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string[] {
+  const crashes = view.ofType("state").flatMap(({ event: state }) => {
     return state.zxid === undefined ? [] : [state];
   });
   const learned = view.ofType("phase").flatMap(({ event }) => {
-    const { sid, t, phase, detail } = event as unknown as PhaseEvent;
+    const { sid, t, phase, detail } = event;
     const received = toValidRanges(detail.received);
     if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
     // It may have crashed before it had written that.

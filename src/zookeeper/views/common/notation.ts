@@ -1,5 +1,5 @@
-import type { LoggedEvent, PhaseEvent, ProposeEvent, Vote } from "../../../trace/format/events.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Frame } from "../board/frames.ts";
 
@@ -12,7 +12,7 @@ export interface BoardNotation {
 }
 
 /** How a board, and what is said of its election, writes votes and zxids: sentences name writes that no cell shows. */
-export function chooseBoardNotation(view: TraceView, frames: readonly Frame[]): BoardNotation {
+export function chooseBoardNotation(view: ZooKeeperView, frames: readonly Frame[]): BoardNotation {
   const votes = frames.map(({ holdings }) =>
     [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : [])),
   );
@@ -23,13 +23,13 @@ export function chooseBoardNotation(view: TraceView, frames: readonly Frame[]): 
 }
 
 /** The last write of each server at first, and where all begin and end that are written, sent or deleted since. */
-function writesIn(view: TraceView): bigint[] {
+function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
-    const { zxid, count } = event as unknown as ProposeEvent | LoggedEvent;
+    const { zxid, count } = event;
     return rangeOf(zxid, count);
   });
   const moved = view.ofType("phase").flatMap(({ event }) => {
-    const { received, discarded, inTree } = (event as unknown as PhaseEvent).detail;
+    const { received, discarded, inTree } = event.detail;
     return [received, discarded, inTree].flatMap(toValidRanges);
   });
   return [...view.trace.header.cluster.servers.map(({ zxid }) => zxid), ...[...written, ...moved].flat()];

@@ -3,7 +3,8 @@ import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { TraceEvent } from "../../../trace/format/events.ts";
 import { type Outage, OutageTracker } from "../../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../../trace/trackers/silent-servers.ts";
-import { oncePerTrace, type TraceView, viewOf, type WholeTrace } from "../../../trace/view/trace-view.ts";
+import { oncePerTrace, viewOf, type WholeTrace } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
 /** The times without service in a trace of ZooKeeper's own protocol. */
 export interface OutageSummary {
@@ -14,13 +15,13 @@ export interface OutageSummary {
 }
 
 /** How long nobody could write, made once for each trace. */
-export const summarizeOutages = oncePerTrace((trace: WholeTrace): OutageSummary => {
+export const summarizeOutages = oncePerTrace((trace: WholeTrace<TraceEvent>): OutageSummary => {
   const { header, events, result } = trace;
   const states = new Map([...viewOf(trace).servers.at(0)].map(([sid, { state }]) => [sid, state]));
   const tracker = new OutageTracker(header.cluster, states);
   const silences = findSilentServers(header, events, states, result?.t);
   events.forEach((event, index) => {
-    tracker.add(event as unknown as TraceEvent);
+    tracker.add(event);
     for (const { sid } of silences.get(index) ?? []) tracker.silence(sid);
   });
   tracker.finish();
@@ -29,7 +30,10 @@ export const summarizeOutages = oncePerTrace((trace: WholeTrace): OutageSummary 
 });
 
 /** What it took to notice a leader that fell silent; undefined where it did not, and of real servers, which may be set otherwise. */
-export function findDetectionTimeout({ reason }: Outage, { trace: { header } }: TraceView): SyncTimeout | undefined {
+export function findDetectionTimeout(
+  { reason }: Outage,
+  { trace: { header } }: ZooKeeperView,
+): SyncTimeout | undefined {
   return reason === "leader-silent" && header.source === "simulation"
     ? detectionTimeoutOf(header.cluster["timing"])
     : undefined;

@@ -1,9 +1,9 @@
 /** The first lines of an explanation: who leads and by what, and why the others do not. */
 
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import type { DecideEvent, ServerState, TallyEvent } from "../../../trace/format/events.ts";
+import type { ServerState } from "../../../trace/format/events.ts";
 import type { ServerStatus } from "../../../trace/trackers/server-status.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { firstDifference, isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import type { Answer, Explanation, Loss } from "../../facts/explanation.ts";
@@ -19,7 +19,7 @@ interface Context {
 export function describeShortAnswer(
   { answer }: Explanation,
   chapters: readonly Chapter[],
-  view: TraceView,
+  view: ZooKeeperView,
   { words, notation }: Context,
 ): string[] {
   switch (answer.kind) {
@@ -89,7 +89,7 @@ const decidedMs = 2000;
 function noneTexts(
   answer: Extract<Answer, { kind: "none" }>,
   words: ShortExplanationMessages,
-  view: TraceView,
+  view: ZooKeeperView,
 ): string[] {
   const { support, best, open } = answer;
   const isAgreed = best !== null && !best.support.guessed && best.support.have >= best.support.need;
@@ -102,17 +102,17 @@ function noneTexts(
   const decided = view.ofType("decide").at(-1)?.index ?? 0;
   const agreed = view
     .ofType("tally", { from: decided, to: view.trace.events.length })
-    .map(({ event }) => event as unknown as TallyEvent)
+    .map(({ event }) => event)
     .find(({ quorum, vote }) => quorum && vote.leader === best.vote.leader);
   const isLong = agreed !== undefined && (result?.t ?? agreed.t) - agreed.t > decidedMs;
   return [words.undecided(best.vote.leader, best.support, isLong)];
 }
 
 /** Into the events: where the leader was elected, or, where nobody was, the end. */
-export function findDecisionIndex(answer: Answer, view: TraceView): number {
+export function findDecisionIndex(answer: Answer, view: ZooKeeperView): number {
   const end = view.trace.events.length;
   if (answer.kind !== "elected") return end;
-  const decisions = view.ofType("decide").map(({ event, index }) => ({ ...(event as unknown as DecideEvent), index }));
+  const decisions = view.ofType("decide").map(({ event, index }) => ({ ...event, index }));
   return decisions.find(({ leader, t }) => leader === answer.leader && t === answer.t)?.index ?? end;
 }
 
@@ -121,7 +121,7 @@ export function findDecisionIndex(answer: Answer, view: TraceView): number {
  *
  * @param at into the events: what it was then counts before any number
  */
-export function toLossReason(loss: Loss, view: TraceView, at: number, notation: BoardNotation): LossReason {
+export function toLossReason(loss: Loss, view: ZooKeeperView, at: number, notation: BoardNotation): LossReason {
   const { sid, own, winner, comparison } = loss;
   const then = view.servers.of(sid, at);
   const isGone = then?.presence === "failed" && loss.criterion === "cut-off";

@@ -3,11 +3,10 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import type { DecideEvent, StateEvent, TallyEvent } from "../../../trace/format/events.ts";
-import type { RoleEvent } from "../../../trace/format/protocol-events.ts";
+import type { DecideEvent } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { isUnresponsive } from "../board/cell-state.ts";
 import { type Election, findElectedLeader, findServersAheadOfLeader, isJoinOnly } from "../board/elections.ts";
@@ -29,7 +28,7 @@ export interface ChapterContext {
   readonly words: ShortExplanationMessages;
   readonly board: BoardMessages;
   readonly notation: BoardNotation;
-  readonly view: TraceView;
+  readonly view: ZooKeeperView;
   /** The trace breaks off: what is not decided may still be. */
   readonly isCut: boolean;
   /** What has been taught: rules, the wait, how many votes are needed. */
@@ -77,7 +76,7 @@ function memberTexts({ frames, segment: { to } }: Chapter, { words, view }: Chap
   return frames.flatMap(({ cause }) => {
     if (cause.kind !== "members") return [];
     const next = changes.find(({ index }) => index > cause.index)?.index ?? to;
-    const states = view.ofType("state", { from: cause.index, to: next }).map(({ event }) => event as RoleEvent);
+    const states = view.ofType("state", { from: cause.index, to: next }).map(({ event }) => event);
     const leader = states.find((event) => event.to === "LEADING" && event.reason === "reconfigured")?.sid;
     return [words.members(timeOfDay(cause.at), cause.sids, leader)];
   });
@@ -212,8 +211,8 @@ function changeTexts(chapter: Chapter, { words, notation, known }: ChapterContex
 
 /** A quorum agreed, and did not decide: while it waited, a better vote came. */
 function brokenTexts({ votes, from, to }: Election, { words, view }: ChapterContext): string[] {
-  const tallies = view.ofType("tally", { from: 0, to }).map(({ event }) => event as unknown as TallyEvent);
-  const decided = view.ofType("decide", { from: 0, to }).map(({ event }) => event as unknown as DecideEvent);
+  const tallies = view.ofType("tally", { from: 0, to }).map(({ event }) => event);
+  const decided = view.ofType("decide", { from: 0, to }).map(({ event }) => event);
   // A large election has half a million votes, so each may search only its own server's tallies.
   const talliesBySid = new Map(groupBy(tallies, ({ sid }) => `${sid}`).map((own) => [own[0].sid, own]));
   const waits = votes.flatMap(({ event: { sid, t, was } }) => {
@@ -233,7 +232,7 @@ function astrayTexts(
   { words, view }: ChapterContext,
 ): string[] {
   const to = view.trace.header.source === "log" ? view.trace.events.length : segment.to;
-  const states = view.ofType("state", { from: segment.from, to }).map(({ event }) => event as unknown as StateEvent);
+  const states = view.ofType("state", { from: segment.from, to }).map(({ event }) => event);
   const astray = decisions
     .filter((one) => one.via === "quorum" && one.leader !== leader)
     .map((one) => {
@@ -268,8 +267,8 @@ function decisionTexts(election: Election, leader: number, chapter: Chapter, con
   return [...wait, serves, ...astrayTexts(election, leader, chapter, context)];
 }
 
-function waitOf({ sid, t }: DecideEvent, view: TraceView): number | undefined {
-  const tallies = view.ofType("tally").map(({ event }) => event as unknown as TallyEvent);
+function waitOf({ sid, t }: DecideEvent, view: ZooKeeperView): number | undefined {
+  const tallies = view.ofType("tally").map(({ event }) => event);
   const reached = tallies.findLast((event) => event.sid === sid && event.quorum && event.t <= t);
   return reached && t - reached.t;
 }

@@ -2,9 +2,8 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { StateEvent, VoteEvent } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Explanation } from "../../facts/explanation.ts";
 import type { LossReason, ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { buildChapters, type Chapter } from "../board/frames.ts";
@@ -32,7 +31,7 @@ const atLast = 8;
  * is told once, with its numbers.
  */
 export function renderShortExplanation(
-  view: TraceView,
+  view: ZooKeeperView,
   explanation: Explanation,
   options: ShortExplanationOptions,
 ): Block[] {
@@ -90,16 +89,16 @@ export function renderShortExplanation(
 }
 
 /** Whether these are logs in which nobody votes and nobody leads: not seen is not down. */
-function hasNoVotes(view: TraceView, { answer }: Explanation): boolean {
+function hasNoVotes(view: ZooKeeperView, { answer }: Explanation): boolean {
   const { header, result } = view.trace;
   if (header.source !== "log" || result === undefined || answer.kind !== "none") return false;
   // An observer's vote is for nobody.
-  return view.ofType("vote").every(({ event }) => (event as unknown as VoteEvent).vote.leader === null);
+  return view.ofType("vote").every(({ event }) => event.vote.leader === null);
 }
 
 /** What logs without a vote show of each server, as they end. */
-function withoutVotes(view: TraceView, words: ShortExplanationMessages): Block[] {
-  const last = new Map(view.ofType("state").map(({ event }) => [event["sid"], event as unknown as StateEvent]));
+function withoutVotes(view: ZooKeeperView, words: ShortExplanationMessages): Block[] {
+  const last = new Map(view.ofType("state").map(({ event }) => [event.sid, event]));
   const texts = groupBy([...last.values()], ({ to }) => to).map((same) => words.seen(sidsOf(same), same[0].to));
   return [
     { kind: "line", text: words.noVotes, tone: "strong" },
@@ -119,7 +118,7 @@ const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "membe
 
 function otherBlocks(
   { answer, others }: Explanation,
-  view: TraceView,
+  view: ZooKeeperView,
   { words, notation }: { readonly words: ShortExplanationMessages; readonly notation: BoardNotation },
 ): Block[] {
   const at = findDecisionIndex(answer, view);

@@ -1,0 +1,8 @@
+import type { TraceEvent } from "../format/events.ts";
+import type { Segment, TraceView } from "./trace-view.ts";
+
+/** The view of a ZooKeeper trace. Its events are typed, so `view.ofType("decide")` returns decide events. */
+export type ZooKeeperView = TraceView<TraceEvent>;
+
+/** A segment of a ZooKeeper trace. */
+export type ZooKeeperSegment = Segment<TraceEvent>;
