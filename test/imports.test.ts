@@ -91,8 +91,6 @@ const wrongWay = [
 
   ["parsers/", "scenario/"],
 
-  ["locales/", "diagnose/"],
-
   ["zookeeper/views/common/", "zookeeper/views/board/"],
 ] as const;
 

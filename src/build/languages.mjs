@@ -8,6 +8,7 @@ const others = readdirSync("src/locales").filter((name) => name !== "en" && exis
 /** Where texts are, and where their files go in dist/cli: `src/locales/zh-CN/index.ts` becomes `locales/zh-CN.cjs`. */
 const folders = [
   ["src/locales", "locales"],
+  ["src/diagnose/report", "diagnose"],
   ["src/zookeeper/locales", "protocols/zookeeper"],
   ...readdirSync("src/protocols").map((name) => [`src/protocols/${name}/presenter`, `protocols/${name}`]),
 ];

@@ -1,6 +1,7 @@
 // Traditional Chinese is not written by hand: it is made here from the simplified texts, when the program is built and
 // when it is tested. `import … from "./zh-CN/index.ts" with { script: "traditional" }` gives such a module.
 import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import OpenCC from "opencc-js/cn2t";
 import { parse } from "yaml";
 
@@ -25,14 +26,17 @@ export function traditional(text) {
   return convert(text).replace(unspaced, " ");
 }
 
-/** A module of simplified Chinese texts, as others import it and as its neighbours do. */
-const isSimplified = /[\\/]zh-CN[\\/][\w-]+\.ts$/;
-const isNeighbour = /^\.\/[\w-]+\.ts$/;
+/** Matches the path of a module of simplified Chinese messages: a file in a `zh-CN` folder, or one named `*.zh-CN.ts`. */
+export const isSimplified = /[\\/](?:zh-CN[\\/][\w-]+|[\w-]+\.zh-CN)\.ts$/;
 
-/** The source of such a module in traditional Chinese; so are those that it imports. */
-export function traditionalModule(source) {
+/**
+ * Converts the source of a message module to traditional Chinese, and makes it import the converted form of other such modules.
+ *
+ * @param path of the module; its relative imports are resolved against it
+ */
+export function traditionalModule(source, path) {
   return traditional(source).replace(/(?<=from ")([^"]*)"(?=;)/g, (whole, name) =>
-    isSimplified.test(name) || isNeighbour.test(name) ? `${whole} with { script: "traditional" }` : whole,
+    isSimplified.test(join(dirname(path), name)) ? `${whole} with { script: "traditional" }` : whole,
   );
 }
 
@@ -46,7 +50,7 @@ export const esbuildPlugin = {
     onLoad({ filter: isSimplified }, (module) => {
       const isTraditional = module.with.script === "traditional" || module.suffix === suffix;
       return isTraditional
-        ? { contents: traditionalModule(readFileSync(module.path, "utf8")), loader: "ts" }
+        ? { contents: traditionalModule(readFileSync(module.path, "utf8"), module.path), loader: "ts" }
         : undefined;
     });
   },
@@ -59,7 +63,7 @@ export const vitePlugin = {
   load(id) {
     if (!id.endsWith(suffix)) return undefined;
     const path = id.slice(0, -suffix.length);
-    return traditionalModule(readFileSync(path, "utf8"));
+    return traditionalModule(readFileSync(path, "utf8"), path);
   },
   transform: (code) => code.replace(/(?<=from "[^"]*\.ts)" with \{ script: "traditional" \}(?=;$)/gm, `${suffix}"`),
 };

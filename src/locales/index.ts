@@ -4,7 +4,6 @@ import { type Language, sharedMessagesOf } from "./languages.ts";
 
 export const boardMessagesOf = (language: Language) => sharedMessagesOf(language).board;
 export const compareMessagesOf = (language: Language) => sharedMessagesOf(language).compare;
-export const diagnoseMessagesOf = (language: Language) => sharedMessagesOf(language).diagnose;
 export const explanationMessagesOf = (language: Language) => sharedMessagesOf(language).explanation;
 export const helpMessagesOf = (language: Language) => sharedMessagesOf(language).help;
 export const noticeMessagesOf = (language: Language) => sharedMessagesOf(language).hints;

@@ -23,6 +23,8 @@ test.each([
   ["src/cli/commands/diagnose.ts", ["entry"]],
   ["src/cli/commands/learn.ts", ["entry"]],
   ["src/diagnose/pipeline.ts", ["entry"]],
+  ["src/diagnose/report/en/index.ts", ["entry"]],
+  ["src/diagnose/report/zh-CN/", ["diagnose/zh-CN", "diagnose/zh-TW"]],
   ["node_modules/yaml/", ["yaml-parser"]],
   ["virtual:page", ["page-files"]],
   ["src/protocols/raft/rules/step.ts", ["protocols/raft"]],

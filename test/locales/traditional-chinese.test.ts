@@ -49,10 +49,18 @@ test("a module imports others in the same script", () => {
     'import { zhCN as board } from "../../../../locales/zh-CN/board.ts";',
     'export const zhCN: Tables = { board, text: "服务器" };',
   ];
-  expect(traditionalModule(source.join("\n")).split("\n")).toEqual([
+  expect(traditionalModule(source.join("\n"), "src/locales/zh-CN/tables.ts").split("\n")).toEqual([
     ...source.slice(0, 2),
     'import { servers } from "./grammar.ts" with { script: "traditional" };',
     'import { zhCN as board } from "../../../../locales/zh-CN/board.ts" with { script: "traditional" };',
     'export const zhCN: Tables = { board, text: "伺服器" };',
+  ]);
+});
+
+test("a *.zh-CN.ts module imports other messages in the same script, and its other neighbours unchanged", () => {
+  const source = ['import { helper } from "./helper.ts";', 'import { fix } from "../phrases/fixes.zh-CN.ts";'];
+  expect(traditionalModule(source.join("\n"), "src/diagnose/rules/messages.zh-CN.ts").split("\n")).toEqual([
+    source[0],
+    'import { fix } from "../phrases/fixes.zh-CN.ts" with { script: "traditional" };',
   ]);
 });

@@ -7,12 +7,13 @@ import { mountArchives } from "../../app/files/mount-archives.ts";
 import { isMyidFile } from "../../diagnose/evidence/config/myid.ts";
 import { isDataFileName } from "../../diagnose/evidence/data-dir/data-files.ts";
 import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
+import { findingKinds } from "../../diagnose/model/kinds.ts";
 import { formatDiagnosis } from "../../diagnose/report/format.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatProblem, InputError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize.ts";
 import { formatErrorCode } from "../../locales/format-error.ts";
-import { diagnoseMessagesOf, errorMessagesOf, logMessagesOf } from "../../locales/index.ts";
+import { errorMessagesOf, logMessagesOf } from "../../locales/index.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { resolveLanguage } from "../options/language.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
@@ -47,7 +48,7 @@ export function diagnoseCommand(io: Io, done: (code: number) => void): Command {
 
 /** `--ignore slow-disk,even-ensemble`, which may be repeated. */
 function parseKinds(text: string, before: readonly string[] = []): string[] {
-  const known = Object.keys(diagnoseMessagesOf("en").findings);
+  const known: readonly string[] = findingKinds;
   const kinds = text.split(",").map((kind) => kind.trim());
   const [wrongOne] = kinds.filter((kind) => !known.includes(kind));
   if (wrongOne === undefined) return [...before, ...kinds];

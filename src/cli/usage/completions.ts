@@ -2,7 +2,7 @@ import type { Command, Option } from "commander";
 import { comparableProtocolNames } from "../../app/run/compare.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
 import { termNames } from "../../app/teaching/term-names.ts";
-import { diagnoseMessagesOf } from "../../locales/index.ts";
+import { findingKinds } from "../../diagnose/model/kinds.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 import { schemaNames } from "../commands/schema-names.ts";
 
@@ -48,7 +48,7 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
     case "protocols":
       return listed(comparableProtocolNames, begun);
     case "ignore":
-      return listed(Object.keys(diagnoseMessagesOf("en").findings), begun);
+      return listed(findingKinds, begun);
     case "set":
       return (await import("./setting-words.ts")).listSettingCompletions();
     default:

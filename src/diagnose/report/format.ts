@@ -1,11 +1,11 @@
 import { escapeJsonForTerminal } from "../../errors/quote.ts";
-import { diagnoseMessagesOf } from "../../locales/index.ts";
 import { blocksToMarkdown } from "../../render/markdown.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { renderGithubAnnotations } from "./github-annotations.ts";
+import { diagnoseMessagesOf } from "./messages.ts";
 import { buildDiagnosisBlocks } from "./render.ts";
 
 type ToldToPrograms<T> = Omit<T, "findings" | "explained"> & {

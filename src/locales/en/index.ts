@@ -1,6 +1,5 @@
 /** All texts that protocols share, in English. */
 
-import { en as diagnose } from "../../diagnose/report/en/index.ts";
 import { en as board } from "./board.ts";
 import { en as compare } from "./compare.ts";
 import { en as problems } from "./errors.ts";
@@ -17,7 +16,6 @@ import { en as topics } from "./topics.ts";
 export const texts = {
   board,
   compare,
-  diagnose,
   explanation,
   help: help as HelpMessages,
   hints,

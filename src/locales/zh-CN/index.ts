@@ -1,6 +1,5 @@
 /** All texts that protocols share, in simplified Chinese. */
 
-import { zhCN as diagnose } from "../../diagnose/report/zh-CN/index.ts";
 import type { SharedMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { zhCN as compare } from "./compare.ts";
@@ -18,7 +17,6 @@ import { zhCN as topics } from "./topics.ts";
 export const texts: SharedMessages = {
   board,
   compare,
-  diagnose,
   explanation,
   help,
   hints,

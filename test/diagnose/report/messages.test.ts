@@ -1,8 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { findingKinds } from "../../../src/diagnose/model/kinds.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
 import { buildDiagnosisBlocks, describeFinding } from "../../../src/diagnose/report/render.ts";
-import { diagnoseMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { diagnosedFolder } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";
@@ -11,6 +12,10 @@ const folder = join(import.meta.dirname, "../../../fixtures/logs");
 const diagnosed = await Promise.all(
   readdirSync(folder).map(async (name) => ({ name, diagnosis: await diagnosedFolder(join(folder, name)) })),
 );
+
+test("the list of kinds names every finding that has messages, once", () => {
+  expect(findingKinds.toSorted()).toEqual(Object.keys(diagnoseMessagesOf("en").findings).sort());
+});
 
 describe.each(languages)("%s", (language) => {
   const words = diagnoseMessagesOf(language);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { en } from "../../../src/diagnose/report/en/index.ts";
+import { texts as en } from "../../../src/diagnose/report/en/index.ts";
 import { inPast } from "../../../src/diagnose/report/en/past-tense.ts";
 import { describeFinding } from "../../../src/diagnose/report/render.ts";
 import { samples } from "../support/samples.ts";

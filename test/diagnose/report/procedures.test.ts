@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
 import { buildDiagnosisBlocks, describeFinding } from "../../../src/diagnose/report/render.ts";
-import { diagnoseMessagesOf } from "../../../src/locales/index.ts";
 import { logOf } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";

@@ -1333,7 +1333,7 @@ const findings: Sentences = {
 };
 
 /** Everything a diagnosis says, in English. The other languages have the same keys. */
-export const en = {
+export const texts = {
   findings,
   /** A sentence about a server of which no id is known: it has "S-1" for it. `isFirst`: it is the first of three. */
   nameless: (text: string, isFirst: boolean) =>
@@ -1417,4 +1417,4 @@ export const en = {
 };
 
 /** What a language must provide to tell a diagnosis. */
-export type DiagnoseMessages = typeof en;
+export type DiagnoseMessages = typeof texts;

@@ -1238,7 +1238,7 @@ const findings: Sentences = {
 };
 
 /** Everything a diagnosis says, in simplified Chinese. */
-export const zhCN: DiagnoseMessages = {
+export const texts: DiagnoseMessages = {
   findings,
   nameless: (text, isFirst) =>
     text
@@ -1299,3 +1299,5 @@ export const zhCN: DiagnoseMessages = {
   change: (at, { leader, before: was, recoveryMs }) =>
     `${at}  ${was === null ? `S${leader} 当选` : was === leader ? `S${leader} 再次当选` : `Leader 变为 S${leader}`}${recoveryMs === null ? "" : `；${padBeforeChinese(recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs))}后恢复服务`}。`,
 };
+
+export { texts as traditional } from "./index.ts" with { script: "traditional" };
