@@ -89,8 +89,6 @@ const wrongWay = [
   ["cli/terminal/next-commands.ts", "cli/commands/"],
   ["cli/options/output-options.ts", "cli/terminal/"],
 
-  ["parsers/", "scenario/"],
-
   ["zookeeper/views/common/", "zookeeper/views/board/"],
 ] as const;
 

@@ -8,7 +8,7 @@ import {
 } from "../app/run/compare.ts";
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
-import { pathToLocation } from "../scenario/model/description.ts";
+import { pathToLocation } from "../errors/path.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";

@@ -1,11 +1,12 @@
 /** What a program can name a cluster by. */
 import { applySettings, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
 import { InputError } from "../errors/input-error.ts";
+import { pathToLocation } from "../errors/path.ts";
 import { applyProtocol } from "../scenario/flags/set-option.ts";
 import { canonicalize } from "../scenario/importers/aliases/canonicalize.ts";
 import { builtinDescription } from "../scenario/importers/builtins.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
-import { type Description, pathToLocation } from "../scenario/model/description.ts";
+import type { Description } from "../scenario/model/description.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";
 import { isMapping } from "../scenario/schema/builders.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";

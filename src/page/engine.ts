@@ -1,6 +1,7 @@
 /** ZooKeeper's election for the page: the program's own simulation and film, without what a page does not need. */
 
 import { setErrorFormatter } from "../errors/default-messages.ts";
+import { pathToLocation } from "../errors/path.ts";
 import { en as board } from "../locales/en/board.ts";
 import { formatErrorCode } from "../locales/format-error.ts";
 import { zhCN as traditionalBoard } from "../locales/zh-CN/board.ts" with { script: "traditional" };
@@ -8,7 +9,6 @@ import { zhCN as simplifiedBoard } from "../locales/zh-CN/board.ts";
 import type { Engine } from "../render/film/page-data.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
-import { pathToLocation } from "../scenario/model/description.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
 import { traceHeader } from "../simulation/header.ts";
 import { encodeLine } from "../trace/format/encode.ts";

@@ -5,8 +5,8 @@
 
 import type { ErrorCode } from "../errors/error-codes.ts";
 import type { MessagePart } from "../errors/message-parts.ts";
+import type { Path } from "../errors/path.ts";
 import { quote } from "../errors/quote.ts";
-import type { Path } from "../scenario/model/description.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
 /** Offsets of a value and, where it is a field's, of the field's name. */

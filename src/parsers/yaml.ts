@@ -1,7 +1,7 @@
 /** Reads YAML and finds where everything stands. The parser costs more to load than all the rest: only when needed. */
 import type { Document } from "yaml";
+import type { Path } from "../errors/path.ts";
 import { quote } from "../errors/quote.ts";
-import type { Path } from "../scenario/model/description.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 

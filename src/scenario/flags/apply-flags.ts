@@ -1,8 +1,9 @@
 /** The command line's flags that make a cluster description, or change one. */
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
+import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
-import type { Description, Path, PodOrder } from "../model/description.ts";
+import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 import { findLetteredServers } from "../model/server-names.ts";
 import { isMapping } from "../schema/builders.ts";

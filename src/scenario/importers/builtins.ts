@@ -1,7 +1,8 @@
 /** The scenarios that come with the program, from fixtures/scenarios (see src/build/builtins.mjs). */
 import scenarios from "virtual:builtin-scenarios";
+import { pathToLocation } from "../../errors/path.ts";
 import type { LocalizedText } from "../model/cluster.ts";
-import { type Description, pathToLocation } from "../model/description.ts";
+import type { Description } from "../model/description.ts";
 
 /** All built-in scenarios in name order; `text` is the YAML with its comments, `protocol` the one they are meant for. */
 export function builtinScenarios(): { name: string; title: LocalizedText; text: string; protocol: string }[] {

@@ -2,11 +2,8 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import { quote } from "../../errors/quote.ts";
+import type { Path } from "../../errors/path.ts";
 import type { NamedServer } from "./server-names.ts";
-
-/** Field names and list indexes from the root, as `["servers", 2, "zxid"]`. */
-export type Path = readonly (string | number)[];
 
 /** One thing wrong with the data, by its path in the data. */
 export interface ValidationIssue {
@@ -53,33 +50,7 @@ export interface Description {
   place(path: Path, key?: string): InputLocation;
 }
 
-/** `servers[2].zxid`. */
-export function formatPath(path: Path): string {
-  return path
-    .map((part, index) => {
-      if (typeof part === "number") return `[${part}]`;
-      if (!/^[\p{L}\w-]+$/u.test(part)) return `[${quote(part)}]`;
-      return index === 0 ? part : `.${part}`;
-    })
-    .join("");
-}
-
-/** The way back: `servers[2].zxid`, or `servers.2.zxid`, as a path. */
-export function parsePath(text: string): Path {
-  const parts = text.match(/\["(?:[^"\\]|\\.)*"\]|[^.[\]]+/g) ?? [];
-  return parts.map((part) => (part.startsWith("[") ? String(JSON.parse(part.slice(1, -1))) : index(part)));
-}
-
-function index(part: string): string | number {
-  return /^\d{1,9}$/.test(part) ? Number(part) : part;
-}
-
-/** What a problem calls another place: by its flag or field, else by its line. */
+/** Names a location inside an error message: by its flag or field, or else by its line. */
 export function describeLocation({ path = "", line }: InputLocation): MessagePart {
   return path === "" && line !== undefined ? ["line", line] : ["written", path];
-}
-
-/** `path` among the problem's other fields, or none where it is the root. */
-export function pathToLocation(path: Path): InputLocation {
-  return path.length > 0 ? { path: formatPath(path) } : {};
 }

@@ -2,9 +2,10 @@
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
+import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { Server, Step } from "../model/cluster.ts";
-import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;

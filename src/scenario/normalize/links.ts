@@ -1,7 +1,9 @@
 /** Single links of a description: both directions of one as two, and whether there are such links. */
+
+import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { LinkEnds } from "../model/cluster.ts";
-import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 
 /** A link as a description names it. */
 export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };

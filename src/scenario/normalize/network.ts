@@ -1,7 +1,9 @@
 /** Network conditions and timing with their defaults. */
+
+import type { Path } from "../../errors/path.ts";
 import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
-import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
 import { checkLinks, expandLinkDirections } from "./links.ts";
 

@@ -1,7 +1,8 @@
 /** What a description says to single protocols, and what a protocol makes of it. */
 import { InputError } from "../../errors/input-error.ts";
+import { type Path, parsePath } from "../../errors/path.ts";
 import type { Cluster } from "../model/cluster.ts";
-import { type Path, parsePath, type ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 
 /** What a description of the right shape says to single protocols, by their names. */

@@ -1,7 +1,9 @@
 /** What a description says of the servers' disks, and whether it can be: epochs, logs, snapshots, what is committed. */
+
+import type { Path } from "../../errors/path.ts";
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
-import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
 type Report = (finding: ValidationIssue) => void;

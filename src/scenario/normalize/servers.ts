@@ -1,8 +1,9 @@
 /** From the servers of a description to those of a cluster: defaults, and what holds between servers. */
 import type { MessagePart } from "../../errors/message-parts.ts";
+import type { Path } from "../../errors/path.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
-import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
 import { fillUnknownZxids } from "./default-zxids.ts";
 import { checkHistory } from "./server-history.ts";

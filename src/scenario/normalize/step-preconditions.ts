@@ -4,9 +4,10 @@
  */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { Action, Step } from "../model/cluster.ts";
-import type { Path, ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-extension.ts";
 
 /** `absent`: it has not started yet; `down`: it has crashed. */

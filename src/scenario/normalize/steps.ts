@@ -1,8 +1,9 @@
 /** From the steps of a description to those of a cluster. */
 import type { LocatedError } from "../../errors/input-error.ts";
+import { formatPath, type Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { Action, Server, Step } from "../model/cluster.ts";
-import { formatPath, type Path, type ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./links.ts";
 

@@ -1,8 +1,9 @@
 /** Checks the shape of the data, and names everything that is wrong with it. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import { formatPath } from "../../errors/path.ts";
 import { describeValue, quote } from "../../errors/quote.ts";
-import { formatPath, type ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { errorCodeOfIssue, isMapping } from "./builders.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";

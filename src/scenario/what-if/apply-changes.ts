@@ -1,8 +1,8 @@
 /** A cluster with changes. */
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
+import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
-import type { Path } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { type Change, formatChange } from "../model/what-if-change.ts";
 import { normalize } from "../normalize/normalize.ts";

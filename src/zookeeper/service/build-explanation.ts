@@ -1,8 +1,9 @@
 /** What is said of a source: a cluster that is simulated, or a trace. */
+
+import { type Path, pathToLocation } from "../../errors/path.ts";
 import { addFileToError, TraceError } from "../../errors/trace-error.ts";
 import type { ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { type Path, pathToLocation } from "../../scenario/model/description.ts";
 import { traceHeader } from "../../simulation/header.ts";
 import { toJson } from "../../trace/format/encode.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";

@@ -2,8 +2,8 @@
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
+import { formatPath, type Path } from "../../../errors/path.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
-import { formatPath, type Path } from "../../../scenario/model/description.ts";
 import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/steps.ts";
 
 /** Each name of a partition, and each sid, that is nobody's. */

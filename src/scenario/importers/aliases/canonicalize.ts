@@ -1,6 +1,7 @@
 /** Descriptions as people write them, brought into the form that the schema has. */
 
-import type { Description, Path } from "../../model/description.ts";
+import type { Path } from "../../../errors/path.ts";
+import type { Description } from "../../model/description.ts";
 import { findEquivalentRelease } from "../../model/release.ts";
 import { isMapping } from "../../schema/builders.ts";
 import { parseCellValue } from "../../values/field-names.ts";

@@ -1,5 +1,5 @@
 /** Servers as people write them: by their sids or names, and with fields that are called as in tables. */
-import type { Path } from "../../model/description.ts";
+import type { Path } from "../../../errors/path.ts";
 import { findLetteredServers, type NamedServer } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import { isMapping } from "../../schema/builders.ts";

@@ -9,11 +9,12 @@ import {
 } from "../../../deployment/kubernetes-objects.ts";
 import { findKubernetesServers, hasKnownId } from "../../../deployment/kubernetes-servers.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
+import { pathToLocation } from "../../../errors/path.ts";
 import { fieldsOf } from "../../../parsers/plain-data.ts";
 import type { Property } from "../../../parsers/properties.ts";
 import { readYaml } from "../../../parsers/yaml.ts";
 import { positionAt } from "../../../text/lines.ts";
-import { type Description, type PodOrder, pathToLocation } from "../../model/description.ts";
+import type { Description, PodOrder } from "../../model/description.ts";
 import { applyPodOrder, podOrderOf } from "../../values/pod-start-order.ts";
 import {
   type ConfiguredContainer,

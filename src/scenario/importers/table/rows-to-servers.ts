@@ -3,10 +3,11 @@
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
+import { pathToLocation } from "../../../errors/path.ts";
 import { quote } from "../../../errors/quote.ts";
 import type { Cell, Row } from "../../../parsers/table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
-import { type Description, pathToLocation } from "../../model/description.ts";
+import type { Description } from "../../model/description.ts";
 import { findLetteredServers, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import {
