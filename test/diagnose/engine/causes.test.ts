@@ -184,7 +184,7 @@ test("two leaders at once, since one of them has other ports than the rest", asy
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const told = await diagnosisOf(files);
   expect(told).toContain("since h3/zoo.cfg has other ports in the server lines than the rest");
-  expect(told).toContain("Stop S3 before more is written.");
+  expect(told).toContain("Stop S3 now, before more is written.");
   // With one list against another nobody knows which is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };

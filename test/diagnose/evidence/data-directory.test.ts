@@ -106,10 +106,10 @@ test("a list of files tells which log is empty", async () => {
   const log = `${line}java.io.EOFException\n\tat org.apache.zookeeper.server.persistence.FileHeader.deserialize(FileHeader.java:64)\n`;
   const told = await run(["diagnose", "a.log", "ls.txt"], { files: { "a.log": log, "ls.txt": list } });
   expect(told.err).not.toContain("ls.txt");
-  expect(told.out).toContain("Move log.50000001 out");
+  expect(told.out).toContain("remove only log.50000001 from version-2");
   expect(told.out).toContain("1 problem found");
   const full = await run(["diagnose", "a.log", "ls.txt"], {
     files: { "a.log": log, "ls.txt": list.replace(" 0 Sep", " 7 Sep") },
   });
-  expect(full.out).not.toContain("Move log.");
+  expect(full.out).not.toContain("remove only log.");
 });
