@@ -188,7 +188,7 @@ test("two leaders at once, since one of them has other ports than the rest", asy
   // With one list against another nobody knows which is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
-  expect(await diagnosisOf({ ...even, ...logs })).toContain("Stop the leader that should not be there");
+  expect(await diagnosisOf({ ...even, ...logs })).toContain("Choose the server whose data you want to keep");
 });
 
 test("an emptied /tmp takes the myid file, too: the next log has no id", async () => {
