@@ -1,4 +1,4 @@
-/** Detects the kind of an archive. Separate from packed.ts, which the library imports and which must not need node:zlib. */
+/** Detects the kind of an archive. Separate from sniff.ts, which the library imports and which must not need node:zlib. */
 
 import { BrokenArchiveError } from "./byte-source.ts";
 import { decompress } from "./decompress.ts";

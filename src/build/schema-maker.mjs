@@ -1,4 +1,4 @@
-// JSON Schema of what the program prints, made from the types that `src/app/documents.ts` names. Their comments become
+// JSON Schema of what the program prints, made from the types that `src/app/json-documents.ts` names. Their comments become
 // descriptions. What is a bigint in memory is a zxid in JSON.
 import ts from "typescript";
 

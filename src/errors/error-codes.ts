@@ -19,7 +19,7 @@ export type SidSummary = { from: number; to: number } | { first: readonly number
 
 /**
  * Everything that can be wrong with what the user gave: its kind, and what it tells of. Plain data, in no language and in
- * JSON too; the words are in `problems.ts` of each language. A word of the user comes in the quotes that it needs.
+ * JSON too; the words are in `errors.ts` of each language. A word of the user comes in the quotes that it needs.
  */
 export type ErrorCode = Readonly<
   // A file as a whole.

@@ -7,7 +7,7 @@ import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
 /** One protocol's part: a field of the protocol's name with its options, and the commands that steps can give it. */
 export interface ProtocolExtension<Options> {
-  /** The shape of the field, made with the helpers of `fields.ts`. */
+  /** The shape of the field, made with the helpers of `schema/builders.ts`. */
   readonly schema: GenericSchema;
   /**
    * The protocol's options, every default filled in.

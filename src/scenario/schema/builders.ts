@@ -53,7 +53,7 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
   // strictObject would stop at the first unknown field. A field's name is not known where the message is made, so
-  // the message carries the known names to `structure.ts`, which names the fault.
+  // the message carries the known names to `check-shape.ts`, which names the fault.
   const known = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))

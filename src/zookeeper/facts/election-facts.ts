@@ -45,7 +45,7 @@ export interface CrashedFact extends OfServer {
 
 interface InRound extends OfServer {
   readonly t: number;
-  /** The round of the tables that it stands in: see `trace/story.ts`. */
+  /** The round of the tables that it stands in: see `rounds/model.ts`. */
   readonly round: number;
 }
 

@@ -4,7 +4,7 @@ import type { TermId } from "../../teaching/content/terms.ts";
 interface TermText {
   /** The name above it, where that is neither its id nor on the page of rules. */
   readonly label?: string;
-  /** What else it is called in this language; names in English and Java are in `names.ts`. */
+  /** What else it is called in this language; names in English and Java are in `content/terms.ts`. */
   readonly names?: readonly string[];
   /** What else it is looked for by. */
   readonly found?: readonly string[];

@@ -1,5 +1,5 @@
 /**
- * The way through ZooKeeper's source from its start to the end of an election, in the order in which it runs. The words are in `source.ts`
+ * The way through ZooKeeper's source from its start to the end of an election, in the order in which it runs. The words are in `source-tour.ts`
  * of each language; a test holds the names against those of the real classes.
  */
 import type { JavaBranch } from "../../explain/java-branches.ts";

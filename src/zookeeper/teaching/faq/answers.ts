@@ -13,7 +13,7 @@ export type FaqEntry =
   /** The question stands before the terms that it compares. */
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
-/** Meanings are the names of lists in `asked.ts` of each language, and ids of terms; a blank stands between them. */
+/** Meanings are the names of lists in `faq.ts` of each language, and ids of terms; a blank stands between them. */
 interface Answer {
   readonly card: FaqEntry;
   /** All meanings of one of these are in the question; a bar stands between those of which one is enough. */
