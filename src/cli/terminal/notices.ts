@@ -1,15 +1,11 @@
 import type { Io } from "../../app/files/io.ts";
 import { findIgnoredFields, findProtocolSettings } from "../../app/protocols/scenarios.ts";
 import { quote } from "../../errors/quote.ts";
+import type { NoticeMessages } from "../../locales/en/notices.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
-import { findAssumedZxids } from "../../scenario/normalize/default-zxids.ts";
-import { findFollowersAhead } from "../../scenario/warnings/follower-ahead.ts";
-import { findMissingHexPrefix } from "../../scenario/warnings/missing-hex-prefix.ts";
-import { findMissingServers } from "../../scenario/warnings/missing-servers.ts";
-import { findRedundantStart } from "../../scenario/warnings/redundant-start.ts";
-import { detectSidsAsEpochs } from "../../scenario/warnings/sid-as-epoch.ts";
+import { findScenarioNotices, type ScenarioNotice } from "../../scenario/warnings/index.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { Gap } from "../../trace/read/missing-lines.ts";
 import { shortZxid } from "../../zxid.ts";
@@ -27,45 +23,46 @@ function notesOf(lang: SetOptions["lang"], io: Io) {
  * @param description what the cluster was made from
  */
 export function printAssumptionNotices(description: Description, cluster: Cluster, { lang }: SetOptions, io: Io): void {
-  const { data, unsimulated = [], unread = [], lettered = [], toldAs, votesAs } = description;
   const { words, note } = notesOf(lang, io);
-  if (toldAs) note(words.toldAs(toldAs[0] === "simulate" ? formatShellCommand(toldAs) : toldAs.join(" ")));
-  if (votesAs) note(words.votesAs(votesAs.vote, votesAs.order));
-  if (unsimulated.length > 0) note(words.unsimulated(unsimulated));
-  if (unread.length > 0) note(words.unread(unread.map(quote)));
-  if (lettered.length > 0) {
-    note(
-      words.lettered(
-        lettered.map(({ name }) => name),
-        lettered.map(({ sid }) => sid),
-      ),
-    );
+  for (const notice of findScenarioNotices(description, cluster)) note(formatScenarioNotice(notice, words));
+}
+
+function formatScenarioNotice(notice: ScenarioNotice, messages: NoticeMessages): string {
+  switch (notice.kind) {
+    case "read-as":
+      return messages.toldAs(notice.args[0] === "simulate" ? formatShellCommand(notice.args) : notice.args.join(" "));
+    case "assumed-vote-order":
+      return messages.votesAs(notice.vote, notice.order);
+    case "unsimulated-settings":
+      return messages.unsimulated(notice.names);
+    case "unread-fields":
+      return messages.unread(notice.names.map(quote));
+    case "renamed-servers":
+      return messages.lettered(
+        notice.servers.map(({ name }) => name),
+        notice.servers.map(({ sid }) => sid),
+      );
+    case "assumed-zxids":
+      return messages.assumedZxid(notice.sids, shortZxid(notice.zxid));
+    case "single-voter-with-observers":
+      return messages.observersAlone(notice.sid);
+    case "followers-ahead":
+      return messages.aheadOfLeader(notice.sids, notice.leader, notice.by);
+    case "missing-servers":
+      return messages.leftOut(notice.sids, notice.of);
+    case "missing-hex-prefix":
+      return messages.bareHex(notice.zxid);
+    case "redundant-start":
+      return messages.startsTogether(notice.sids);
+    case "pod-order":
+      return messages.pods[notice.order](notice.sids);
+    case "servers-not-started":
+      return messages.off(notice.sids);
+    case "external-servers":
+      return messages.elsewhere(notice.sids, notice.local);
+    case "sids-as-epochs":
+      return messages.sidsAsEpochs(notice.first, notice.counters);
   }
-  const assumed = findAssumedZxids(data, cluster);
-  if (assumed) note(words.assumedZxid(assumed.sids, shortZxid(assumed.zxid)));
-  const [first, second] = cluster.servers.filter(({ role }) => role === "participant");
-  const isZooKeeper = cluster.protocol === undefined;
-  if (isZooKeeper && first && !second && cluster.servers.length > 1) {
-    note(words.observersAlone(first.sid));
-  }
-  const ahead = isZooKeeper ? findFollowersAhead(cluster) : undefined;
-  if (ahead) note(words.aheadOfLeader(ahead.sids, ahead.leader, ahead.by));
-  const table = findMissingServers(description, cluster);
-  if (table) note(words.leftOut(table.sids, table.of));
-  const bare = findMissingHexPrefix(data);
-  if (bare !== undefined) note(words.bareHex(bare));
-  const together = findRedundantStart(description, cluster);
-  if (together) note(words.startsTogether(together));
-  const { off = [], elsewhere = [] } = description;
-  const sids = cluster.servers.map(({ sid }) => sid);
-  if (description.pods) note(words.pods[description.pods](sids.filter((sid) => !off.includes(sid))));
-  if (off.length > 0) note(words.off(off));
-  if (elsewhere.length > 0) {
-    const here = sids.filter((sid) => !elsewhere.includes(sid));
-    note(words.elsewhere(elsewhere, here));
-  }
-  const pairs = detectSidsAsEpochs(data);
-  if (pairs) note(words.sidsAsEpochs(pairs.first, pairs.counters));
 }
 
 /** Says on standard error that lines are missing between others of a trace. */

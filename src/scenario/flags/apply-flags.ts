@@ -1,10 +1,12 @@
 /** The command line's flags that make a cluster description, or change one. */
+
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
+import { mergeNotices, renamedServerNotices } from "../model/notice.ts";
 import { findLetteredServers } from "../model/server-names.ts";
 import { isMapping } from "../schema/builders.ts";
 import { startStepsFor } from "../values/pod-start-order.ts";
@@ -57,23 +59,20 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const standing = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setInitialLeader(data, values, base?.pods ? setPods(data, pods, base.off) : standing);
   setNetwork(data, values);
+  // Flags that choose the servers, or how they start, override what a deployment file says about containers.
+  const keepsContainers = isOrdered && !values.servers;
+  const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
+  const lettered = findLetteredServers(
+    flags.servers === undefined ? [] : toAsciiPunctuation(flags.servers).split(/\s*,\s*/),
+  );
   return {
     data,
     faults,
     ...(base?.implied && { implied: base.implied }),
-    ...(base?.toldAs && { toldAs: base.toldAs }),
-    ...(base?.votesAs && { votesAs: base.votesAs }),
-    ...(base?.unread && { unread: base.unread }),
-    ...(base?.lettered && { lettered: base.lettered }),
-    ...(flags.servers !== undefined && findLetteredServers(toAsciiPunctuation(flags.servers).split(/\s*,\s*/))),
+    notices: mergeNotices(notices, renamedServerNotices(lettered)),
     ...(base?.isTable && !values.servers && { isTable: true }),
     ...(pods && { pods }),
-    ...(isOrdered &&
-      !values.servers && {
-        ...(base?.off && { off: base.off }),
-        ...(base?.elsewhere && { elsewhere: base.elsewhere }),
-      }),
-    ...(base?.unsimulated && { unsimulated: base.unsimulated }),
+    ...(keepsContainers && base?.off && { off: base.off }),
     place: (path, key) => flagPlace(values, steps, path, entries) ?? basePlace(base, path, key, entries),
   };
 }

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import type { Path } from "../../errors/path.ts";
-import type { NamedServer } from "./server-names.ts";
+import type { ImportNotice } from "./notice.ts";
 
 /** One thing wrong with the data, by its path in the data. */
 export interface ValidationIssue {
@@ -26,22 +26,12 @@ export interface Description {
   readonly faults: readonly LocatedError[];
   /** Fields of `data` that nobody wrote: what the form of the text means where it says nothing. */
   readonly implied?: readonly string[];
-  /** How sentences were read: the arguments that say the same. */
-  readonly toldAs?: readonly string[];
-  /** A vote of three numbers, and what each of them was taken for, where the text does not say it. */
-  readonly votesAs?: { readonly vote: string; readonly order: string };
-  /** Settings of a zoo.cfg, as written there, that change how servers elect, and that nothing here simulates. */
-  readonly unsimulated?: readonly string[];
-  /** Columns of a table, or fields of servers, from which nothing is taken. */
-  readonly unread?: readonly string[];
-  /** Servers whose names do not say their sids, or by a letter alone. */
-  readonly lettered?: readonly NamedServer[];
+  /** What the importer assumed or skipped, at most one notice of each kind. */
+  readonly notices?: readonly ImportNotice[];
   /** How the pods of a manifest start, by which `data` has its leader and steps. */
   readonly pods?: PodOrder;
   /** Servers that a manifest lists, and does not start. */
   readonly off?: readonly number[];
-  /** Servers that the containers of a file know, and of which it has none. */
-  readonly elsewhere?: readonly number[];
   /** It is a table, which may leave out servers that are down. */
   readonly isTable?: true;
   /** The lines of the table, where the text may have others. */

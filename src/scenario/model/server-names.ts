@@ -39,11 +39,10 @@ export interface NamedServer {
   readonly sid: string;
 }
 
-/** Those of the names that have a letter in place of a number, as a part of a description; nothing where none has. */
-export function findLetteredServers(names: readonly unknown[]): { readonly lettered?: readonly NamedServer[] } {
-  const lettered = names.flatMap((name) => {
+/** Returns the servers whose names have a letter instead of a number. */
+export function findLetteredServers(names: readonly unknown[]): NamedServer[] {
+  return names.flatMap((name) => {
     const sid = typeof name === "string" && !/\d/.test(name) ? sidFromName(name) : undefined;
     return sid === undefined ? [] : [{ name: String(name), sid }];
   });
-  return lettered.length > 0 ? { lettered } : {};
 }

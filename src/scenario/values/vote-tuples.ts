@@ -1,8 +1,10 @@
 /** Votes as articles print them: the numbers of a server in brackets, `(1, 8)` or `（1，8，1）`, and above them perhaps what each is. */
+
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote.ts";
 import type { Cell, Row } from "../../parsers/table-rows.ts";
 import type { Description } from "../model/description.ts";
+import { mergeNotices } from "../model/notice.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type Column, matchColumnName } from "./field-names.ts";
 
@@ -72,9 +74,15 @@ export function detectTupleOrder(
   return counted ?? first;
 }
 
-/** What votes of three numbers were taken for where no heading says it, as a part of a description. */
-export function recordAssumedOrder(vote: readonly string[], order: readonly Column[]): Pick<Description, "votesAs"> {
-  return order.length === 3 ? { votesAs: { vote: `(${vote.join(", ")})`, order: `(${order.join(", ")})` } } : {};
+/** Adds a notice of how votes of three numbers were read, for input that has no heading above them. */
+export function recordAssumedOrder(
+  description: Description,
+  vote: readonly string[],
+  order: readonly Column[],
+): Description {
+  if (order.length !== 3) return description;
+  const notice = { kind: "assumed-vote-order", vote: `(${vote.join(", ")})`, order: `(${order.join(", ")})` } as const;
+  return { ...description, notices: mergeNotices(description.notices, [notice]) };
 }
 
 /** Of a text with votes for which there is no such order. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { flagExample } from "../../../src/locales/shared/flag-example.ts";
 import { readDescription } from "../../../src/scenario/importers/read-description.ts";
+import { findNotice } from "../../../src/scenario/model/notice.ts";
 import { run } from "../../cli/fake-io.ts";
 import { problemsOf } from "../helpers.ts";
 
@@ -166,7 +167,8 @@ test.each([
   ["Three servers. Server 1 starts, then server 2 starts. Server 3 starts. Who leads?", "--servers 3 --start 1,2,3"],
   ["Five servers, S3 leads. S3 crashes. S1 votes for S2. Who leads?", "--servers 5 --leader 3 --fail 3"],
 ])("an ordinary exercise is read with its meaning: %s", async (text, flags) => {
-  expect((await readDescription(text, "f")).toldAs?.join(" ")).toBe(`simulate ${flags}`);
+  const { notices } = await readDescription(text, "f");
+  expect(findNotice(notices, "read-as")?.args.join(" ")).toBe(`simulate ${flags}`);
 });
 
 test.each([

@@ -2,6 +2,7 @@
 
 import type { Path } from "../../../errors/path.ts";
 import type { Description } from "../../model/description.ts";
+import { mergeNotices } from "../../model/notice.ts";
 import { findEquivalentRelease } from "../../model/release.ts";
 import { isMapping } from "../../schema/builders.ts";
 import { parseCellValue } from "../../values/field-names.ts";
@@ -25,7 +26,7 @@ export function canonicalize(as: Description): Description {
   if (!isMapping(all)) return description;
   const alone = findTopLevelStep(all);
   const data = alone === undefined ? all : withStep(all, alone);
-  const { pathOf, unread, lettered, steps: standing, ...said } = canonicalizeServers(data);
+  const { pathOf, notices = [], steps: standing, ...said } = canonicalizeServers(data);
   const steps = canonicalizeSteps(data["steps"]);
   const made: Data = { ...data, ...("steps" in data ? { steps } : standing && { steps: standing }), ...said };
   for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
@@ -38,8 +39,7 @@ export function canonicalize(as: Description): Description {
   return {
     ...description,
     data: made,
-    ...(unread && { unread }),
-    ...(lettered && { lettered }),
+    notices: mergeNotices(description.notices, notices),
     ...(standing && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
     place: (path, key) => {
       const [first, index, ...rest] = path;

@@ -1,6 +1,7 @@
 /** Servers as people write them: by their sids or names, and with fields that are called as in tables. */
 import type { Path } from "../../../errors/path.ts";
-import { findLetteredServers, type NamedServer } from "../../model/server-names.ts";
+import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
+import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import { isMapping } from "../../schema/builders.ts";
 import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../values/field-names.ts";
@@ -19,9 +20,7 @@ interface Servers {
   readonly leader?: unknown;
   /** Where the servers say who is down, or looks for the leader. */
   readonly steps?: readonly object[];
-  /** Fields that name a server beside its sid, or remark on it: nothing is taken from them. */
-  readonly unread?: readonly string[];
-  readonly lettered?: readonly NamedServer[];
+  readonly notices?: readonly ImportNotice[];
   /** The path, within what is written as `servers`, of what is at `rest` of one of them. */
   readonly pathOf: (index: number, rest: Path) => Path;
 }
@@ -42,13 +41,13 @@ export function canonicalizeServers(data: Data): Servers {
   const told = named.flatMap((one) => (one ? [one.told] : []));
   const { servers, ...others } = serversToDescription(told, typeof sidOf(data["leader"]) === "number");
   const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
+  const names = [
+    ...(Array.isArray(written) ? written : Object.keys(written as Data)),
+    ...named.map((one) => one?.name),
+  ];
   return {
     ...others,
-    ...(unread.length > 0 && { unread }),
-    ...findLetteredServers([
-      ...(Array.isArray(written) ? written : Object.keys(written as Data)),
-      ...named.map((one) => one?.name),
-    ]),
+    notices: [...unreadFieldNotices(unread), ...renamedServerNotices(findLetteredServers(names))],
     servers: listed.servers.map((server, at) => (named[at] ? servers[told.indexOf(named[at].told)] : server)),
     pathOf: (index, [field, ...rest]) => {
       const name = named[index]?.names.get(String(field)) ?? field;

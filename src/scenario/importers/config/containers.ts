@@ -15,6 +15,7 @@ import type { Property } from "../../../parsers/properties.ts";
 import { readYaml } from "../../../parsers/yaml.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { Description, PodOrder } from "../../model/description.ts";
+import { mergeNotices } from "../../model/notice.ts";
 import { applyPodOrder, podOrderOf } from "../../values/pod-start-order.ts";
 import {
   type ConfiguredContainer,
@@ -93,7 +94,11 @@ function startedAs(
   const isOff = Array.isArray(servers) && servers.length <= off.length;
   const nobody: LocatedError[] = isOff ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }] : [];
   const told = { ...description, faults: [...description.faults, ...faults, ...nobody] };
-  return applyPodOrder(order, { ...told, ...(off.length > 0 && { off }), ...(elsewhere.length > 0 && { elsewhere }) });
+  const notices = mergeNotices(
+    told.notices,
+    elsewhere.length > 0 ? [{ kind: "external-servers", sids: elsewhere }] : [],
+  );
+  return applyPodOrder(order, { ...told, ...(off.length > 0 && { off }), notices });
 }
 
 /** How many servers an object starts, and in which order; undefined for one that starts none. */

@@ -63,7 +63,8 @@ export function propertiesToDescription(written: readonly Property[], file: stri
     reader.timing(property);
     reader.others(property);
   }
-  return { ...reader.description(), unsimulated: unsimulated.filter((name) => isOn(name, properties)) };
+  const names = unsimulated.filter((name) => isOn(name, properties));
+  return { ...reader.description(), notices: names.length > 0 ? [{ kind: "unsimulated-settings", names }] : [] };
 }
 
 /** Whether the property is given, and not as `false`: that is what a server takes without it. */

@@ -64,10 +64,8 @@ export function readServerList(text: string, file: string): Description | undefi
     const cells = names.map((name) => line.get(name) ?? "");
     return rowFromCells(plain, told[index]?.at ?? first.at, cells);
   });
-  return {
-    ...tableToDescription({ header: rowFromCells(plain, first.at, names), rows }, file),
-    ...recordAssumedOrder(voting[0]?.numbers ?? [], order),
-  };
+  const description = tableToDescription({ header: rowFromCells(plain, first.at, names), rows }, file);
+  return recordAssumedOrder(description, voting[0]?.numbers ?? [], order);
 }
 
 /** What stands between such signs, those in brackets left alone. */

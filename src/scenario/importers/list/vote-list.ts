@@ -52,10 +52,8 @@ export function readVoteList(text: string, file: string): Description | undefine
   const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
   if (saysMore(around, sids)) return undefined;
   const rows = votes.map(({ numbers, at }) => rowFromCells(plain, at, numbers));
-  return {
-    ...tableToDescription({ header: rowFromCells(plain, first.at, order), rows }, file),
-    ...(!heading && recordAssumedOrder(first.numbers, order)),
-  };
+  const description = tableToDescription({ header: rowFromCells(plain, first.at, order), rows }, file);
+  return heading ? description : recordAssumedOrder(description, first.numbers, order);
 }
 
 /** How the election ended, as figures mark it. */
@@ -82,6 +80,6 @@ function saysMore(around: string, sids: readonly string[]): boolean {
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(behind) ||
-    findLetteredServers(around.split(/[^\p{L}\d]+/u)).lettered !== undefined
+    findLetteredServers(around.split(/[^\p{L}\d]+/u)).length > 0
   );
 }

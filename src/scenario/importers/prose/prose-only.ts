@@ -1,10 +1,12 @@
 /** A question in words, in place of a description. */
+
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/to-argv.ts";
 import type { Description } from "../../model/description.ts";
+import { mergeNotices } from "../../model/notice.ts";
 import { dropOutcomes } from "./drop-outcomes.ts";
 import { collectFacts, factsToFlags } from "./facts-to-flags.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
@@ -38,7 +40,9 @@ export function readProseOnly(text: string, file: string): Description {
     parts.find((part) => part.text.length > maxSentenceLength) ??
     sentences.find(({ said }) => said.hasNumbers || said.hasUnreadEvent);
   if (unclear) throw notUnderstood(unclear, plain, file);
-  return { ...applyFlags(undefined, told.flags), toldAs: ["simulate", ...flagsToArgv(told.flags, {})] };
+  const description = applyFlags(undefined, told.flags);
+  const args = ["simulate", ...flagsToArgv(told.flags, {})];
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }
 
 const sentence = /(?:\S+\s+){4}\S|\p{Script=Han}{3}.*[，。？、,?]/u;

@@ -1,4 +1,5 @@
 /** A list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?" */
+
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import { positionAt } from "../../../text/lines.ts";
@@ -6,6 +7,7 @@ import { applyFlags } from "../../flags/apply-flags.ts";
 import type { StepFlag } from "../../flags/parse-flags.ts";
 import { flagsToArgv } from "../../flags/to-argv.ts";
 import type { Description } from "../../model/description.ts";
+import { findNotice, mergeNotices } from "../../model/notice.ts";
 import { isMapping } from "../../schema/builders.ts";
 import { unknownZxid } from "../../schema/cluster-schema.ts";
 import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
@@ -121,7 +123,9 @@ function withSentences(list: Description, sentences: readonly Sentence[], text: 
   const unclear = findUnaccounted(sentences, unused);
   if (unclear) throw notUnderstood(unclear, text, file);
   if (!told || Object.values(told.flags).length === 0) return whole;
-  return { ...applyFlags(whole, told.flags), toldAs: [...(whole.toldAs ?? []), ...flagsToArgv(told.flags, {})] };
+  const description = applyFlags(whole, told.flags);
+  const args = [...(findNotice(whole.notices, "read-as")?.args ?? []), ...flagsToArgv(told.flags, {})];
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }
 
 /** @throws {InputError} if `fact` is an event that is understood, but the text does not say which servers it affects */
@@ -194,14 +198,15 @@ function withOthers(list: Description, facts: readonly Fact[]): Description {
   const told: StepFlag[] =
     off.length === 0 ? [] : [isLed ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
   const steps = isDown.size === 0 ? [] : isLed ? [{ fail: [...isDown] }] : [{ start: up }];
+  const args = flagsToArgv(
+    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: told },
+    {},
+  );
   return {
     ...list,
     data: { ...data, servers, ...(steps.length > 0 && { steps }) },
     implied: [...(list.implied ?? []), "steps"],
-    toldAs: flagsToArgv(
-      { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: told },
-      {},
-    ),
+    notices: mergeNotices(list.notices, [{ kind: "read-as", args }]),
     place: (path, key) => {
       const [first, index, ...rest] = path;
       if (first !== "servers" || typeof index !== "number") return list.place(path, key);

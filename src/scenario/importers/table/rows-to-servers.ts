@@ -8,7 +8,8 @@ import { quote } from "../../../errors/quote.ts";
 import type { Cell, Row } from "../../../parsers/table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
 import type { Description } from "../../model/description.ts";
-import { findLetteredServers, sidFromName } from "../../model/server-names.ts";
+import { renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
+import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import {
   type Column,
@@ -80,13 +81,13 @@ export function tableToDescription(written: Table, file: string): Description {
   });
   const leader = told.findIndex(({ standing }) => standing.role === "leader");
   const data = serversToDescription(told);
+  const sidAt = columns.indexOf("sid");
+  const renamed = otherNames(header, rows, sidAt) ?? findLetteredServers(rows.map(({ cells }) => cells[sidAt]?.text));
   return {
     data,
     faults,
     ...(data.steps && { implied: ["steps"] }),
-    ...(unread.length > 0 && { unread }),
-    ...(otherNames(header, rows, columns.indexOf("sid")) ??
-      findLetteredServers(rows.map(({ cells }) => cells[columns.indexOf("sid")]?.text))),
+    notices: [...unreadFieldNotices(unread), ...renamedServerNotices(renamed)],
     isTable: true,
     tableLines: new Set([header, ...rows].flatMap(({ cells }) => cells.map(({ line }) => line))),
     place: (path) => {
@@ -112,7 +113,7 @@ function mayBeZxids({ header, rows }: Table, at: number): boolean {
 }
 
 /** The servers that a column beside the one with the sids calls by names of other numbers, or of letters; undefined where none does. */
-function otherNames(header: Row, rows: readonly Row[], sidAt: number): Pick<Description, "lettered"> | undefined {
+function otherNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
   const named = rows.flatMap(({ cells }) => {
     const { text: name = "" } = cells[at] ?? {};
@@ -120,7 +121,7 @@ function otherNames(header: Row, rows: readonly Row[], sidAt: number): Pick<Desc
     const meant = sidFromName(name);
     return meant === undefined || sid === undefined || meant === sid ? [] : [{ name, sid }];
   });
-  return named.length > 0 ? { lettered: named } : undefined;
+  return named.length > 0 ? named : undefined;
 }
 
 /** A row for each of the servers that one is for: `S1-S3`, `1、2`. */
