@@ -1,4 +1,5 @@
 /** Servers of weight 0, as the votes of the others show them where no configuration does. */
+import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
 /** A vote that came sooner before a decision may have been too late for it, in ms. */
@@ -42,16 +43,9 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
       ballots.delete(sid);
       if (!own || tickMs > 1) continue;
       for (const [leader, { vote, ms: heardMs }] of heard as Ballots["heard"])
-        if (isBetter(vote, own) && ms - heardMs > lateMs) passedOver.add(leader);
+        if (isBetterVote(vote, own) && ms - heardMs > lateMs) passedOver.add(leader);
     }
   }
   for (const sid of chosen) passedOver.delete(sid);
   return passedOver;
-}
-
-/** As far as both are votes for servers: by epoch, zxid and sid. */
-function isBetter(one: LoggedVote, other: LoggedVote): boolean {
-  if (one.peerEpoch !== other.peerEpoch) return one.peerEpoch > other.peerEpoch;
-  if (one.zxid !== other.zxid) return one.zxid > other.zxid;
-  return (one.leader ?? -1) > (other.leader ?? -1);
 }

@@ -1,9 +1,9 @@
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { isBetterVote, sameVote } from "../../trace/cluster/vote-order.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Field } from "../facts/explanation.ts";
 import type { ElectionTracker, WonElection } from "./trackers/election-tracker.ts";
-import { isBetterVote, sameVote } from "./trackers/vote-comparison.ts";
 import { ownVote, type VoteTracker } from "./trackers/vote-tracker.ts";
 import { endsMidElection } from "./unfinished-election.ts";
 

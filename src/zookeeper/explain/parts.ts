@@ -1,6 +1,7 @@
 import { minOf } from "../../trace/cluster/extremes.ts";
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { DecideEvent, Header, ServerState } from "../../trace/format/events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "../facts/explanation.ts";
@@ -11,7 +12,6 @@ import { buildRoundFacts } from "./round-facts.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
-import { isBetterVote } from "./trackers/vote-comparison.ts";
 
 /** A whole trace: what its sections are made from. */
 export interface PartContext {

@@ -1,8 +1,8 @@
 import type { Cluster, Server } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
+import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { maxEpoch, maxZxid } from "../../zxid.ts";
-import { isBetterVote } from "../explain/trackers/vote-comparison.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
 import { startOrder } from "./change-fact.ts";
 

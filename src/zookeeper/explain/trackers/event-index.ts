@@ -1,3 +1,4 @@
+import { isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
 import type {
   ReceiveEvent,
   ServerState,
@@ -6,7 +7,6 @@ import type {
   Vote,
   VoteEvent,
 } from "../../../trace/format/events.ts";
-import { isBetterVote, sameVote } from "./vote-comparison.ts";
 
 /** A moment of one server: how long it had waited in vain, or when it began to look. */
 export interface WaitState {

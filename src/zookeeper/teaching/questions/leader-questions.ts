@@ -2,10 +2,10 @@
 
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import {
   buildChoices,
   type DecisionQuestion,
@@ -144,7 +144,7 @@ export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
     if (via !== "quorum" || sid !== leader) return [];
     const tallies = view.ofType("tally", { from: 0, to: index }).filter(({ event }) => event.sid === sid);
     const last = tallies.at(-1);
-    if (!last || !last.event.quorum || t <= last.event.t) return [];
+    if (!last?.event.quorum || t <= last.event.t) return [];
     const support = supportOf(cluster, last.event.supporters);
     const order = (a: DecisionTiming, b: DecisionTiming) => moments.indexOf(a) - moments.indexOf(b);
     const choices = buildChoices<DecisionTiming>(

@@ -1,6 +1,7 @@
 /** What wrong rules, which people believe in, make of the votes that a server hears. */
+
+import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import type { IncomingVote, Mistake, VoteQuestion } from "./question.ts";
 
 type Voter = Pick<VoteQuestion, "holds" | "electionEpoch" | "hasQuorum" | "heard">;

@@ -1,5 +1,6 @@
 import type { ComparedField, Scene } from "../../../render/film/film.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { CellState } from "../board/cell-state.ts";
@@ -95,10 +96,7 @@ function takenScenes(frame: Frame, before: Frame, row: number, stage: SceneConte
 
 /** Of those who lost by the same field, the one that came closest. */
 function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
-  const better = (a: Vote, b: Vote) =>
-    a.peerEpoch > b.peerEpoch ||
-    (a.peerEpoch === b.peerEpoch && (a.zxid > b.zxid || (a.zxid === b.zxid && (a.leader ?? -1) > (b.leader ?? -1))));
-  return changes.reduce((best, change) => (better(change.was, best.was) ? change : best));
+  return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
 
 /** Who many expect to win: the largest sid, whose vote the others refuse for its older write or epoch. */

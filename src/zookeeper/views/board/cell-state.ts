@@ -1,3 +1,4 @@
+import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { Header, TraceCluster, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { ServerTimeline } from "../../../trace/trackers/server-timeline.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
@@ -110,8 +111,4 @@ export function isSameCellState(a: CellState | undefined, b: CellState): boolean
   if (a.kind === "vote" && b.kind === "vote") return sameVote(a.vote, b.vote);
   if ("leader" in a && "leader" in b) return a.leader === b.leader;
   return true;
-}
-
-function sameVote(a: Vote, b: Vote): boolean {
-  return a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;
 }

@@ -1,9 +1,9 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { linkLatency } from "../../../trace/cluster/links.ts";
 import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
+import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { DecideEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 
 /** A server that a reader would expect to lead. */
 interface Unexpected {

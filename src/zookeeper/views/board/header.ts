@@ -3,10 +3,10 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { hexZxid, isEpochStart } from "../../../zxid.ts";
-import { isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";

@@ -1,4 +1,5 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
@@ -44,9 +45,8 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
 
 /** Which field decided between the votes; `restart`: none did, a newer election began. */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
-  if (vote.peerEpoch !== was.peerEpoch) return vote.peerEpoch > was.peerEpoch ? "peerEpoch" : "restart";
-  if (vote.zxid !== was.zxid) return vote.zxid > was.zxid ? "zxid" : "restart";
-  return (vote.leader ?? -1) > (was.leader ?? -1) ? "sid" : "restart";
+  const field = firstDifference(vote, was);
+  return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
 /** The numbers that decided, where they are told. */

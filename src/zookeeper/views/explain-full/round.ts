@@ -1,11 +1,11 @@
 import type { Block } from "../../../render/blocks.ts";
 import { maxOf } from "../../../trace/cluster/extremes.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { roundOf } from "../../explain/select.ts";
-import { sameVote } from "../../explain/trackers/vote-comparison.ts";
 import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../facts/explanation.ts";
 import type { ComparedVote } from "../../locales/en/explain-full.ts";
 import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./context.ts";

@@ -1,11 +1,11 @@
 /** The first lines of an explanation: who leads and by what, and why the others do not. */
 
 import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ServerStatus } from "../../../trace/trackers/server-status.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
-import { firstDifference, isBetterVote } from "../../explain/trackers/vote-comparison.ts";
 import type { Answer, Explanation, Loss } from "../../facts/explanation.ts";
 import type { LossReason, ShortExplanationMessages, WinReason } from "../../locales/en/explain-short.ts";
 import type { Chapter } from "../board/frames.ts";
