@@ -1,6 +1,7 @@
 /** What a description says of the servers' disks, and whether it can be: epochs, logs, snapshots, what is committed. */
 
 import type { Path } from "../../errors/path.ts";
+import { majorityOf } from "../../trace/cluster/quorum.ts";
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
@@ -69,7 +70,7 @@ export function checkCommitted(
   const lacks = (server: Server) => !has(server, committed);
   const voters = servers.filter(({ role }) => role === "participant");
   const having = voters.length - voters.filter(lacks).length;
-  const need = Math.floor(voters.length / 2) + 1;
+  const need = majorityOf(voters.length);
   const path = ["committed"];
   if (servers.every(lacks)) {
     report({ path, fault: ["committedNowhere", zxid] });

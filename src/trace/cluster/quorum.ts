@@ -42,6 +42,11 @@ function singleVotesOf({ servers }: TraceCluster): SingleVotes | null {
   return { voters: voters.map(({ sid }) => sid), guessed };
 }
 
+/** Returns the smallest number that is more than half of `total`. */
+export function majorityOf(total: number): number {
+  return Math.floor(total / 2) + 1;
+}
+
 /** Whether that is enough, as far as it is known what is. */
 export function isQuorum({ have, need }: Support): boolean {
   return have >= need;
@@ -57,12 +62,12 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
     const { voters, guessed } = single;
     let have = 0;
     for (const sid of voters) if (supporting.has(sid)) have++;
-    const [need, of] = [Math.floor(voters.length / 2) + 1, voters.length];
+    const [need, of] = [majorityOf(voters.length), voters.length];
     return guessed ? { unit: "votes", have, need, of, guessed } : { unit: "votes", have, need, of };
   }
   const groups = groupSupportOf(cluster, supporting) ?? [];
   const have = groups.filter((group) => group.have >= group.need).length;
-  return { unit: "groups", have, need: Math.floor(groups.length / 2) + 1, of: groups.length };
+  return { unit: "groups", have, need: majorityOf(groups.length), of: groups.length };
 }
 
 /** What they amount to in each group that has any weight, in group order; undefined where votes are counted one by one. */
@@ -76,7 +81,7 @@ export function groupSupportOf(cluster: TraceCluster, supporters: Iterable<numbe
     groups.set(group, { of: sum.of + weight, have: sum.have + (supporting.has(sid) ? weight : 0) });
   }
   return [...groups]
-    .map(([group, { of, have }]) => ({ group, have, need: Math.floor(of / 2) + 1, of }))
+    .map(([group, { of, have }]) => ({ group, have, need: majorityOf(of), of }))
     .filter(({ of }) => of > 0)
     .sort((a, b) => a.group - b.group);
 }

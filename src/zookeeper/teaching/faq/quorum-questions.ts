@@ -1,5 +1,6 @@
 /** Questions with counts of servers, and what follows from the counts: "how many of 7 may fail", 「3台挂了2台还能用吗」. */
 
+import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 
 const numerals: readonly (readonly string[])[] = [
@@ -94,7 +95,7 @@ function* countsOf(
 }
 
 function needsOf(servers: number): QuorumCounts {
-  const needed = Math.floor(servers / 2) + 1;
+  const needed = majorityOf(servers);
   return { servers, needed, mayFail: servers - needed };
 }
 

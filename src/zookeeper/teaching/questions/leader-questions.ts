@@ -1,6 +1,6 @@
 /** Who comes to lead, with how many votes, and when that is decided. */
 
-import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
@@ -126,7 +126,7 @@ function neededIn(view: ZooKeeperView, segment: ZooKeeperSegment, before: number
     need,
     [
       ["half-is-enough", of % 2 === 0 ? of / 2 : undefined],
-      ["those-up", Math.floor(up / 2) + 1],
+      ["those-up", majorityOf(up)],
       ["all-needed", of],
     ],
     (a, b) => a - b,

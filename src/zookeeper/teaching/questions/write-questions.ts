@@ -1,4 +1,5 @@
 /** What becomes of the writes that servers have when a new leader comes. */
+import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
@@ -70,7 +71,7 @@ function committedAt(view: ZooKeeperView, index: number): bigint {
   const { cluster } = view.trace.header;
   const voters = cluster.servers.filter(({ role }) => role === "participant");
   const had = voters.map(({ zxid }) => zxid).sort((a, b) => (a > b ? -1 : 1));
-  return cluster.committed ?? had[Math.floor(voters.length / 2)] ?? 0n;
+  return cluster.committed ?? had[majorityOf(voters.length) - 1] ?? 0n;
 }
 
 /** Where a leader fails while servers differ in their last writes. */
