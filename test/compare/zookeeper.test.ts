@@ -5,7 +5,7 @@ import { readDescription } from "../../src/scenario/importers/read-description.t
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/header.ts";
-import { ZooKeeperSummary } from "../../src/zookeeper/service/summary.ts";
+import { ZooKeeperSummary } from "../../src/zookeeper/service/compare-summary.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
 function measured(cluster: Cluster) {

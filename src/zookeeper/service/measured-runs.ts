@@ -4,7 +4,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/network.ts";
 import { traceHeader } from "../../simulation/header.ts";
 import { simulate } from "../simulation/simulate.ts";
-import { ZooKeeperSummary } from "./summary.ts";
+import { ZooKeeperSummary } from "./compare-summary.ts";
 
 /** Runs one cluster again and again, for comparisons. */
 export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
