@@ -15,6 +15,8 @@
 import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
 import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
+import { maxSlideRows } from "../../render/board/fold.ts";
+import { buildBoardHeading, maxRowsWithoutRepeat } from "../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
 import { sanitize } from "../../text/sanitize.ts";
@@ -24,7 +26,7 @@ import { viewOf } from "../../trace/view/trace-view.ts";
 import type { BoardOptions } from "../api/presenter.ts";
 import type { BoardExtension } from "./board-extension.ts";
 import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./chapters.ts";
-import { collapseChapters, maxScreenRows, maxSlideRows } from "./collapse.ts";
+import { collapseChapters, maxScreenRows } from "./collapse.ts";
 import { describeLeaderlessTime, describeLeaderOverlaps, describeOutcome, describeSubject } from "./outcome.ts";
 
 /** @param options `step` must be one of the trace's */
@@ -46,10 +48,8 @@ export function renderProtocolBoard<E extends OwnEvent>(
   const subject = title ?? describeSubject(asked, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
   const counts = rows.some(({ count }) => count !== undefined) ? part.counts : undefined;
-  const network = words.network(trace.header.cluster["network"]);
   return [
-    { kind: "line", text: words.headline(subject, outcome), tone: "strong" },
-    ...[...part.above, ...(network === "" ? [] : [network])].map((text): Block => ({ kind: "line", text })),
+    ...buildBoardHeading({ subject, outcome, legend: part.above }, trace.header, words),
     {
       kind: "board",
       board: {
@@ -66,14 +66,12 @@ export function renderProtocolBoard<E extends OwnEvent>(
     ...[
       ...describeLeaderOverlaps(asked, context),
       // Of a long board the terminal shows only the end: there the result stands once more.
-      ...(rows.length > manyRows ? [words.ends(outcome)] : []),
+      ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
       describeLeaderlessTime(asked, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
     ...buildFailedExpectationBlocks(trace, words.expected),
   ];
 }
-
-const manyRows = 12;
 
 /** What all were before the first step that is shown; nothing where nobody had started. */
 function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {

@@ -1,11 +1,11 @@
 import type { BoardMessages } from "../../locales/en/board.ts";
 import type { BoardRow } from "../../render/board/board.ts";
+import { foldChapters } from "../../render/board/fold.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Chapter } from "./chapters.ts";
 
-/** Rows of a board that still fit a screen with what stands above and below them; and a slide. */
+/** Maximum number of rows that fit a screen, with the text above and below them. */
 export const maxScreenRows = 20;
-export const maxSlideRows = 9;
 /** Of a story that is too long even when folded, so many steps are shown at its beginning. */
 const atFirst = 3;
 
@@ -15,12 +15,12 @@ export function collapseChapters<E extends OwnEvent>(
   words: BoardMessages,
   most: number,
 ): readonly Chapter<E>[] {
-  if (rowsIn(chapters) <= most) return chapters;
-  const last = chapters.findLastIndex(({ elected }) => elected.length > 0);
-  const short = chapters.map((chapter, at) => (at < last ? inOneRow(chapter, words) : chapter));
-  if (rowsIn(short) <= most) return short;
-  const rest = short.map((chapter, at) => (at === last ? chapter : inOneRow(chapter, words)));
-  return rowsIn(rest) <= most ? rest : withoutMiddle(rest, words, most);
+  return foldChapters(chapters, most, {
+    countRows: ({ rows }) => rows.length,
+    electsLeader: ({ elected }) => elected.length > 0,
+    toOneRow: (chapter) => inOneRow(chapter, words),
+    leaveOut: (folded) => withoutMiddle(folded, words, most),
+  });
 }
 
 function rowsIn<E extends OwnEvent>(chapters: readonly Chapter<E>[]): number {

@@ -1,26 +1,26 @@
+import { foldChapters } from "../../../render/board/fold.ts";
 import { findElectedLeader } from "./elections.ts";
 import type { Chapter, Frame } from "./frames.ts";
 
-/** Rows of a board that still fit a screen with what stands above and below them; and a slide. */
+/** Maximum number of rows that fit a screen, with the text above and below them. */
 export const maxScreenRows = 24;
-export const maxSlideRows = 9;
-/** A long story as short as so many rows want it: the last election in full, each step before it in one row. */
+
+/** Collapses steps to fit the row limit, keeping the last election in full. */
 export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
-  if (rowsIn(chapters) <= most) return chapters;
-  const last = chapters.findLastIndex(({ elections }) =>
-    elections.some((election) => findElectedLeader(election) !== undefined),
-  );
-  const short = chapters.map((chapter, at) => (at < last ? inOneRow(chapter) : chapter));
-  if (rowsIn(short) <= most) return short;
-  const rest = short.map((chapter, at) => (at === last ? chapter : inOneRow(chapter)));
-  if (rowsIn(rest) <= most) return rest;
-  return withGaps(rest, last, most);
+  return foldChapters(chapters, most, {
+    countRows,
+    electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
+    toOneRow: inOneRow,
+    leaveOut: (folded, last) => withGaps(folded, last, most),
+  });
+}
+
+function countRows({ frames }: Chapter): number {
+  return frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
 }
 
 function rowsIn(chapters: readonly Chapter[]): number {
-  return chapters.reduce((sum, { frames }) => {
-    return sum + frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
-  }, 0);
+  return chapters.reduce((sum, chapter) => sum + countRows(chapter), 0);
 }
 
 function inOneRow(chapter: Chapter): Chapter {

@@ -2,6 +2,7 @@
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
+import { maxRowsWithoutRepeat } from "../../../render/board-heading.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
@@ -61,13 +62,11 @@ export function renderFooter(
     ...describeRepetitions(chapters, words),
     ...describeWrites(view, context),
     // Of a long board the terminal shows only the end: there the result stands once more.
-    rows > manyRows ? words.ends(describeOutcome(view, chapters, words)) : undefined,
+    rows > maxRowsWithoutRepeat ? words.ends(describeOutcome(view, chapters, words)) : undefined,
     serviceText(view, words, before),
   ];
   return texts.flatMap((text): Block[] => (text === undefined || known.has(text) ? [] : [{ kind: "line", text }]));
 }
-
-const manyRows = 12;
 
 /** There is a leader in a simulation, and nothing happens to it: what shows an election. */
 export function describeIdleCluster(

@@ -1,12 +1,14 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
+import { maxSlideRows } from "../../../render/board/fold.ts";
+import { buildBoardHeading } from "../../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/view/excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
-import { collapseChapters, maxScreenRows, maxSlideRows } from "./collapse.ts";
+import { collapseChapters, maxScreenRows } from "./collapse.ts";
 import { renderFooter, renderVoteReasons } from "./footer.ts";
 import { buildChapters, type Chapter, type Frame } from "./frames.ts";
 import { describeOutcome, describeSubject, renderLegend } from "./header.ts";
@@ -47,12 +49,10 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   // A title is about the whole story.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
-  const network = words.network(view.trace.header.cluster["network"]);
+  const outcome = describeOutcome(view, all, words);
+  const legend = [renderLegend(view, frames, context), words.rule(notation.withEpoch)];
   return [
-    { kind: "line", text: words.headline(subject, describeOutcome(view, all, words)), tone: "strong" },
-    { kind: "line", text: renderLegend(view, frames, context) },
-    { kind: "line", text: words.rule(notation.withEpoch) },
-    ...(network === "" ? [] : [{ kind: "line", text: network } as const]),
+    ...buildBoardHeading({ subject, outcome, legend }, view.trace.header, words),
     { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) },
     ...renderVoteReasons(chapters, context),
     ...renderFooter(view, all, context, before),
