@@ -88,8 +88,6 @@ const wrongWay = [
   ["cli/usage/", "cli/commands/"],
   ["cli/terminal/next-commands.ts", "cli/commands/"],
   ["cli/options/output-options.ts", "cli/terminal/"],
-
-  ["zookeeper/views/common/", "zookeeper/views/board/"],
 ] as const;
 
 const statement = /^(?:import|export)\b(?:[^"'`;=()]*\bfrom)?\s*"([^"]+)"|\bimport\(\s*"([^"]+)"/gm;

@@ -4,7 +4,7 @@ import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/view/trace-view.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import { buildChapters, type Frame } from "../../views/board/frames.ts";
+import { buildChapters, type Frame, votesIn } from "../../views/board/frames.ts";
 import { describeExampleVote } from "../../views/board/header.ts";
 import { createHeaderJoiner, selectStep } from "../../views/board/index.ts";
 import { buildBoard } from "../../views/board/rows.ts";
@@ -18,7 +18,7 @@ const mostRows = 8;
 export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
   const { split, withEpoch } = chooseBoardNotation(
     view,
-    buildChapters(view).flatMap(({ frames }) => frames),
+    buildChapters(view).flatMap(({ frames }) => frames.map(votesIn)),
   );
   const zxids = view.trace.header.cluster.servers.map(({ zxid }) => zxid);
   const asked = questions.flatMap((question) => {

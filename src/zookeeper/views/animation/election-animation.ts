@@ -13,7 +13,7 @@ import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import { renderFooter } from "../board/footer.ts";
-import { buildChapters, type Chapter, type Frame } from "../board/frames.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "../board/frames.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../board/header.ts";
 import { buildBoard } from "../board/rows.ts";
 import { chooseBoardNotation, formatBoardZxid } from "../common/notation.ts";
@@ -34,7 +34,7 @@ interface Options {
 export function buildElectionAnimation(view: ZooKeeperView, { words, film, signs, title }: Options): Film {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
-  const notation = chooseBoardNotation(view, frames);
+  const notation = chooseBoardNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
   const board = dropShortOnlyRows(buildBoard(frames, context));
   const writes = trackLastWrites(view);

@@ -99,6 +99,11 @@ export function buildChapters(view: ZooKeeperView): Chapter[] {
   return new Framing(view).chapters();
 }
 
+/** Returns the votes that a row shows. */
+export function votesIn({ holdings }: Frame): Vote[] {
+  return [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
+}
+
 class Framing {
   readonly #view: ZooKeeperView;
   readonly #holdings: CellStateTimeline;

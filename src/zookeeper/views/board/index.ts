@@ -10,7 +10,7 @@ import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
 import { collapseChapters, maxScreenRows } from "./collapse.ts";
 import { renderFooter, renderVoteReasons } from "./footer.ts";
-import { buildChapters, type Chapter, type Frame } from "./frames.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "./frames.ts";
 import { describeOutcome, describeSubject, renderLegend } from "./header.ts";
 import { buildBoard } from "./rows.ts";
 
@@ -43,7 +43,7 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   // A slide leaves rows out, and still writes votes as the whole board does.
   const notation = chooseBoardNotation(
     view,
-    isSlide ? buildChapters(whole).flatMap((chapter) => chapter.frames) : frames,
+    (isSlide ? buildChapters(whole).flatMap((chapter) => chapter.frames) : frames).map(votesIn),
   );
   const context = { words, signs, notation };
   // A title is about the whole story.

@@ -1,24 +1,54 @@
+import type { TableMessages } from "../../../locales/index.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
+import type { Section } from "../../rounds/model.ts";
 import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
-import type { Frame } from "../board/frames.ts";
 
-/** How votes and zxids are written on one board: as short as what it shows allows. */
-export interface BoardNotation {
-  /** As epoch:counter: counters alone would put them in another order. */
+/** How votes and zxids are written. Each view uses the shortest form that is unambiguous for what it shows. */
+interface Notation {
+  /** Zxids are written as epoch:counter. */
   readonly split: boolean;
-  /** Votes of one election differ in their epoch, so every vote shows its own. */
+  /** Every vote shows its peerEpoch, because the votes differ in it. */
   readonly withEpoch: boolean;
 }
 
-/** How a board, and what is said of its election, writes votes and zxids: sentences name writes that no cell shows. */
-export function chooseBoardNotation(view: ZooKeeperView, frames: readonly Frame[]): BoardNotation {
-  const votes = frames.map(({ holdings }) =>
-    [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : [])),
-  );
+/** The notation of a board. It shows the epoch of zxids only if the counters alone would be in another order. */
+export type BoardNotation = Notation;
+
+/** Formats a zxid as `8`, or as `1:8` for counter 8 of epoch 1. */
+export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">): string {
+  return split ? pairZxid(zxid) : String(zxid);
+}
+
+/** Formats a zxid like `formatRoundZxid`, but drops the epoch if the notation is not split. */
+export function formatBoardZxid(zxid: bigint, notation: BoardNotation): string {
+  return formatRoundZxid(notation.split ? zxid : BigInt(counterOf(zxid)), notation);
+}
+
+export function formatBoardVote(vote: Vote, notation: BoardNotation): string {
+  return formatVote(vote, formatBoardZxid(vote.zxid, notation), notation);
+}
+
+/** @param noVote the text for an observer's empty vote */
+export function formatRoundVote(vote: Vote, notation: RoundNotation, noVote: string): string {
+  return vote.leader === null ? noVote : formatVote(vote, formatRoundZxid(vote.zxid, notation), notation);
+}
+
+/** Formats a vote as the articles write it: (sid, zxid). */
+function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: Notation): string {
+  return `(${leader}, ${zxid}${withEpoch ? `, e${peerEpoch}` : ""})`;
+}
+
+/**
+ * Chooses the notation for a board and the sentences around it, which also name writes that no cell shows.
+ *
+ * @param rows the votes in each row of the board
+ */
+export function chooseBoardNotation(view: ZooKeeperView, rows: readonly (readonly Vote[])[]): BoardNotation {
   return {
-    split: needsEpochs([...votes.flat().map(({ zxid }) => zxid), ...writesIn(view)]),
-    withEpoch: votes.some((together) => new Set(together.map(({ peerEpoch }) => peerEpoch)).size > 1),
+    split: needsEpochs([...rows.flat().map(({ zxid }) => zxid), ...writesIn(view)]),
+    withEpoch: rows.some((votes) => new Set(votes.map(({ peerEpoch }) => peerEpoch)).size > 1),
   };
 }
 
@@ -44,15 +74,46 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
   });
 }
 
-export function formatBoardZxid(zxid: bigint, { split }: BoardNotation): string {
-  return split ? `${zxid >> 32n}:${counterOf(zxid)}` : String(counterOf(zxid));
+/** The notation of one section of the round tables. It shows the epoch of zxids as soon as any zxid has one. */
+export interface RoundNotation extends Notation {
+  /** The epoch of all votes, when it is one. */
+  readonly epoch: number | undefined;
+  /** There are transactions and an epoch, but no zxid has it: they are numbered from 1, as articles do. */
+  readonly short: boolean;
 }
 
-/** As the articles write it: (sid, zxid). */
-export function formatBoardVote({ leader, zxid, peerEpoch }: Vote, notation: BoardNotation): string {
-  return `(${leader}, ${formatBoardZxid(zxid, notation)}${notation.withEpoch ? `, e${peerEpoch}` : ""})`;
+export function chooseSectionNotation(section: Section): RoundNotation {
+  // Reports of servers that have decided, and votes of older elections, are not compared with the others.
+  const votes = section.rounds.flatMap((round) =>
+    round.rows.flatMap((row) => [
+      row.held,
+      row.holds,
+      ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
+    ]),
+  );
+  // Where no votes are shown, those that servers still hold are named in a sentence.
+  return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 
-function counterOf(zxid: bigint): bigint {
-  return zxid & 0xffff_ffffn;
+/** How these votes are written together; `null` and votes of observers say nothing. */
+export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotation {
+  const known = votes.filter((vote): vote is Vote => vote !== null && vote.leader !== null);
+  const epochs = new Set(known.map((vote) => vote.peerEpoch));
+  const [epoch] = epochs;
+  const split = known.some((vote) => epochOf(vote.zxid) > 0);
+  return {
+    withEpoch: epochs.size > 1,
+    epoch: epochs.size === 1 ? epoch : undefined,
+    split,
+    short: !split && known.some((vote) => vote.peerEpoch > 0 && vote.zxid > 0n),
+  };
+}
+
+/** "Votes are (sid, zxid); every epoch is 1." */
+export function describeNotation(notation: RoundNotation, messages: TableMessages): string {
+  const parts = [messages.notation.votes(notation.withEpoch)];
+  if (notation.epoch !== undefined) parts.push(messages.notation.everyEpoch(notation.epoch));
+  if (notation.split) parts.push(messages.notation.splitZxid);
+  if (notation.short) parts.push(messages.notation.shortZxid);
+  return messages.legend(parts);
 }

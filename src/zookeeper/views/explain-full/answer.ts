@@ -4,7 +4,7 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/round-notation.ts";
+import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/notation.ts";
 import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./context.ts";
 
 /**

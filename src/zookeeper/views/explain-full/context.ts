@@ -4,7 +4,7 @@ import type { Vote } from "../../../trace/format/events.ts";
 import type { FactFilter } from "../../explain/select.ts";
 import type { Comparison, Explanation, Fact } from "../../facts/explanation.ts";
 import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
-import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/round-notation.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
 
 /** Which part of an explanation is told. */
 export interface ExplanationSelection extends FactFilter {

@@ -5,7 +5,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { epochOf } from "../../../zxid.ts";
 import { includesSelectedServer, isAboutSelectedServer, isInRounds, roundOf } from "../../explain/select.ts";
 import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../facts/explanation.ts";
-import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/round-notation.ts";
+import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/notation.ts";
 import { describeDecidedRoles, spanOf } from "../rounds/decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
 import type { ExplanationEntry } from "./entry.ts";

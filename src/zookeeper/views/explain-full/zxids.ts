@@ -1,7 +1,7 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { ZxidListText } from "../../locales/en/explain-phases.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 
 /** Whether a zxid is written epoch:counter beside these votes: where one of them, or it, has an epoch in its upper half. */
 export function formatZxidInContext(zxid: bigint, { split }: { readonly split: boolean }): string {

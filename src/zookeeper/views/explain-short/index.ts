@@ -6,7 +6,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Explanation } from "../../facts/explanation.ts";
 import type { LossReason, ShortExplanationMessages } from "../../locales/en/explain-short.ts";
-import { buildChapters, type Chapter } from "../board/frames.ts";
+import { buildChapters, type Chapter, votesIn } from "../board/frames.ts";
 import { timeOfDay } from "../board/rows.ts";
 import { describeWrites } from "../board/write-notes.ts";
 import { type BoardNotation, chooseBoardNotation } from "../common/notation.ts";
@@ -39,7 +39,7 @@ export function renderShortExplanation(
   const chapters = buildChapters(view);
   const notation = chooseBoardNotation(
     view,
-    chapters.flatMap(({ frames }) => frames),
+    chapters.flatMap(({ frames }) => frames.map(votesIn)),
   );
   const isCut =
     view.trace.result === undefined || (explanation.answer.kind === "none" && explanation.answer.open === true);

@@ -5,7 +5,7 @@ import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Proposal, Section } from "../../rounds/model.ts";
-import { formatRoundVote, formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundVote, formatRoundZxid } from "../common/notation.ts";
 import { batchNotation } from "../phases/context.ts";
 import { describeSynchronization } from "../phases/write-outcomes.ts";
 import { countTransactions } from "../phases/zxids.ts";

@@ -14,7 +14,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { phaseMessagesOf } from "../../locales/messages.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/model.ts";
 import { mergeRows } from "../../rounds/rounds.ts";
-import { chooseSectionNotation, describeNotation } from "../common/round-notation.ts";
+import { chooseSectionNotation, describeNotation } from "../common/notation.ts";
 import { batchNotation, createZabContext } from "../phases/context.ts";
 import { renderPhases } from "../phases/render-phases.ts";
 import { describeWriteOutcomes } from "../phases/write-outcomes.ts";

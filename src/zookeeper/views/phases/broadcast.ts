@@ -5,7 +5,7 @@ import type { LeaderAttempt } from "../../rounds/attempts.ts";
 import { type Batch, batchOutcomeOf } from "../../rounds/batch.ts";
 import type { Section } from "../../rounds/model.ts";
 import { rangeOf } from "../../rounds/zxid-set.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import { votersAmong } from "../rounds/decisions.ts";
 import type { ZabContext } from "./context.ts";
 import { elapsedTimeColumn } from "./discovery.ts";

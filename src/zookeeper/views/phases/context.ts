@@ -2,7 +2,7 @@ import type { Header } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Batch } from "../../rounds/batch.ts";
 import type { Section } from "../../rounds/model.ts";
-import type { RoundNotation } from "../common/round-notation.ts";
+import type { RoundNotation } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** What the tables of discovery, synchronization and broadcast of a section have in common. */
@@ -42,7 +42,7 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
 /** How these zxids are written together. */
 export function batchNotation(batches: readonly Batch[]): RoundNotation {
   return {
-    epochShown: false,
+    withEpoch: false,
     epoch: undefined,
     short: false,
     split: batches.some(({ range }) => range.some(hasEpoch)),

@@ -1,6 +1,6 @@
 import type { Block, Cell } from "../../../render/blocks.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import type { ZabContext } from "./context.ts";
 import { buildMemberTable, type Column, textCell } from "./member-table.ts";
 

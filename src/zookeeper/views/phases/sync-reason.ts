@@ -2,7 +2,7 @@ import { sanitize } from "../../../text/sanitize.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/phases.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import type { ZabContext } from "./context.ts";
 import { countTransactions } from "./zxids.ts";
 

@@ -3,7 +3,7 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import type { ZabContext } from "./context.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
 import { buildMemberTable, type Column, textCell } from "./member-table.ts";

@@ -1,6 +1,6 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { compareZxids } from "../../../zxid.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
 /** Of more ranges only the first are shown. */

@@ -3,7 +3,7 @@ import type { Tone } from "../../../render/blocks.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
 import type { ReceivedVote } from "../../rounds/model.ts";
-import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/round-notation.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
 
 export interface ReceivedVoteText {
   readonly text: string;

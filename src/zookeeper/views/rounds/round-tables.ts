@@ -6,7 +6,7 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/phases.ts";
 import type { ReceivedVote, Round, Row } from "../../rounds/model.ts";
-import { formatRoundVote, type RoundNotation } from "../common/round-notation.ts";
+import { formatRoundVote, type RoundNotation } from "../common/notation.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
 /** What the tables of a section have in common. */

@@ -1,7 +1,7 @@
 import { epochOf } from "../../../zxid.ts";
 import type { ChangeText } from "../../locales/en/what-if.ts";
 import type { ChangeFact, StartOrder } from "../../what-if/facts.ts";
-import { formatRoundZxid } from "../common/round-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 
 /** A change with its values as they are written; `sid` is the server that is spoken of, whose number need not be said. */
 export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {

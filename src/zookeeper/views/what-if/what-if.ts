@@ -9,7 +9,7 @@ import { finalLeaderOf } from "../../explain/first-divergence.ts";
 import type { Explanation } from "../../facts/explanation.ts";
 import type { ActionText, PlaceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/facts.ts";
-import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/round-notation.ts";
+import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/notation.ts";
 import { findWinnerSupporters } from "../explain-full/answer.ts";
 import { formatComparison } from "../explain-full/context.ts";
 import { describeTransactionFates } from "../explain-full/transactions.ts";

@@ -5,7 +5,7 @@ import type { Explanation, Loss } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
 import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/facts.ts";
-import { chooseVoteNotation, formatRoundVote } from "../common/round-notation.ts";
+import { chooseVoteNotation, formatRoundVote } from "../common/notation.ts";
 import { describeAnswer, describeLoss } from "../explain-full/answer.ts";
 import { describeChange, formatChangedValue } from "./changes.ts";
 
