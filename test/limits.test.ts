@@ -8,7 +8,7 @@ import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
 import { mostQuestions } from "../src/cli/commands/quiz-options.ts";
 import { maxTasks } from "../src/deployment/compose.ts";
-import { maxConfig, maxHeadLines } from "../src/diagnose/input/read-input.ts";
+import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
 import { maxWriters } from "../src/logs/identity/writers.ts";
 import { maxRun } from "../src/logs/model/long-runs.ts";

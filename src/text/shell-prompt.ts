@@ -1,4 +1,7 @@
-/** What was typed at a prompt, where a terminal was copied. */
+/**
+ * Recognizes shell prompts in text copied from a terminal. The patterns accept different prompts: only
+ * `containsTypedCommand` accepts zsh's `%`, for example. Replacing one with another changes what is read.
+ */
 
 /** `[root@zk1 bin]# ls`, `ops@zk1:~$ ls`, `zk1 $ ls`, `$ ls` */
 const prompt = /^(?:\[?[\w.-]+@[\w.-]+[^#$]{0,80}|[\w.~/-]{1,60} ?(?=\$ ))?[#$](?: |(?=\S)|$)(.*)$/;
@@ -6,6 +9,21 @@ const prompt = /^(?:\[?[\w.-]+@[\w.-]+[^#$]{0,80}|[\w.~/-]{1,60} ?(?=\$ ))?[#$](
 /** The command in a line, "" at a prompt where nothing is typed; undefined where there is no prompt. */
 export function parsePromptCommand(line: string): string | undefined {
   return prompt.exec(line)?.[1]?.trim();
+}
+
+/** Returns the host in a prompt such as `[root@zk1 bin]#` or `ops@zk1:~$`. */
+export function parsePromptHost(line: string): string | undefined {
+  return /^\[?[\w.-]+@([\w.-]+)(?=[\s:~\]])/.exec(line)?.[1];
+}
+
+/** Returns whether any line of a text starts with a prompt that has a user, a host and a folder. */
+export function containsFullPrompt(text: string): boolean {
+  return /^(?:\[[\w.-]+@[\w.-]+[ :][^\]]*\]|[\w.-]+@[\w.-]+:\S*) ?[#$] /m.test(text);
+}
+
+/** Returns whether a line contains the last character of a prompt, followed by a command. */
+export function containsTypedCommand(line: string): boolean {
+  return /(?:[^\s#][#$%]|^\s*[$%]) \S/.test(line);
 }
 
 /** Commands that somebody looks at files with: what they may not read says nothing of a server. */

@@ -1,4 +1,5 @@
 import { isServerLog, keepClientLines, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
+import { addInput } from "../../diagnose/input/add-input.ts";
 import { classifyFiles, unrelatedFileErrorCode } from "../../diagnose/input/classify-files.ts";
 import { Collector } from "../../diagnose/input/collector.ts";
 import type { Assumed, Diagnosis } from "../../diagnose/model/diagnosis.ts";
@@ -101,8 +102,12 @@ async function diagnoseFiles(
     else if (!isFound(warning)) notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
-  const { sources, besides, pods, ofUse, faults, data, misnamed } = await classifyFiles(files, opened, guessed);
-  const others: LocatedError[] = [...misnamed];
+  const { sources, inputFiles, pods, withInputs, faults, dataFileErrors, unusable } = await classifyFiles(
+    files,
+    opened,
+    guessed,
+  );
+  const others: LocatedError[] = [...unusable];
   const diagnosers: Collector[] = [];
   const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
   const ensembles = await openEnsembles(
@@ -111,7 +116,8 @@ async function diagnoseFiles(
     (at, groups, among) => {
       const diagnoser = new Collector();
       diagnosers[at] = diagnoser;
-      for (const { file, add } of besides) if ((findClosestGroup(file, groups) ?? at) === at) add(diagnoser);
+      for (const { file, inputs } of inputFiles)
+        if ((findClosestGroup(file, groups) ?? at) === at) for (const input of inputs) addInput(diagnoser, file, input);
       if (among) diagnoser.given.keepConfigsOf(among);
       return { members: diagnoser.given.configured, timing: {} };
     },
@@ -148,7 +154,8 @@ async function diagnoseFiles(
       const client = readClientLog(file, tail.text, tail.isWhole);
       if (isServerLog(tail.text)) diagnoser.addQuiet(file, tail);
       else if (client) diagnoser.addClient(client);
-      else if (!ofUse.has(file)) others.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
+      else if (!withInputs.has(file))
+        others.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
     }
     chosen.end(diagnoser.endMs);
     diagnoses.push(diagnoser.diagnose(tally.elections, isTold));
@@ -168,17 +175,18 @@ async function diagnoseFiles(
     diagnoses,
     ensembles.map(({ known }) => known.files),
   );
-  if (data.length > 0 && diagnosis.findings.length === 0 && isDataAlone(diagnosis, data.length))
+  if (dataFileErrors.length > 0 && diagnosis.findings.length === 0 && isDataAlone(diagnosis, dataFileErrors.length))
     return {
       diagnosis: { ...diagnosis, looked: { ...diagnosis.looked, dataFiles: 0 } },
-      others: [...others, ...data],
+      others: [...others, ...dataFileErrors],
       faults,
     };
   // What stood beside a log that is not there is no use after all.
-  const idle = others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(besides.map(({ file }) => file)) : [];
-  const unfilled = new Map(besides.map(({ file, add }) => [file, add.unfilled]));
+  const idle =
+    others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
-    const name = unfilled.get(file);
+    const inputs = inputFiles.findLast((one) => one.file === file)?.inputs;
+    const name = inputs?.find((input) => input.kind === "containers")?.serverListVariable;
     return name === undefined ? ["notLog"] : ["unfilledVariable", name];
   };
   return {

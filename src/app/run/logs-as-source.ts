@@ -1,5 +1,5 @@
 /** Logs of real servers as `explain` takes them: by way of the trace that `zk-elect trace` makes of them. */
-import { readFileHead } from "../../diagnose/input/read-input.ts";
+import { readFileHead } from "../../diagnose/input/file-head.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/prose-only.ts";

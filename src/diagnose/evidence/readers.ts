@@ -1,15 +1,14 @@
-/** What a text shows beside the logs of servers: what ended them, what runs, and what was typed there. */
-
+/** The registry of readers. Each reader turns a pasted text into a list of observations, and judges nothing. */
 import { readConnectStrings } from "./clients/connect-strings.ts";
 import { findCrlfFolders } from "./config/crlf.ts";
 import { readLoadedConfigPaths } from "./config/loaded-config-paths.ts";
 import { readMyidTimes } from "./data-dir/myid-times.ts";
-import { blankOutLogLines } from "./document/document.ts";
+import type { Document } from "./document/document.ts";
 import { readHostEntries, readLocalHostNames } from "./hosts/etc-hosts.ts";
-import { type Firewall, readFirewalls } from "./hosts/firewalls.ts";
-import { type HostLoad, readHostLoad } from "./hosts/host-load.ts";
-import { type HostAddress, readHostAddresses } from "./hosts/ip-addr.ts";
-import { type PortListing, readPortListings } from "./hosts/listening-ports.ts";
+import { readFirewalls } from "./hosts/firewalls.ts";
+import { readFullDisks, readGcPauses, readPings } from "./hosts/host-load.ts";
+import { readHostAddresses } from "./hosts/ip-addr.ts";
+import { readPortListings } from "./hosts/listening-ports.ts";
 import { readReplicaCounts } from "./kubernetes/replicas.ts";
 import { readUnsafeRollingUpdates } from "./kubernetes/rolling-updates.ts";
 import { readSidecars } from "./kubernetes/sidecars.ts";
@@ -18,145 +17,140 @@ import { readFailedStartCommands } from "./processes/failed-start-commands.ts";
 import { readImageMismatches } from "./processes/image-mismatch.ts";
 import { readManualKills } from "./processes/manual-kills.ts";
 import { readNeighbourFailures } from "./processes/other-containers.ts";
-import { type HostProcesses, readHostProcesses, readProcessList } from "./processes/process-list.ts";
-import { readServiceUnits, type ServiceUnit } from "./processes/service-units.ts";
+import { readHostProcesses, readProcessList } from "./processes/process-list.ts";
+import { readServiceUnits } from "./processes/service-units.ts";
 import { readStackTraces } from "./processes/stack-traces.ts";
 import { readSupervisorLogs } from "./processes/supervisor-logs.ts";
 import { readSystemKills } from "./processes/system-kills.ts";
 import { readRefusedCommands } from "./status/whitelist-errors.ts";
 import { readWorkloadStatus } from "./status/workload-status.ts";
 
-/** Each takes a text without what servers logged, and the whole one. */
+interface Reader<T = unknown> {
+  /** Should return early after a cheap test of `document.text`, because every reader sees every text. */
+  readonly read: (document: Document) => readonly T[];
+  /** Whether the reader also sees the lines that servers logged. By default they are blank. */
+  readonly seesLogLines?: true;
+}
+
+type Readers = Readonly<Record<string, Reader>>;
+type Results<R extends Readers> = { readonly [Name in keyof R]: Readonly<ReturnType<R[Name]["read"]>> };
+
+/** A rule finds the results of each reader in `facts`, under the same name. */
 const readers = {
-  /** Processes that the system ended. */
-  kills: readSystemKills,
-  /** What somebody killed at a terminal. */
-  handKills: readManualKills,
-  /** Exceptions that no log has. */
-  thrown: (file: string, _: string, text: string) => readStackTraces(file, text),
-  /** What is logged by who starts the servers. */
-  supervised: readSupervisorLogs,
-  /** Servers that run, by lists of processes. */
-  processes: readWorkloadStatus,
-  programs: (_: string, rest: string) => readProcessList(rest),
-  ownNames: readLocalHostNames,
-  /** Folders whose names end with a CR. */
-  strayFolders: findCrlfFolders,
-  /** Settings that a shell could not read. */
-  lostSettings: readEnvScriptErrors,
-  /** Other programs, in the same output, that fail. */
-  neighbours: (file: string, _: string, text: string) => readNeighbourFailures(file, text),
-  /** Four-letter commands that nobody answers. */
-  refusedCommands: readRefusedCommands,
-  /** When myid files were written. */
-  myidTimes: readMyidTimes,
-  /** How many servers Kubernetes is to run. */
-  replicas: readReplicaCounts,
-  /** Containers whose image is not the one that their script wants. */
-  unfitImages: readImageMismatches,
-  /** Commands that started nothing. */
-  vainStarts: readFailedStartCommands,
-  /** Updates that ended a server too soon. */
-  hastyUpdates: readUnsafeRollingUpdates,
-  /** Proxies beside each server. */
-  sidecars: readSidecars,
-  /** Servers that clients are to call. */
-  callLists: readConnectStrings,
-  /** What machines have in /etc/hosts. */
-  hostEntries: readHostEntries,
-  /** Configurations that servers say they read. */
-  readConfigs: (file: string, _: string, text: string) => readLoadedConfigPaths(file, text),
-};
+  /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
+  kills: { read: readSystemKills },
+  /** Servers that a user killed at a terminal. */
+  handKills: { read: readManualKills },
+  /** Exceptions that were pasted without their log message. */
+  thrown: { read: readStackTraces, seesLogLines: true },
+  /** Log lines of Exhibitor, Supervisor and Monit. */
+  supervised: { read: readSupervisorLogs },
+  /** Running servers in the output of `kubectl get pods`, `docker ps` and `systemctl status`. */
+  processes: { read: readWorkloadStatus },
+  /** The program of each process id in the output of `ps` and `jps`. */
+  programs: { read: readProcessList },
+  /** Hosts whose own name resolves to a loopback address. */
+  ownNames: { read: readLocalHostNames, seesLogLines: true },
+  /** Folders whose names end with a carriage return. */
+  strayFolders: { read: findCrlfFolders },
+  /** Environment files that the start script could not parse. */
+  lostSettings: { read: readEnvScriptErrors },
+  /** Failures of other containers in the same output. */
+  neighbours: { read: readNeighbourFailures, seesLogLines: true },
+  /** Four-letter words that a monitoring tool reports as not whitelisted. */
+  refusedCommands: { read: readRefusedCommands },
+  /** Modification times of myid files. */
+  myidTimes: { read: readMyidTimes },
+  /** Replica counts of StatefulSets. */
+  replicas: { read: readReplicaCounts },
+  /** Containers whose start script was written for another image. */
+  unfitImages: { read: readImageMismatches },
+  /** Start commands that started nothing. */
+  vainStarts: { read: readFailedStartCommands },
+  /** Rolling updates that stopped a server before the previous one was back. */
+  hastyUpdates: { read: readUnsafeRollingUpdates },
+  /** Istio proxies that are injected next to the servers. */
+  sidecars: { read: readSidecars },
+  /** Connect strings of clients. */
+  callLists: { read: readConnectStrings },
+  /** Entries of /etc/hosts, except those for loopback addresses. */
+  hostEntries: { read: readHostEntries },
+  /** The configuration file that a server loaded at startup. */
+  readConfigs: { read: readLoadedConfigPaths, seesLogLines: true },
+} satisfies Readers;
 
-export type Observations = {
-  readonly [Kind in keyof typeof readers]: Readonly<ReturnType<(typeof readers)[Kind]>>;
-};
+/** The readers for the state of hosts. A rule finds their results in `facts.machines`. */
+const hostReaders = {
+  /** The state and rules of firewalld, ufw and iptables. */
+  firewalls: { read: withHostFromFileName(readFirewalls) },
+  /** The output of `netstat`, `ss` and `lsof`. */
+  listings: { read: withHostFromFileName(readPortListings) },
+  /** Whether a server process runs, according to `jps`, `ps` and `docker ps`. */
+  processes: { read: withHostFromFileName(readHostProcesses) },
+  /** The output of `ip addr` and `ifconfig`. */
+  addresses: { read: readHostAddresses },
+  /** Unit files of systemd and Supervisor. */
+  units: { read: readServiceUnits },
+  /** Full file systems in the output of `df`. */
+  disks: { read: withHostFromFileName(readFullDisks) },
+  /** Long pauses in garbage collection logs. */
+  collections: { read: withHostFromFileName(readGcPauses) },
+  /** The output of `ping`. */
+  pings: { read: readPings },
+} satisfies Readers;
 
-const kinds = Object.keys(readers) as (keyof Observations)[];
+export type HostObservations = Results<typeof hostReaders>;
+export type Observations = Results<typeof readers> & { readonly machines: HostObservations };
 
-function besidesWith(listOf: (kind: keyof Observations) => readonly unknown[]): Observations {
-  return Object.fromEntries(kinds.map((kind) => [kind, listOf(kind)])) as unknown as Observations;
+/** Runs every reader on a document. Returns undefined if none of them finds anything. */
+export function readObservations(document: Document): Observations | undefined {
+  const run = ({ read, seesLogLines }: Reader) => read(seesLogLines ? document : document.withoutLogLines);
+  const general = collect(readers, run);
+  const machines = collect(hostReaders, run);
+  return isEmpty(general) && isEmpty(machines) ? undefined : { ...general, machines };
 }
 
-/**
- * Undefined where there is nothing of all that.
- *
- * @param rest the text without what servers logged
- */
-export function readObservations(file: string, text: string, rest = blankOutLogLines(text)): Observations | undefined {
-  const besides = besidesWith((kind) => readers[kind](file, rest, text));
-  return kinds.some((kind) => besides[kind].length > 0) ? besides : undefined;
-}
-
-/** What several texts show. */
+/** Concatenates the observations of several documents. */
 export function mergeObservations(all: readonly Observations[]): Observations {
-  return besidesWith((kind) => all.flatMap((one): readonly unknown[] => one[kind]));
-}
-
-export interface HostObservations extends HostLoad {
-  readonly firewalls: readonly Firewall[];
-  readonly listings: readonly PortListing[];
-  readonly processes: readonly HostProcesses[];
-  readonly addresses: readonly HostAddress[];
-  readonly units: readonly ServiceUnit[];
-}
-
-/** Undefined where a text shows nothing of them. */
-export function readHostObservations(file: string, text: string): HostObservations | undefined {
-  const found = {
-    firewalls: readFirewalls(file, text),
-    listings: readPortListings(file, text),
-    processes: readHostProcesses(file, text),
-    addresses: readHostAddresses(file, text),
-    units: readServiceUnits(file, text),
-    ...(readHostLoad(file, text) ?? { disks: [], collections: [], pings: [] }),
-  };
-  const host = hostOf(file);
-  const named = <T extends { readonly host: string }>(all: readonly T[]) =>
-    all.map((one) => (one.host === "" ? { ...one, host } : one));
-  return Object.values(found).some(({ length }) => length > 0)
-    ? {
-        ...found,
-        firewalls: named(found.firewalls),
-        listings: named(found.listings),
-        processes: named(found.processes),
-        disks: named(found.disks),
-        collections: named(found.collections),
-      }
-    : undefined;
-}
-
-/** What was saved machine by machine has its name in that of the file, or of its folder: `jps-zk2.txt`, `node3/df.txt`. */
-function hostOf(file: string): string {
-  return (
-    /(?:^|[/\\_.-])((?:zookeeper|zoo|zk|node|server|hadoop|slave|master)-?\d{1,3})(?!\d|\.\d)/i.exec(file)?.[1] ?? ""
-  );
-}
-
-/** Those of several texts as one. */
-export function mergeHostObservations(all: readonly HostObservations[]): HostObservations {
   return {
-    firewalls: all.flatMap(({ firewalls }) => firewalls),
-    listings: all.flatMap(({ listings }) => listings),
-    processes: all.flatMap(({ processes }) => processes),
-    addresses: all.flatMap(({ addresses }) => addresses),
-    units: all.flatMap(({ units }) => units),
-    disks: all.flatMap(({ disks }) => disks),
-    collections: all.flatMap(({ collections }) => collections),
-    pings: all.flatMap(({ pings }) => pings),
+    ...collect(readers, (_, name) => all.flatMap((one): readonly unknown[] => one[name])),
+    machines: collect(hostReaders, (_, name) => all.flatMap(({ machines }): readonly unknown[] => machines[name])),
   };
 }
 
-/** The files that they come from; addresses alone say nothing of a server. */
-export function sourceFilesOf({ addresses, ...all }: HostObservations): Set<string> {
+/** Builds one list per reader. */
+function collect<R extends Readers>(
+  table: R,
+  listOf: (reader: Reader, name: keyof R) => readonly unknown[],
+): Results<R> {
+  return Object.fromEntries(Object.entries(table).map(([name, reader]) => [name, listOf(reader, name)])) as Results<R>;
+}
+
+function isEmpty(results: Readonly<Record<string, readonly unknown[]>>): boolean {
+  return Object.values(results).every(({ length }) => length === 0);
+}
+
+/** Matches the host in a path such as `jps-zk2.txt` or `node3/df.txt`. */
+const hostInPath = /(?:^|[/\\_.-])((?:zookeeper|zoo|zk|node|server|hadoop|slave|master)-?\d{1,3})(?!\d|\.\d)/i;
+
+/** Wraps a reader so that observations without a host get the host in the path of the file. */
+function withHostFromFileName<T extends { readonly host: string }>(read: Reader<T>["read"]): Reader<T>["read"] {
+  return (document) => {
+    const host = hostInPath.exec(document.file)?.[1] ?? "";
+    return read(document).map((observation) => (observation.host === "" ? { ...observation, host } : observation));
+  };
+}
+
+/** Returns the files that the observations come from. Addresses do not count, because they say nothing about a server. */
+export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<string> {
   return new Set(
-    Object.values(all)
+    Object.values(others)
       .flat()
       .map(({ evidence }) => evidence.file),
   );
 }
 
-/** Whether there is nothing but units that can keep a server up: of the servers these say nothing. */
-export function hasOnlyServiceUnits({ units, ...all }: HostObservations): boolean {
-  return Object.values(all).every(({ length }) => length === 0) && units.every(({ returns }) => !returns);
+/** Returns whether there is nothing but correct service units, which say nothing about the state of the servers. */
+export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
+  return isEmpty(others) && units.every(({ returns }) => !returns);
 }

@@ -1,4 +1,4 @@
-/** The files given to a diagnosis, told apart by what is in them. */
+/** Classifies the files of a diagnosis by their content. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
@@ -8,84 +8,86 @@ import { hasServerLines } from "../evidence/clients/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { readPodNames } from "../evidence/document/workload-names.ts";
 import { TailBuffer } from "../evidence/server-log/tail-summary.ts";
-import {
-  createInputAdder,
-  decodeAllText,
-  findEmbeddedInputs,
-  type InputAdder,
-  readFileHead,
-  type SiblingFileReader,
-} from "./read-input.ts";
+import { decodeAllText, readFileHead } from "./file-head.ts";
+import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 
-/** Files by what is in them. */
-interface Inputs {
-  readonly sources: readonly { readonly source: LogSource; readonly tail: TailBuffer }[];
-  readonly besides: readonly Beside[];
-  /** Names of pods that are told anywhere. */
-  readonly pods: ReadonlySet<string>;
-  /** Files that have something beside a log. */
-  readonly ofUse: ReadonlySet<string>;
-  /** Of those that cannot be read. */
-  readonly faults: readonly LocatedError[];
-  /** Of snapshots and transaction logs, which somebody may take for logs of servers. */
-  readonly data: readonly LocatedError[];
-  /** Of those among them that are called otherwise, and of templates. */
-  readonly misnamed: readonly LocatedError[];
+interface ClassifiedFiles {
+  /** Files that may be logs. `tail` keeps the end of each one while it is read. */
+  readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
+  /** Everything other than log lines, by file. A file can be both here and in `sources`. */
+  readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
+  /** The pod names in all files. */
+  readonly pods: Set<string>;
+  /** The files in `sources` that contain other inputs too. */
+  readonly withInputs: Set<string>;
+  /** Errors for files that cannot be read. */
+  readonly faults: LocatedError[];
+  /** Errors for snapshots and transaction logs, which users may mistake for server logs. */
+  readonly dataFileErrors: LocatedError[];
+  /** Errors for unrendered templates, and for snapshots and transaction logs that were renamed. */
+  readonly unusable: LocatedError[];
 }
 
-/** A file that is no log, and how it is added to what is known of an ensemble. */
-interface Beside {
-  readonly file: string;
-  readonly add: InputAdder;
-}
-
+/**
+ * Decides from its content what each file is, and reads the files that are not logs.
+ *
+ * @param guessed files that the user did not name; they are skipped if they contain nothing useful
+ */
 export async function classifyFiles(
   files: readonly string[],
   open: (file: string) => LogSource,
   guessed: ReadonlySet<string>,
-): Promise<Inputs> {
-  const sources: { readonly source: LogSource; readonly tail: TailBuffer }[] = [];
-  const besides: Beside[] = [];
-  const pods = new Set<string>();
-  const ofUse = new Set<string>();
-  const [faults, data, misnamed]: [LocatedError[], LocatedError[], LocatedError[]] = [[], [], []];
-  const isOnlyGuessed = files.every((file) => guessed.has(file));
+): Promise<ClassifiedFiles> {
+  const result: ClassifiedFiles = {
+    sources: [],
+    inputFiles: [],
+    pods: new Set(),
+    withInputs: new Set(),
+    faults: [],
+    dataFileErrors: [],
+    unusable: [],
+  };
+  const areAllGuessed = files.every((file) => guessed.has(file));
   for (const file of files) {
-    const head = await readFileHead(open(file).chunks).catch(refusal);
+    const head = await readFileHead(open(file).chunks).catch(catchInputError);
     if ("faults" in head) {
-      const isData = head.faults.some(({ fault: [kind] }) => kind === "isData");
-      const named = isData ? parseDataFileName(file, false) : undefined;
-      if (named) besides.push({ file, add: (diagnoser) => diagnoser.given.addDataFile(named) });
-      (named ? data : isData ? misnamed : faults).push(...head.faults);
+      addUnreadableFile(result, file, head.faults);
       continue;
     }
-    for (const pod of readPodNames(head.head)) pods.add(pod);
-    const add = await createInputAdder(file, head, nearTo(file, open));
-    if (add?.template) {
-      const { line, text } = add.template;
-      misnamed.push({ file, line, fault: ["isTemplate", text] });
+    for (const pod of readPodNames(head.head)) result.pods.add(pod);
+    const inputs = await readInputs(file, head, siblingReader(file, open));
+    if (inputs) {
+      const template = inputs.find((input) => input.kind === "template")?.placeholder;
+      if (template) result.unusable.push({ file, line: template.line, fault: ["isTemplate", template.text] });
+      else result.inputFiles.push({ file, inputs });
       await head.close();
-    } else if (add) {
-      besides.push({ file, add });
-      await head.close();
-    } else {
-      // Of what was copied from a terminal, or into an issue, some may be a log, and some answers or configurations.
-      const parts = await findEmbeddedInputs(file, head.head);
-      if (parts.length === 0 && guessed.has(file) && !isOnlyGuessed && !hasServerLines(head.head)) {
-        await head.close();
-        continue;
-      }
-      besides.push(...parts.map((add) => ({ file, add })));
-      if (parts.length > 0) ofUse.add(file);
-      const tail = new TailBuffer();
-      sources.push({ source: { file, chunks: tail.watch(head.rest) }, tail });
+      continue;
     }
+    // A terminal session or an issue can mix log lines with status responses and configurations.
+    const embedded = await findEmbeddedInputs(file, head.head);
+    if (embedded.length > 0) {
+      result.inputFiles.push({ file, inputs: embedded });
+      result.withInputs.add(file);
+    } else if (guessed.has(file) && !areAllGuessed && !hasServerLines(head.head)) {
+      await head.close();
+      continue;
+    }
+    const tail = new TailBuffer();
+    result.sources.push({ source: { file, chunks: tail.watch(head.rest) }, tail });
   }
-  return { sources, besides, pods, ofUse, faults, data, misnamed };
+  return result;
 }
 
-/** Texts of files in the folder of another one, as docker compose reads them. */
-function nearTo(file: string, open: (file: string) => LogSource): SiblingFileReader {
+/** Records a file that cannot be read as text. The name of a snapshot or transaction log is still evidence. */
+function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readonly LocatedError[]): void {
+  const isData = errors.some(({ fault: [kind] }) => kind === "isData");
+  const dataFile = isData ? parseDataFileName(file, false) : undefined;
+  if (dataFile) result.inputFiles.push({ file, inputs: [{ kind: "data-file", dataFile }] });
+  (dataFile ? result.dataFileErrors : isData ? result.unusable : result.faults).push(...errors);
+}
+
+/** Returns a reader for the files in the folder of `file`, where Docker Compose looks for environment files. */
+function siblingReader(file: string, open: (file: string) => LogSource): SiblingFileReader {
   const folder = file.replace(/[^/\\]*$/, "");
   return async (name) => {
     if (file === "-") return undefined;
@@ -97,8 +99,8 @@ function nearTo(file: string, open: (file: string) => LogSource): SiblingFileRea
   };
 }
 
-/** What is wrong with a file that cannot be read: the others are looked at all the same. */
-function refusal(error: unknown): { readonly faults: readonly LocatedError[] } {
+/** Returns an input error instead of throwing it, so that the other files are still diagnosed. */
+function catchInputError(error: unknown): { readonly faults: readonly LocatedError[] } {
   if (error instanceof InputError) return error;
   throw error;
 }

@@ -12,13 +12,8 @@ import { sortFindings } from "../engine/order.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
 import { type ExpiredSession, readExpiredSessions } from "../evidence/clients/expired-sessions.ts";
 import { selectActiveConfigs } from "../evidence/config/zoo-cfg.ts";
-import {
-  type HostObservations,
-  mergeHostObservations,
-  mergeObservations,
-  type Observations,
-  sourceFilesOf,
-} from "../evidence/readers.ts";
+import type { Document } from "../evidence/document/document.ts";
+import { mergeObservations, type Observations, sourceFilesOf } from "../evidence/readers.ts";
 import { FailureCounts } from "../evidence/server-log/failure-counts.ts";
 import { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { ServerLog } from "../evidence/server-log/server-log.ts";
@@ -83,7 +78,6 @@ export class Collector {
   /** Lines that no server wrote: of a program beside it, or of a shell that went on. */
   readonly #foreign = new Set<string>();
   #isFromWindows = false;
-  readonly #machines: HostObservations[] = [];
   readonly #assumed: Assumed[] = [];
   /** Logs in which nothing is said of elections, and their ends. */
   readonly #quiet: { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[] = [];
@@ -159,20 +153,15 @@ export class Collector {
     this.#clients.push(log);
   }
 
-  addAnswers(file: string, text: string): void {
-    this.#answers.push(...readStatusResponses(file, text));
+  addAnswers(document: Document): void {
+    this.#answers.push(...readStatusResponses(document));
   }
 
   /** What a text shows beside logs. */
-  addBesides(besides: Observations): void {
+  addObservations(besides: Observations): void {
     this.#besides.push(besides);
     for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
       this.#foreign.add(`${evidence.file}:${evidence.line}`);
-  }
-
-  /** What a terminal showed of the machines that servers run on. */
-  addMachines(machines: HostObservations): void {
-    this.#machines.push(machines);
   }
 
   /** That lines were taken for those of a server by a name alone. */
@@ -233,8 +222,8 @@ export class Collector {
     const ensembles = groupLogsByEnsemble(logs);
     const repeated = new Set(copies.map(({ copy }) => copy.stream));
     const misnamed = this.#misnamedIn(logs);
-    const machines = mergeHostObservations(this.#machines);
     const besides = mergeObservations(this.#besides);
+    const { machines } = besides;
     const answers = assignResponsesToServers([...this.#answers, ...besides.processes], this.given.configs, logs);
     const about: Facts = {
       logs,

@@ -1,6 +1,8 @@
 /** Configurations, myid files and whatever else tells how servers are set up, as it was given. */
+
 import type { ComposeServer } from "../../deployment/compose.ts";
 import type { KubernetesWorkloads } from "../../deployment/kubernetes-workloads.ts";
+import { splitLines } from "../../text/lines.ts";
 import { type Container, containerOf, lineOf } from "../evidence/config/container-setup.ts";
 import { type MyidFile, readMyidFile } from "../evidence/config/myid.ts";
 import {
@@ -83,7 +85,7 @@ export class ConfigStore {
 
   /** Kubernetes objects; what they set is a configuration. */
   addObjects(file: string, text: string, objects: KubernetesWorkloads): void {
-    this.objects.push({ ...objects, file, lines: text.split(/\r\n|\r|\n/) });
+    this.objects.push({ ...objects, file, lines: splitLines(text) });
     for (const { name, settings } of objects.sets) {
       const label = `${file} (${name})`;
       const isKnown = this.configs.some(({ origin, file: other }) => (origin ?? other) === file);

@@ -1,13 +1,20 @@
 /** What people copy from a terminal, or save, when they ask servers how they are. */
+
 import { describe, expect, test } from "vitest";
 import { commandTarget } from "../../../src/diagnose/evidence/document/command-target.ts";
+import { Document } from "../../../src/diagnose/evidence/document/document.ts";
 import { readStatusResponses } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 
 const told = (text: string) =>
-  readStatusResponses("paste.txt", text).map(({ sid, mode, zxid, leader }) => ({ sid, mode, zxid, leader }));
+  readStatusResponses(new Document("paste.txt", text)).map(({ sid, mode, zxid, leader }) => ({
+    sid,
+    mode,
+    zxid,
+    leader,
+  }));
 
 /** The exit code for a pasted text, and what is found in it. */
 async function diagnosis(text: string) {
@@ -402,13 +409,13 @@ test.each([
   ["for h in zk1 zk2; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
 ])("%s: servers are told apart by the order of their answers", (command, hosts) => {
   const text = `$ ${command}\nMode: follower\nMode: leader\nMode: follower\n$ date\n`;
-  expect(readStatusResponses("paste.txt", text).map(({ host }) => host)).toEqual(hosts);
+  expect(readStatusResponses(new Document("paste.txt", text)).map(({ host }) => host)).toEqual(hosts);
 });
 
 test.each([": ", " => ", " ", "\t"])("a host and %j may stand before what it says", (sign) => {
   const text = ["zk1", "zk2"].map((host) => `${host}${sign}zk_server_state\tfollower\n`).join("");
-  expect(readStatusResponses("paste.txt", text)).toMatchObject([{ host: "zk1" }, { host: "zk2" }]);
-  expect(readStatusResponses("paste.txt", "The new Mode: leader\n")).toEqual([]);
+  expect(readStatusResponses(new Document("paste.txt", text))).toMatchObject([{ host: "zk1" }, { host: "zk2" }]);
+  expect(readStatusResponses(new Document("paste.txt", "The new Mode: leader\n"))).toEqual([]);
 });
 
 describe("who says nothing where others answer", () => {

@@ -1,10 +1,12 @@
 /** Myid files of several hosts, as one command shows them. */
+
 import { expect, test } from "vitest";
+import { Document } from "../../../src/diagnose/evidence/document/document.ts";
 import { readPrintedMyids } from "../../../src/diagnose/evidence/document/printed-myids.ts";
 import { run } from "../../cli/fake-io.ts";
 
 const shown = (text: string) =>
-  readPrintedMyids(text.split("\n")).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
+  readPrintedMyids(new Document("paste.txt", text)).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
 
 test.each([
   [

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeAllText, readFileHead } from "../../../src/diagnose/input/read-input.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/file-head.ts";
 
 test("what a slow pipe gives line by line, in one buffer that is used again, is all there", async () => {
   const lines = ["first\n", "second\n", "third\n", "fourth\n"];

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { TailBuffer } from "../../../src/diagnose/evidence/server-log/tail-summary.ts";
-import { decodeAllText, readFileHead } from "../../../src/diagnose/input/read-input.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/file-head.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-text.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-runs.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/to-utf8.ts";

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { isMyidFile } from "../../../src/diagnose/evidence/config/myid.ts";
 import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/config/zoo-cfg.ts";
 import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
+import { Document } from "../../../src/diagnose/evidence/document/document.ts";
 import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { Collector } from "../../../src/diagnose/input/collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
@@ -21,7 +22,7 @@ export async function diagnosed(files: Readonly<Record<string, string>>): Promis
   for (const [file, text] of Object.entries(files)) {
     if (isMyidFile(file)) diagnoser.given.addMyid(file, text);
     else if (isEpochFile(file)) diagnoser.given.addEpoch(file, text);
-    else if (looksLikeStatusOutput(text)) diagnoser.addAnswers(file, text);
+    else if (looksLikeStatusOutput(text)) diagnoser.addAnswers(new Document(file, text));
     else if (looksLikeConfig(text) || (text === "" && isConfigName(file))) diagnoser.given.addConfig(file, text);
     else {
       const chunks = (async function* () {

@@ -5,6 +5,7 @@
 
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
+import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ClientTrouble } from "../../model/findings/clients.ts";
 import type { ForeignProtocol } from "../../model/findings/connections.ts";
@@ -80,7 +81,7 @@ const begins = /\[myid[:=]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 export function keepClientLines(text: string): string {
   let isOwn = false;
   let isServers = false;
-  const lines = text.split(/\r\n|\r|\n/).map((line) => {
+  const lines = splitLines(text).map((line) => {
     // Below a message stands its exception, whoever wrote it.
     if (begins.test(line)) isServers = ofServer.test(line);
     if (begins.test(line) || isOfClient(line)) isOwn = isOfClient(line) && !isServers && !ofServer.test(line);
@@ -95,7 +96,7 @@ export function keepClientLines(text: string): string {
  * @returns undefined where it is not that of a client
  */
 export function readClientLog(file: string, text: string, isWhole: boolean): ClientLog | undefined {
-  const lines = translateOsMessages(text).split(/\r\n|\r|\n/);
+  const lines = splitLines(translateOsMessages(text));
   if (!lines.some(isOfClient)) return undefined;
   const isForeign = (line: string) => !isClient.test(line) && connectFailedPattern.test(line);
   // A proxy tells first for whom it calls, and at which address it took that.

@@ -1,6 +1,8 @@
 /** Lists of servers that clients are given, in settings, commands and logs: who has several of them is to have an ensemble. */
+
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 export interface ConnectString {
   /** `zk1:2181`, or a name alone. */
@@ -17,7 +19,7 @@ const ofQuorum = /zookeeper[._]quorum(?:<\/name>\s*<value>|\s*[=:])\s*["']?((?:[
 /** More are not looked at: a client repeats its own with each session. */
 const most = 20;
 
-export function readConnectStrings(file: string, text: string): ConnectString[] {
+export function readConnectStrings({ file, text }: Document): ConnectString[] {
   const found: ConnectString[] = [];
   for (const { 1: listed = "", index } of [withPorts, ofQuorum].flatMap((one) => [...text.matchAll(one)])) {
     const servers = [...new Set(listed.split(/, ?/))];

@@ -1,6 +1,8 @@
 /** Line ends of Windows in a zoo.cfg: Java takes them, and zkServer.sh reads them as a part of each value. */
+
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 /** How `cat -A`, `cat -v`, `less` and vim show a CR, and `cat -A` the end of each line. */
 const shownReturn = /\^M\$?$/gm;
@@ -25,7 +27,8 @@ export function findCrlfLine(file: string, text: string): Evidence | undefined {
 const listed = /^\s*d[rwxsStT-]{9}\S* .*\s'?([^\s'?]+?)'?(\?|\\r|\$'\\r'|\^M)?$/;
 
 /** What zkServer.sh makes of such a zoo.cfg: a second folder for the file with its process id. */
-export function findCrlfFolders(file: string, text: string): Evidence[] {
+export function findCrlfFolders({ file, text }: Document): Evidence[] {
+  // Not `document.lines`: a lone carriage return does not end a line here.
   const lines = text.split(/\r?\n/);
   const folders = lines.map((line) => listed.exec(line));
   const plain = new Set(folders.flatMap((found) => (found && found[2] === undefined ? [found[1]] : [])));

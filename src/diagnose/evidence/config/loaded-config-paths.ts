@@ -1,7 +1,8 @@
 /** Which configuration a server says it reads as it starts. */
+
 import { type ImageVariables, variablesOfImage } from "../../../deployment/images.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;
@@ -14,11 +15,11 @@ export interface LoadedConfigPath {
 const reads = /Reading configuration from: (\S+)/;
 
 /** The last that a text names. */
-export function readLoadedConfigPaths(file: string, text: string): LoadedConfigPath[] {
-  const lines = text.split(/\r\n|\r|\n/);
+export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
+  const { lines } = document;
   const at = lines.findLastIndex((line) => reads.test(line));
   const path = reads.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
-  return path === undefined ? [] : [{ path, image: imageOf(path, text), evidence: evidenceAt(file, at, lines[at]) }];
+  return path === undefined ? [] : [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at) }];
 }
 
 function imageOf(path: string, text: string): ImageVariables | undefined {

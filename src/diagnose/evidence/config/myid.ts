@@ -1,5 +1,6 @@
 import type { Scaled } from "../../../deployment/compose.ts";
 import type { Setup } from "../../../deployment/images.ts";
+import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 /** A myid file; `id` is undefined where its first line is no number (QuorumPeerConfig.setupMyId). */
@@ -17,7 +18,7 @@ export interface MyidFile {
 }
 
 export function readMyidFile(file: string, content: string): MyidFile {
-  const [text = ""] = content.split(/\r\n|\r|\n/);
+  const [text = ""] = splitLines(content);
   const id = /^[+-]?\d{1,15}$/.test(text) ? Number(text) : undefined;
   return { file, id, text, evidence: { file, line: 1, at: null, ms: null, text } };
 }

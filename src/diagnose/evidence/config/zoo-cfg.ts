@@ -5,6 +5,7 @@ import type { IgnoredVariable } from "../../../deployment/image-entrypoints.ts";
 import { parseServerAddress, type ServerAddress } from "../../../deployment/server-address.ts";
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
+import { splitLines } from "../../../text/lines.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { Member } from "../../members.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -86,7 +87,7 @@ const known = /^\s*(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimi
  * its lines are settings, as they are not in a log that repeats some.
  */
 export function looksLikeConfig(text: string): boolean {
-  const lines = text.split(/\r\n|\r|\n/).filter((line) => /^\s*[^\s#!]/.test(line));
+  const lines = splitLines(text).filter((line) => /^\s*[^\s#!]/.test(line));
   const settings = lines.filter((line) => /^\s*[\w.-]+\s*[=:]/.test(line) && !/^\s*(?:\d{4}-|\d\d:\d\d:)/.test(line));
   return lines.some((line) => known.test(line)) && settings.length * 2 > lines.length;
 }
@@ -122,7 +123,7 @@ export function readConfigFile(file: string, written: string): ConfigFile {
  */
 export function parseConfig(name: string, file: string, properties: readonly Property[], text: string): ConfigFile {
   // Masked as a whole, because the key of a secret can be on another line than its value.
-  const written = maskSecrets(text).split(/\r\n|\r|\n/);
+  const written = splitLines(maskSecrets(text));
   const lines: ConfigLine[] = [];
   const servers = new Map<number, ConfigServer>();
   const twice: { id: number; evidence: Evidence[] }[] = [];

@@ -1,4 +1,5 @@
 /** currentEpoch and acceptedEpoch of a data directory. */
+import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 export interface EpochFile {
@@ -13,7 +14,7 @@ export function isEpochFile(file: string): boolean {
 }
 
 export function readEpochFile(file: string, content: string): EpochFile {
-  const [text = ""] = content.split(/\r\n|\r|\n/);
+  const [text = ""] = splitLines(content);
   const which = file.endsWith("currentEpoch") ? "currentEpoch" : "acceptedEpoch";
   return { which, epoch: Number(text), evidence: { file, line: 1, at: null, ms: null, text } };
 }

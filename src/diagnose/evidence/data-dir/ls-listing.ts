@@ -1,7 +1,8 @@
 /** Transaction logs without a byte, as a full disk leaves them: lists of files show which, and the server only that there is one. */
+
 import type { Facts } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 import type { DataFile } from "./data-files.ts";
 import { parseDataFileName } from "./data-files.ts";
 
@@ -12,11 +13,11 @@ const rows: readonly RegExp[] = [
 ];
 
 /** The newest log of each list where it is empty. */
-export function findEmptyTransactionLogs(file: string, text: string): DataFile[] {
-  if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(text)) return [];
+export function findEmptyTransactionLogs(document: Document): DataFile[] {
+  if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(document.text)) return [];
   const found: DataFile[] = [];
   let newest: DataFile | undefined;
-  for (const [at, line] of [...text.split(/\r\n|\r|\n/), ""].entries()) {
+  for (const [at, line] of [...document.lines, ""].entries()) {
     const [, size, name = ""] = rows.flatMap((row) => [row.exec(line.trim()) ?? []]).find(([all]) => all) ?? [];
     if (size === undefined) {
       if (newest?.isEmpty) found.push(newest);
@@ -25,7 +26,7 @@ export function findEmptyTransactionLogs(file: string, text: string): DataFile[]
     }
     const data = parseDataFileName(name, true);
     if (data?.which !== "log" || (newest && newest.zxid > data.zxid)) continue;
-    const evidence = evidenceAt(file, at, line);
+    const evidence = document.evidenceAt(at);
     newest = { ...data, isEmpty: size === "0", evidence };
   }
   return found;

@@ -1,5 +1,8 @@
 /** Commands that ask a server, as a terminal shows them before its answer. */
 
+import { parsePromptHost } from "../../../text/shell-prompt.ts";
+import { isLocalTarget } from "../../parse/socket-address.ts";
+
 /** Where one was asked, "" where the command does not say; `isPod`: by the name of a Kubernetes pod. */
 export interface CommandTarget {
   readonly host: string;
@@ -14,8 +17,6 @@ const within = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z
 /** `kubectl exec -n mw POD -c zk -- …`, whatever the pod is called: the first word that belongs to no option. */
 const pods =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
-/** `[root@zk1 bin]#`, `ops@zk1:~$` */
-const prompt = /^\[?[\w.-]+@([\w.-]+)(?=[\s:~\]])/;
 /** A heading, such as `--- zk1 ---`, or `== alpha` where marks go before a mere word; a port is no host. */
 const heading = /^(?:\W*(?=[a-z]*[\d.-])|[=#*-]{2,} *)((?=[a-z\d])(?!\d{4,}(?![\w.-]))[\w.-]+)(?::\d+)?\W*$/i;
 /** `---------- zookeeper hadoop102 状态 ----------`: among other words the one that is a host. */
@@ -27,7 +28,6 @@ const played = /^(\S+) \| (?:CHANGED|SUCCESS|FAILED|UNREACHABLE)\b/;
 const echoed = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
 /** The port behind that host, or as nc repeats it. */
 const portAt = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
-const local = /^(?:localhost$|127\.|::1$|0\.0\.0\.0$|\$)/;
 
 /** What machines are called to which nobody gave a name: all alike, or by the first number of their address. */
 const nobodys = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
@@ -36,12 +36,15 @@ const nobodys = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 export function commandTarget(line: string): CommandTarget | undefined {
   const [, ...hosts] = target.exec(line) ?? [];
   const host = hosts.find(Boolean);
-  if (host !== undefined && !local.test(host)) return { host, isPod: false };
+  if (host !== undefined && !isLocalTarget(host) && !host.startsWith("$")) return { host, isPod: false };
   const pod = pods.exec(line)?.[1];
   if (pod !== undefined) return { host: pod, isPod: true };
   const [, by, name] = within.exec(line) ?? [];
   if (name !== undefined) return { host: name, isPod: by === "kubectl" || by === "oc" };
-  const named = [prompt, heading, echoed, played].map((one) => one.exec(line)?.[1]).find(Boolean) ?? framedIn(line);
+  const named =
+    parsePromptHost(line) ??
+    [heading, echoed, played].map((one) => one.exec(line)?.[1]).find(Boolean) ??
+    framedIn(line);
   if (named !== undefined) return { host: nobodys.test(named) ? "" : named, isPod: false };
   return host === undefined ? undefined : { host: "", isPod: false };
 }

@@ -1,103 +1,160 @@
-/** What a text that was pasted together shows, line by line: of which file, and on which machine. */
+/** A pasted text, split into lines once, with the host and the file that each line belongs to. */
 import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/server-headings.ts";
-import { commandTarget } from "./command-target.ts";
+import { splitLines } from "../../../text/lines.ts";
+import { containsTypedCommand } from "../../../text/shell-prompt.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
+import { type CommandTarget, commandTarget } from "./command-target.ts";
+
+/** The text that all readers share. Everything derived from it is computed on first use. Line indexes start at 0. */
+export class Document {
+  readonly file: string;
+  readonly text: string;
+  #lines: readonly string[] | undefined;
+  #targets: readonly (CommandTarget | undefined)[] | undefined;
+  #hosts: readonly string[] | undefined;
+  #contexts: readonly LineContext[] | undefined;
+  #withoutLogLines: Document | undefined;
+
+  constructor(file: string, text: string) {
+    this.file = file;
+    this.text = text;
+  }
+
+  get lines(): readonly string[] {
+    this.#lines ??= splitLines(this.text);
+    return this.#lines;
+  }
+
+  /** This document with the lines that servers logged left blank. The other lines keep their numbers. */
+  get withoutLogLines(): Document {
+    if (!this.#withoutLogLines) {
+      const blanked = blankOutLogLines(this.text);
+      // A plain log leaves only empty lines, which no reader needs to look at.
+      const text = /\S/.test(blanked) ? blanked : "";
+      this.#withoutLogLines = text === this.text ? this : new Document(this.file, text);
+    }
+    return this.#withoutLogLines;
+  }
+
+  /** Returns a line as evidence. `quoted` replaces the text of the line, for example with a part of it. */
+  evidenceAt(index: number, quoted = this.lines[index]): Evidence {
+    return evidenceAt(this.file, index, quoted);
+  }
+
+  /** Returns the host that this line itself names in a prompt, a heading or a command such as `ssh`. */
+  targetAt(index: number): CommandTarget | undefined {
+    this.#targets ??= this.lines.map(commandTarget);
+    return this.#targets[index];
+  }
+
+  /** Returns the host last named in this line or above it, or "" if there is none. */
+  hostAt(index: number): string {
+    let host = "";
+    this.#hosts ??= this.lines.map((_, line) => {
+      host = this.targetAt(line)?.host ?? host;
+      return host;
+    });
+    return this.#hosts[index] ?? "";
+  }
+
+  /** Returns the file whose content a line shows, and the host of that file. */
+  contextAt(index: number): LineContext | undefined {
+    this.#contexts ??= buildLineContexts(this.lines);
+    return this.#contexts[index];
+  }
+}
 
 export interface LineContext {
-  /** The machine, "" where nothing says. */
+  /** The host, or "" if none is named. Unlike `Document.hostAt`, this also accepts headings such as "Server 2". */
   readonly host: string;
-  /** Whether that is the name of a pod. */
+  /** Whether `host` is the name of a Kubernetes pod. */
   readonly isPod: boolean;
-  /** The file, as a command or a heading names it; "" where neither does. */
+  /** The file that a command or a heading names, or "" if there is none. */
   readonly path: string;
-  /** The line that names it, 0-based. */
+  /** The index of the line that names the file. All lines of one file have the same value. */
   readonly from: number;
 }
 
-/** Longer lines are no headings. */
-const longest = 160;
+const maxHeadingLength = 160;
 
-const quotes = "['\"`*)]*";
-/** `cat /conf/zoo.cfg` by itself or with marks, at a prompt, or run elsewhere (`kubectl exec zk-0 -- cat …`). */
-const shows = new RegExp(
-  `^(?:[\\s\`*"'(>+]*|.*[#$>%❯➜] ?|.*\\b(?:exec|ssh|run)\\b.* ['"]?)(?:sudo )?(?:cat|more|less|type|head|tail|vim?|nano|Get-Content) (?:-\\S+ (?:\\d+ )?)*['"\`]?([^\\s'"\`*|<>;&]+)${quotes}[:：]?\\s*$`,
+const closingQuotes = "['\"`*)]*";
+/** Matches `cat /conf/zoo.cfg`: bare, in markup, at a prompt, or run remotely (`kubectl exec zk-0 -- cat …`). */
+const printCommand = new RegExp(
+  `^(?:[\\s\`*"'(>+]*|.*[#$>%❯➜] ?|.*\\b(?:exec|ssh|run)\\b.* ['"]?)(?:sudo )?(?:cat|more|less|type|head|tail|vim?|nano|Get-Content) (?:-\\S+ (?:\\d+ )?)*['"\`]?([^\\s'"\`*|<>;&]+)${closingQuotes}[:：]?\\s*$`,
 );
-/** `cat > zoo.cfg <<EOF`, `tee zoo.cfg <<'EOF'`: what stands below is written there. */
-const writes = /\b(?:cat|tee)\b(?=.*<< ?-?['"]?\w+).*?(?:>{1,2} ?|tee (?:-a )?)['"]?([^\s'"<>|]+)/;
-/** A file that a server reads, in a heading. */
-const file =
+/** Matches `cat > zoo.cfg <<EOF` and `tee zoo.cfg <<'EOF'`. The lines below are the content of the file. */
+const hereDocument = /\b(?:cat|tee)\b(?=.*<< ?-?['"]?\w+).*?(?:>{1,2} ?|tee (?:-a )?)['"]?([^\s'"<>|]+)/;
+/** Matches the name of a file that a server reads. */
+const serverFileName =
   /(?<![\w./\\-])(?:[\w.~$@{}:\\/-]*[\\/])?(?:myid|[\w-]+(?:\.[\w-]+)*\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?))(?![\w/\\-]|\.\w)/gi;
 
-/** A fence, as issue trackers have it: what comes behind the second is of no file. */
+/** Matches the code fences of issue trackers. A closing fence ends the file that is being shown. */
 export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
 
-/** At a prompt something else than a file is shown. */
-const command = /(?:[^\s#][#$%]|^\s*[$%]) \S/;
-/** A setting, which may name files and hosts, too. */
+/** Matches a setting. Its value may name a file or a host, but it is not a heading. */
 const setting = /[\w\]] ?= ?\S/;
 
-/** Of each line what it is a part of; lines of one file have the same `from`. */
+/** Returns the file and the host that each line belongs to. */
 export function buildLineContexts(lines: readonly string[]): LineContext[] {
-  let shown: LineContext = { host: "", isPod: false, path: "", from: 0 };
+  let context: LineContext = { host: "", isPod: false, path: "", from: 0 };
   let isFenced = false;
   return lines.map((line, from) => {
     if (codeFencePattern.test(line)) {
-      if (isFenced) shown = { ...shown, path: "", from };
+      if (isFenced) context = { ...context, path: "", from };
       isFenced = !isFenced;
-    } else if (line.length <= longest && !setting.test(line)) {
-      const path = pathIn(line);
-      const place = hostIn(path === undefined ? line : line.replace(path, ""));
-      if (place) shown = { ...shown, ...place };
-      if (path !== undefined || command.test(line)) shown = { ...shown, path: path ?? "", from };
+    } else if (line.length <= maxHeadingLength && !setting.test(line)) {
+      const path = parseShownPath(line);
+      const target = parseShownHost(path === undefined ? line : line.replace(path, ""));
+      if (target) context = { ...context, ...target };
+      if (path !== undefined || containsTypedCommand(line)) context = { ...context, path: path ?? "", from };
     }
-    return shown;
+    return context;
   });
 }
 
-/** Whether a command shows or writes a file in a line, so that more may stand around it. */
+/** Returns whether a line is a command that prints or writes a file. */
 export function showsFile(line: string): boolean {
-  return line.length <= longest && (shows.test(line) || writes.test(line));
+  return line.length <= maxHeadingLength && (printCommand.test(line) || hereDocument.test(line));
 }
 
-/** The file that a line names, and whose text stands below. */
-function pathIn(line: string): string | undefined {
-  const told = (shows.exec(line) ?? writes.exec(line))?.[1];
-  if (told !== undefined) return told;
-  const [name, ...others] = line.match(file) ?? [];
+/** Returns the file whose content follows this command or heading. */
+function parseShownPath(line: string): string | undefined {
+  const argument = (printCommand.exec(line) ?? hereDocument.exec(line))?.[1];
+  if (argument !== undefined) return argument;
+  const [name, ...others] = line.match(serverFileName) ?? [];
   if (name === undefined || others.length > 0) return undefined;
   const rest = line.replace(name, " ").replace(/==+/g, " ");
   return isHeadingDecoration(rest) || parseServerHeading(rest) !== undefined ? name : undefined;
 }
 
-/** The machine that a line names; a number alone is what a myid file has. */
-function hostIn(line: string): Pick<LineContext, "host" | "isPod"> | undefined {
+/** Returns the host that a line names. A bare number is the content of a myid file, not a host. */
+function parseShownHost(line: string): CommandTarget | undefined {
   if (/^\W*\d*\W*$/.test(line)) return undefined;
-  const asked = commandTarget(line);
-  if (asked) return asked;
+  const target = commandTarget(line);
+  if (target) return target;
   const [, pod, host] = /^(pod\/)?(.+)$/.exec(parseServerHeading(line) ?? "") ?? [];
   return host === undefined ? undefined : { host, isPod: pod !== undefined };
 }
 
-/** ZooKeeper's own layout, and the frames of exceptions. */
-const logged = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
-/** A list of members may go on below it, without being a configuration. */
-const listed = /\bserver\.\d+=/;
+/** Parts of ZooKeeper's default log layout, and of stack frames. */
+const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
+/** A logged member list continues on the next lines. Without its first line, the rest would look like a configuration. */
+const memberList = /\bserver\.\d+=/;
 
-/**
- * The text with an empty line for each that a server logged: these are most of a long one, and what stands beside them is not
- * sought there. The others keep their numbers.
- */
+/** Replaces each line that a server logged with an empty line. Such lines are most of a long text. */
 export function blankOutLogLines(text: string): string {
-  let rest = "";
-  let kept = 0;
+  let result = "";
+  let copiedUpTo = 0;
   for (let start = 0; start < text.length; ) {
     const next = text.indexOf("\n", start);
     const end = next < 0 ? text.length : next;
     const line = text.slice(start, end);
-    if (logged.some((mark) => line.includes(mark)) && !listed.test(line)) {
-      rest += text.slice(kept, start);
-      kept = end;
+    if (logLineMarkers.some((marker) => line.includes(marker)) && !memberList.test(line)) {
+      result += text.slice(copiedUpTo, start);
+      copiedUpTo = end;
     }
     start = end + 1;
   }
-  return kept === 0 ? text : rest + text.slice(kept);
+  return copiedUpTo === 0 ? text : result + text.slice(copiedUpTo);
 }

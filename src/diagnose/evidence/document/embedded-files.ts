@@ -1,6 +1,8 @@
 /** Configurations within a longer text: people paste them into issues and mails, beside their logs. */
 
-import { buildLineContexts, codeFencePattern, type LineContext, showsFile } from "./document.ts";
+import { splitLines } from "../../../text/lines.ts";
+import { containsFullPrompt } from "../../../text/shell-prompt.ts";
+import { buildLineContexts, codeFencePattern, type Document, type LineContext, showsFile } from "./document.ts";
 import { readPrintedMyids } from "./printed-myids.ts";
 
 export interface EmbeddedFile {
@@ -19,17 +21,14 @@ export interface EmbeddedFile {
 const marks = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
 const logged = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
 
-/** `[root@zk1 ~]# `, `ops@zk1:~$ ` */
-const prompt = /^(?:\[[\w.-]+@[\w.-]+[ :][^\]]*\]|[\w.-]+@[\w.-]+:\S*) ?[#$] /m;
-
 /** Whether there is more in a text than a configuration. */
 export function hasSurroundingText(text: string): boolean {
-  return marks.test(text) || logged.test(text) || prompt.test(text) || text.split(/\r\n|\r|\n/).some(showsFile);
+  return marks.test(text) || logged.test(text) || containsFullPrompt(text) || splitLines(text).some(showsFile);
 }
 
 /** Whether a text has several configurations, one below the other, as of the servers of an ensemble. */
 export function hasMultipleConfigs(text: string): boolean {
-  return settingsIn(linesOf(text)).length > 1;
+  return settingsIn(linesOf(splitLines(text))).length > 1;
 }
 
 const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
@@ -39,13 +38,12 @@ const single = /^(?:clientPort|dataDir|tickTime)$/;
 /** Fewer lines of a zoo.cfg are a sentence about it. */
 const fewest = 3;
 
-export function findEmbeddedFiles(text: string): EmbeddedFile[] {
-  const written = text.split(/\r\n|\r|\n/);
-  const lines = linesOf(text);
+export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
+  const lines = linesOf(document.lines);
   const compose = yamlIn(lines, /^(\s*)services\s*:\s*$/, "compose");
   const manifests = yamlIn(lines, /^(\s*)apiVersion\s*:/, "manifest");
   // Ids that follow each other are no numbers of lines.
-  const myids = readPrintedMyids(written).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
+  const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...settingsIn(lines), ...compose, ...manifests, ...myids];
 }
 
@@ -53,8 +51,8 @@ export function findEmbeddedFiles(text: string): EmbeddedFile[] {
 const listed = /^[\s#]*[^\s#].*\bserver\.\d+=/;
 
 /** Without what a mail, or a shell that waits for more of a text, puts before lines. */
-function linesOf(text: string): string[] {
-  return unnumbered(text.split(/\r\n|\r|\n/).map((line) => line.replace(/^(?:> ?)+/, "")));
+function linesOf(lines: readonly string[]): string[] {
+  return unnumbered(lines.map((line) => line.replace(/^(?:> ?)+/, "")));
 }
 
 /** Without the numbers that `cat -n` and editors put before lines. */

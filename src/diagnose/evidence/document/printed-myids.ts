@@ -3,7 +3,7 @@ import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
 import { showsMissingMyid } from "../config/myid.ts";
 import { commandTarget } from "./command-target.ts";
-import { buildLineContexts } from "./document.ts";
+import type { Document } from "./document.ts";
 import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
 
 export interface PrintedMyid {
@@ -23,10 +23,10 @@ const named = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
 const remark = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
 
 /** What was mended later on is not told. */
-export function readPrintedMyids(lines: readonly string[]): PrintedMyid[] {
-  const files = buildLineContexts(lines);
+export function readPrintedMyids(document: Document): PrintedMyid[] {
+  const { lines } = document;
   const shown = lines.flatMap((line, at): PrintedMyid[] => {
-    const { host = "", path = "", from } = files[at] ?? {};
+    const { host = "", path = "", from } = document.contextAt(at) ?? {};
     if (!shows.test(line)) return from === at && /(?:^|[/\\])myid$/.test(path) ? ofTitle(lines, at + 1, host) : [];
     const loop = parseShellLoop(lines, at);
     if (loop) return ofLoop(lines, loop);

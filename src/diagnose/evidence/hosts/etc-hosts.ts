@@ -1,63 +1,80 @@
 /** Reads /etc/hosts as a terminal shows it, possibly for several hosts. */
-
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import { commandTarget } from "../document/command-target.ts";
+import { isIpv4Loopback } from "../../parse/socket-address.ts";
+import type { Document } from "../document/document.ts";
 
-export interface HostEntry {
-  /** The machine on which it is shown, "" where nothing says. */
-  readonly host: string;
+interface HostsLine {
   readonly address: string;
   readonly names: readonly string[];
+}
+
+const hostsLine = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
+
+/**
+ * Parses an IPv4 line of /etc/hosts. The names end at a comment.
+ *
+ * @param isStrict whether they also end at the first character that a host name cannot contain
+ */
+export function parseHostsLine(line: string, isStrict = false): HostsLine | undefined {
+  const [, address, rest = ""] = hostsLine.exec(line) ?? [];
+  if (address === undefined) return undefined;
+  const names = isStrict ? rest.replace(/[^\w. \t-].*/s, "") : rest;
+  return { address, names: names.trim().split(/\s+/) };
+}
+
+export interface HostEntry extends HostsLine {
+  /** The host whose /etc/hosts this is, or "" if it is not named. */
+  readonly host: string;
   readonly evidence: Evidence;
 }
 
-const entry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][\w. \t-]*)/i;
+/** Matches the usual first line of /etc/hosts, or its path. */
+const mentionsHostsFile = /^[^\S\n]*127\.0\.0\.1\s+\S*localhost\b|\/etc\/hosts\b/m;
 
-export function readHostEntries(file: string, text: string): HostEntry[] {
-  // Every such file begins with it.
-  if (!/^[^\S\n]*127\.0\.0\.1\s+\S*localhost\b|\/etc\/hosts\b/m.test(text)) return [];
-  let host = "";
-  return text.split(/\r\n|\r|\n/).flatMap((line, at): HostEntry[] => {
-    host = commandTarget(line)?.host ?? host;
-    const [, address, names = ""] = entry.exec(line) ?? [];
-    if (address === undefined || address.startsWith("127.")) return [];
-    return [{ host, address, names: names.trim().split(/\s+/), evidence: evidenceAt(file, at, line) }];
+/** Returns the entries for all addresses except loopback addresses. */
+export function readHostEntries(document: Document): HostEntry[] {
+  if (!mentionsHostsFile.test(document.text)) return [];
+  return document.lines.flatMap((line, index): HostEntry[] => {
+    const entry = parseHostsLine(line, true);
+    if (!entry || isIpv4Loopback(entry.address)) return [];
+    return [{ host: document.hostAt(index), ...entry, evidence: document.evidenceAt(index) }];
   });
 }
 
+/** A host whose own name resolves to a loopback address. */
 export interface LocalHostName {
   readonly name: string;
   readonly address: string;
-  /** Whether the text names others that are called like it: zk2 beside zk1. */
+  /** Whether the text also names a similar host, such as zk2 besides zk1. */
   readonly hasOthers: boolean;
   readonly evidence: Evidence;
 }
 
-const localEntry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
-const pinged = /^PING ([\w.-]+) \((\d{1,3}(?:\.\d{1,3}){3})\)/;
-
-/**
- * Of two lines with one name the first holds.
- *
- * @param whole the text with what servers logged, who may name the others
- */
-export function readLocalHostNames(file: string, text: string, whole = text): LocalHostName[] {
+/** Finds such hosts in /etc/hosts and in the output of ping. If two lines have the same name, the first one applies. */
+export function readLocalHostNames(whole: Document): LocalHostName[] {
+  const document = whole.withoutLogLines;
   const found = new Map<string, LocalHostName>();
-  let host = "";
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
-    host = commandTarget(line)?.host ?? host;
-    const [, target = "", answering = ""] = pinged.exec(line) ?? [];
-    const [, address = answering, names = target] = localEntry.exec(line) ?? [];
-    if (host === "" || found.has(host) || !names.trim().split(/\s+/).includes(host)) continue;
-    const evidence = evidenceAt(file, at, line);
-    found.set(host, { name: host, address, hasOthers: hasOthers(host, whole), evidence });
+  for (const [index, line] of document.lines.entries()) {
+    const entry = parseHostsLine(line) ?? parsePingHeader(line);
+    if (!entry) continue;
+    const name = document.hostAt(index);
+    if (found.has(name) || !entry.names.includes(name)) continue;
+    // The other hosts may be named only in log lines.
+    const hasOthers = namesSimilarHost(whole.text, name);
+    found.set(name, { name, address: entry.address, hasOthers, evidence: document.evidenceAt(index) });
   }
-  return [...found.values()].filter(({ address }) => address.startsWith("127."));
+  return [...found.values()].filter(({ address }) => isIpv4Loopback(address));
 }
 
-function hasOthers(host: string, text: string): boolean {
+/** Parses `PING zk1 (127.0.1.1)`, which shows how a name resolves. */
+function parsePingHeader(line: string): HostsLine | undefined {
+  const [, name = "", address] = /^PING ([\w.-]+) \((\d{1,3}(?:\.\d{1,3}){3})\)/.exec(line) ?? [];
+  return address === undefined ? undefined : { address, names: [name] };
+}
+
+/** Returns whether a text names a host that differs from `host` only in its final number. */
+function namesSimilarHost(text: string, host: string): boolean {
   const stem = host.replace(/\d+$/, "");
-  const alike = text.match(new RegExp(`(?<![\\w.-])${stem.replaceAll(".", "\\.")}\\d+(?![\\w-])`, "g")) ?? [];
-  return stem !== host && alike.some((name) => name !== host);
+  const similar = text.match(new RegExp(`(?<![\\w.-])${stem.replaceAll(".", "\\.")}\\d+(?![\\w-])`, "g")) ?? [];
+  return stem !== host && similar.some((name) => name !== host);
 }

@@ -2,8 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import type { FirewallTool } from "../../model/findings/hosts.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import { commandTarget } from "../document/command-target.ts";
+import type { Document } from "../document/document.ts";
 import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {
@@ -32,14 +31,13 @@ const unknown = () => undefined;
 const open = () => true;
 
 /** The last state of each host, and where nothing names them, each that is shown. */
-export function readFirewalls(file: string, text: string): Firewall[] {
-  if (!telling.test(text)) return [];
-  const lines = text.split(/\r\n|\r|\n/);
+export function readFirewalls(document: Document): Firewall[] {
+  if (!telling.test(document.text)) return [];
   const found: Firewall[] = [];
   let host = "";
   let isStopped = false;
-  for (const [at, line] of lines.entries()) {
-    const asked = commandTarget(line);
+  for (const [at, line] of document.lines.entries()) {
+    const asked = document.targetAt(at);
     if (asked && asked.host !== host) [host, isStopped] = [asked.host, false];
     if (stops.test(line)) {
       isStopped = true;
@@ -47,11 +45,11 @@ export function readFirewalls(file: string, text: string): Firewall[] {
       if (!found.some((one) => one.host === host)) {
         const by =
           /ufw|iptables/.exec(line)?.[0] === "ufw" ? "ufw" : line.includes("iptables") ? "iptables" : "firewalld";
-        const evidence = evidenceAt(file, at, line);
+        const evidence = document.evidenceAt(at);
         found.push({ by, host, isOn: true, isStopped, isGuessed: true, admits: unknown, evidence });
       }
     }
-    const state = stateAt(lines, at, evidenceAt(file, at, line));
+    const state = stateAt(document, at);
     if (state) found.push({ ...state, host, isStopped: isStopped || state.isStopped });
   }
   return lastOf(found);
@@ -69,7 +67,9 @@ function lastOf(found: readonly Firewall[]): Firewall[] {
   });
 }
 
-function stateAt(lines: readonly string[], at: number, evidence: Evidence): State | undefined {
+function stateAt(document: Document, at: number): State | undefined {
+  const { lines } = document;
+  const evidence = document.evidenceAt(at);
   const line = (lines[at] ?? "").normalize("NFKC");
   const above = lines.slice(Math.max(0, at - 2), at).join("\n");
   const next = lines.slice(at + 1).find((one) => /\S/.test(one)) ?? "";
@@ -94,10 +94,10 @@ function stateAt(lines: readonly string[], at: number, evidence: Evidence): Stat
     const listed = /^\s*\d+(?:-\d+)?\/\w+/.test(next) ? next : "";
     return on("firewalld", within(listed));
   }
-  if (/^\s+target: \S/.test(line)) return zoneAt(lines, at, evidence.file, on);
+  if (/^\s+target: \S/.test(line)) return zoneAt(document, at, on);
   if (/^\s*(?:Status|状态) ?: ?(?:inactive|不活动|未激活)/.test(line)) return off("ufw");
   if (/^\s*(?:Status|状态) ?: ?(?:active|激活|活动)/.test(line)) return on("ufw", tableBelow(lines, at));
-  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return chainsFrom(lines, at, on, off);
+  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return chainsFrom(document, at, on, off);
   return undefined;
 }
 
@@ -112,11 +112,11 @@ function within(listed: string): Firewall["admits"] {
 
 /** A zone as `firewall-cmd --list-all` has it, from its target on. */
 function zoneAt(
-  lines: readonly string[],
+  document: Document,
   at: number,
-  file: string,
   on: (by: FirewallTool, lets: Firewall["admits"]) => State,
 ): State | undefined {
+  const { lines } = document;
   const own: string[] = [];
   for (let to = at; /^\s+\S/.test(lines[to] ?? ""); to++) own.push(lines[to] as string);
   const settingOf = (key: string) =>
@@ -133,7 +133,7 @@ function zoneAt(
       0,
       own.findIndex((line) => /^\s+ports:/.test(line)),
     );
-  const evidence = evidenceAt(file, shown, lines[shown]);
+  const evidence = document.evidenceAt(shown);
   const lets = (port: number) => {
     if (isOpen || listed(port)) return true;
     return rules.some((rule) => !/\bport=/.test(rule) || rule.includes(`"${port}"`)) || /\S/.test(settingOf("sources"))
@@ -180,7 +180,7 @@ function tableBelow(lines: readonly string[], at: number): Firewall["admits"] {
 
 /** The chains of iptables, of which that for what comes in is the first. */
 function chainsFrom(
-  lines: readonly string[],
+  document: Document,
   at: number,
   on: (by: FirewallTool, lets: Firewall["admits"]) => State,
   off: (by: FirewallTool) => State,
@@ -193,7 +193,7 @@ function chainsFrom(
     return chain;
   };
   let current = "";
-  for (const line of lines.slice(at)) {
+  for (const [offset, line] of document.lines.slice(at).entries()) {
     const [, chain, policy] = /^\s*(?:Chain |-P |-N |:)(\S+)(?: \(?(?:policy )?([A-Z]+)\b)?/.exec(line) ?? [];
     if (chain !== undefined) {
       current = chain;
@@ -202,7 +202,7 @@ function chainsFrom(
     }
     const found = parseIptablesRule(line);
     if (found?.rule) chainOf(found.chain ?? current).rules.push(found.rule);
-    else if (commandTarget(line)) break;
+    else if (document.targetAt(at + offset)) break;
   }
   const isBare = [...chains.values()].every(
     ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",

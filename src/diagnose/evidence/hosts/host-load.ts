@@ -1,66 +1,79 @@
-/** Full disks, long collections and pings, as a terminal shows them. */
-
+/** Reads full disks from `df`, long pauses from garbage collection logs, and the results of `ping`. */
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import { commandTarget } from "../document/command-target.ts";
+import type { Document } from "../document/document.ts";
 
-interface Shown {
-  /** Where it is shown, "" where nothing says. */
+interface OnHost {
+  /** The host on which it is shown, or "" if it is not named. */
   readonly host: string;
   readonly evidence: Evidence;
 }
 
-/** A file system with nothing left, by `df -h` or `df -i`. */
-export interface FullDisk extends Shown {
+/** A file system without free space or inodes, according to `df -h` or `df -i`. */
+export interface FullDisk extends OnHost {
   readonly mount: string;
 }
 
-/** For how long a JVM stood still to collect garbage, by its own log. */
-export interface GcPause extends Shown {
+/** A pause of a JVM for garbage collection. */
+export interface GcPause extends OnHost {
   readonly ms: number;
 }
 
-export interface Ping extends Shown {
+export interface Ping extends OnHost {
   readonly target: string;
   readonly answers: boolean;
 }
 
-export interface HostLoad {
-  readonly disks: readonly FullDisk[];
-  readonly collections: readonly GcPause[];
-  readonly pings: readonly Ping[];
+/** Excludes optical discs and images, which are always full. */
+const fullDiskRow =
+  /^\s*(?!\/dev\/(?:sr|loop|cd|dvd)|\S*iso)(?:\/dev\/\S+|overlay|[\w.-]+:\/\S*)\s+\S+\s+\S+\s+\S+\s+100%\s+(\/\S*)\s*$/;
+
+export function readFullDisks(document: Document): FullDisk[] {
+  return parseLines(document, (line) => {
+    const mount = fullDiskRow.exec(line)?.[1];
+    return mount === undefined ? undefined : { mount };
+  });
 }
 
-/** Discs and images are always full. */
-const disk =
-  /^\s*(?!\/dev\/(?:sr|loop|cd|dvd)|\S*iso)(?:\/dev\/\S+|overlay|[\w.-]+:\/\S*)\s+\S+\s+\S+\s+\S+\s+100%\s+(\/\S*)\s*$/;
-/** Up to Java 8, and what -XX:+PrintGCApplicationStoppedTime adds; from 9 on. */
-const inSeconds = /\breal=(\d+(?:[.,]\d+)?) secs|threads were stopped: (\d+(?:\.\d+)?) seconds/;
-const inMs = /\bPause (?:Full|Young|Remark|Cleanup)\b.* (\d+(?:\.\d+)?)ms\s*$/;
-/** A server stands still for less than that now and then, in ms. */
-const longMs = 4000;
-const pinged = /^-+ (\S+) ping statistics -+/;
-const lost = /(\d+(?:\.\d+)?)% (?:packet loss|包丢失|丢包)/;
+/** The format up to Java 8, and that of -XX:+PrintGCApplicationStoppedTime. */
+const pauseInSeconds = /\breal=(\d+(?:[.,]\d+)?) secs|threads were stopped: (\d+(?:\.\d+)?) seconds/;
+/** The format since Java 9. */
+const pauseInMs = /\bPause (?:Full|Young|Remark|Cleanup)\b.* (\d+(?:\.\d+)?)ms\s*$/;
+/** Shorter pauses also happen on a healthy server. */
+const minPauseMs = 4000;
 
-/** Undefined where a text has none of them. */
-export function readHostLoad(file: string, text: string): HostLoad | undefined {
-  if (!/100% +\/|\breal=|\bstopped: |\bPause |ping statistics/.test(text)) return undefined;
-  const [disks, collections, pings]: [FullDisk[], GcPause[], Ping[]] = [[], [], []];
-  let host = "";
+export function readGcPauses(document: Document): GcPause[] {
+  return parseLines(document, (line) => {
+    const [, real, stopped] = pauseInSeconds.exec(line) ?? [];
+    const ms = Number(pauseInMs.exec(line)?.[1] ?? Number((real ?? stopped ?? "0").replace(",", ".")) * 1000);
+    return ms >= minPauseMs ? { ms: Math.round(ms) } : undefined;
+  });
+}
+
+const pingStatistics = /^-+ (\S+) ping statistics -+/;
+const packetLoss = /(\d+(?:\.\d+)?)% (?:packet loss|包丢失|丢包)/;
+
+export function readPings(document: Document): Ping[] {
   let target = "";
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
-    target = pinged.exec(line)?.[1] ?? target;
-    if (!pinged.test(line)) host = commandTarget(line)?.host ?? host;
-    const shown = { host, evidence: evidenceAt(file, at, line) };
-    const mount = disk.exec(line)?.[1];
-    if (mount !== undefined) disks.push({ ...shown, mount });
-    const [, real, stopped] = inSeconds.exec(line) ?? [];
-    const ms = Number(inMs.exec(line)?.[1] ?? Number((real ?? stopped ?? "0").replace(",", ".")) * 1000);
-    if (ms >= longMs) collections.push({ ...shown, ms: Math.round(ms) });
-    const loss = target === "" ? undefined : lost.exec(line)?.[1];
-    if (loss === undefined) continue;
-    pings.push({ ...shown, target, answers: Number(loss) < 100 });
+  return parseLines(document, (line) => {
+    target = pingStatistics.exec(line)?.[1] ?? target;
+    const loss = target === "" ? undefined : packetLoss.exec(line)?.[1];
+    if (loss === undefined) return undefined;
+    const ping = { target, answers: Number(loss) < 100 };
     target = "";
-  }
-  return disks.length + collections.length + pings.length > 0 ? { disks, collections, pings } : undefined;
+    return ping;
+  });
+}
+
+const mentionsHostLoad = /100% +\/|\breal=|\bstopped: |\bPause |ping statistics/;
+
+/** Parses each line, and adds the host and the evidence to each result. */
+function parseLines<T>(document: Document, parse: (line: string) => T | undefined): (OnHost & T)[] {
+  if (!mentionsHostLoad.test(document.text)) return [];
+  let host = "";
+  return document.lines.flatMap((line, index) => {
+    // "--- zk2 ping statistics ---" looks like a heading, but it names the target of the ping.
+    if (!pingStatistics.test(line)) host = document.targetAt(index)?.host ?? host;
+    const parsed = parse(line);
+    return parsed === undefined ? [] : [{ host, evidence: document.evidenceAt(index), ...parsed }];
+  });
 }

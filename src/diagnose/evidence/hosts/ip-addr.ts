@@ -1,44 +1,37 @@
-/** The addresses that machines have by themselves, and those that others call them at (/etc/hosts), as a terminal shows both. */
-
+/** Reads the addresses of hosts from `ip addr` or `ifconfig`, and from the /etc/hosts lines in the same text. */
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import { commandTarget } from "../document/command-target.ts";
+import { isIpv4Loopback } from "../../parse/socket-address.ts";
+import type { Document } from "../document/document.ts";
+import { parseHostsLine } from "./etc-hosts.ts";
 
 export interface HostAddress {
-  /** The machine on which it is shown, "" where nothing says. */
+  /** The host on which the address is shown, or "" if it is not named. */
   readonly host: string;
   readonly address: string;
-  /** The machine whose address that is to be; that itself where it is its own. */
+  /** The host that the address belongs to: `host` for an interface, or the name in /etc/hosts. */
   readonly name: string;
-  /** Whether it is on the loopback interface, where nobody else finds it, as that of a service of a swarm. */
+  /** Whether the address is on the loopback interface, like that of a Swarm service. Other hosts cannot reach it there. */
   readonly isInner: boolean;
   readonly evidence: Evidence;
 }
 
 /** "1: lo: <LOOPBACK,UP>", "eth0      Link encap:Ethernet", "ens33: flags=4163<UP>" */
-const card = /^(?:\d+: )?([\w.-]+)(?:@\S+)?:? +(?:Link encap:|flags=|<[A-Z])/;
+const interfaceHeader = /^(?:\d+: )?([\w.-]+)(?:@\S+)?:? +(?:Link encap:|flags=|<[A-Z])/;
+/** Matches an address in the output of `ip addr`, and of old and new versions of ifconfig. */
+const interfaceAddress = /^\s*inet (?:addr:)?(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d+)?\s/;
 
-/** `ip addr`, ifconfig old and new. */
-const own = /^\s*inet (?:addr:)?(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d+)?\s/;
-const entry = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
-
-export function readHostAddresses(file: string, text: string): HostAddress[] {
-  if (!/^[^\S\n]*inet /m.test(text)) return [];
-  let host = "";
+export function readHostAddresses(document: Document): HostAddress[] {
+  if (!/^[^\S\n]*inet /m.test(document.text)) return [];
   let isInner = false;
-  return text.split(/\r\n|\r|\n/).flatMap((line, at): HostAddress[] => {
-    host = commandTarget(line)?.host ?? host;
-    const interfaceName = card.exec(line)?.[1];
+  const addresses = document.lines.flatMap((line, index): HostAddress[] => {
+    const host = document.hostAt(index);
+    const interfaceName = interfaceHeader.exec(line)?.[1];
     if (interfaceName !== undefined) isInner = /^lo\d*$/.test(interfaceName);
-    const evidence = evidenceAt(file, at, line);
-    const address = own.exec(line)?.[1];
-    if (address !== undefined)
-      return address.startsWith("127.") ? [] : [{ host, address, name: host, isInner, evidence }];
-    const [, called, names = ""] = entry.exec(line) ?? [];
-    if (called === undefined || called.startsWith("127.")) return [];
-    return names
-      .trim()
-      .split(/\s+/)
-      .map((name) => ({ host, address: called, name, isInner: false, evidence }));
+    const evidence = document.evidenceAt(index);
+    const address = interfaceAddress.exec(line)?.[1];
+    if (address !== undefined) return [{ host, address, name: host, isInner, evidence }];
+    const entry = parseHostsLine(line);
+    return entry?.names.map((name) => ({ host, address: entry.address, name, isInner: false, evidence })) ?? [];
   });
+  return addresses.filter(({ address }) => !isIpv4Loopback(address));
 }

@@ -1,9 +1,8 @@
 /** Who listens on which port of a machine: netstat, ss, lsof. */
 
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
 import { parsePort } from "../../parse/socket-address.ts";
-import { commandTarget } from "../document/command-target.ts";
+import type { Document } from "../document/document.ts";
 
 interface Listener {
   readonly address: string;
@@ -42,8 +41,8 @@ const listens = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--l
 const remade =
   /\b(?:ESTAB(?:LISHED)?|(?:TIME|CLOSE|FIN)[-_]\w+|SYN[-_]\w+)\b|\| *(?:sudo )?(?:awk|cut|uniq|wc|head|tail)\b|\bgrep\b[^|]* (?:-[a-zA-Z]*[co]|--count\b)|\bgrep\b[^|]* -[a-zA-Z]*v[^|]*LISTEN/i;
 
-export function readPortListings(file: string, text: string): PortListing[] {
-  if (!/\bLISTEN|\b(?:netstat|ss|lsof) +-/.test(text)) return [];
+export function readPortListings(document: Document): PortListing[] {
+  if (!/\bLISTEN|\b(?:netstat|ss|lsof) +-/.test(document.text)) return [];
   const found: PortListing[] = [];
   let host = "";
   let filter: string | undefined;
@@ -55,8 +54,8 @@ export function readPortListings(file: string, text: string): PortListing[] {
       found.push({ host, listeners, shows: showing(filter, listeners), evidence: top });
     [filter, listeners, top] = [undefined, undefined, undefined];
   };
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
-    const evidence = evidenceAt(file, at, line);
+  for (const [at, line] of document.lines.entries()) {
+    const evidence = document.evidenceAt(at);
     const listener = listenerIn(line, evidence);
     if (listener) {
       listeners ??= [];
@@ -64,7 +63,7 @@ export function readPortListings(file: string, text: string): PortListing[] {
       top ??= evidence;
       continue;
     }
-    const asked = commandTarget(line);
+    const asked = document.targetAt(at);
     const asks = command.exec(line)?.[1];
     if (asked || asks !== undefined) end(asked !== undefined);
     if (asked) host = asked.host;

@@ -2,6 +2,7 @@
 
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { PodEnsemble } from "../../model/findings/processes.ts";
+import type { Document } from "../document/document.ts";
 import { workloadOf } from "../document/workload-names.ts";
 import { parsePodRow } from "./pod-rows.ts";
 
@@ -27,10 +28,10 @@ const mostRows = 20;
  * Rows that do not hold any more, by line from 0: with `-w` kubectl writes one for each change. That a pod fails holds until it
  * is another pod, which counts its starts anew.
  */
-export function findOutdatedRows(text: string): Set<number> {
+export function findOutdatedRows(document: Document): Set<number> {
   const outdated = new Set<number>();
   const rows = new Map<string, { at: number; state: string; restarts: number }[]>();
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, line] of document.lines.entries()) {
     if (/\b(?:kubectl|oc)\b/.test(line)) rows.clear();
     const row = parsePodRow(line);
     if (!row) continue;
@@ -45,11 +46,11 @@ export function findOutdatedRows(text: string): Set<number> {
 }
 
 /** By line, from 0. */
-export function readPodLists(text: string): Map<number, ListedPod> {
+export function readPodLists(document: Document): Map<number, ListedPod> {
   const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
   let namespace = "";
   let isWhole = true;
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, line] of document.lines.entries()) {
     if (/\b(?:kubectl|oc)\b/.test(line)) [namespace, isWhole] = [asked.exec(line)?.[1] ?? "", !sifted.test(line)];
     const row = parsePodRow(line);
     if (!row?.isServer) continue;

@@ -1,6 +1,7 @@
 /** How many pods a StatefulSet is to have, as kubectl shows it, or its manifest. */
+
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 export interface ReplicaCount {
   /** Of the StatefulSet. */
@@ -20,7 +21,7 @@ const scaled =
   /\bscale\b.* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+).* --replicas[ =](\d+)|\bscale\b.* --replicas[ =](\d+).* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+)/;
 
 /** The last of each counts. */
-export function readReplicaCounts(file: string, text: string): ReplicaCount[] {
+export function readReplicaCounts(document: Document): ReplicaCount[] {
   const found = new Map<string, ReplicaCount>();
   let namespace = "";
   // In a manifest the name stands above the number, both one step below the parts of the object.
@@ -29,9 +30,9 @@ export function readReplicaCounts(file: string, text: string): ReplicaCount[] {
   let isList = false;
   let top: number | undefined;
   let part = "";
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, line] of document.lines.entries()) {
     const note = (set: string, count: string, where = namespace) => {
-      const evidence = evidenceAt(file, at, line);
+      const evidence = document.evidenceAt(at);
       found.set(`${where}/${set}`, { set, namespace: where, count: Number(count), evidence });
     };
     if (kubectl.test(line)) {

@@ -1,6 +1,7 @@
 /** Rolling updates that end the next server before the last one is back, as `kubectl get pods -w` shows them. */
+
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 import { areDeploymentsZeroBased } from "../document/workload-names.ts";
 import { parsePodRow } from "./pod-rows.ts";
 
@@ -16,12 +17,12 @@ export interface UnsafeRollingUpdate {
 /** A server that is asked whether it serves is not ready sooner, in seconds. */
 const soon = 20;
 
-export function readUnsafeRollingUpdates(file: string, text: string): UnsafeRollingUpdate[] {
-  if (!/\bTerminating\b/.test(text)) return [];
-  const isFromZero = areDeploymentsZeroBased(text);
+export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdate[] {
+  if (!/\bTerminating\b/.test(document.text)) return [];
+  const isFromZero = areDeploymentsZeroBased(document.text);
   const ending = new Set<string>();
   let started: (UnsafeRollingUpdate["started"] & { readonly age: number }) | undefined;
-  return text.split(/\r\n|\r|\n/).flatMap((line, at): UnsafeRollingUpdate[] => {
+  return document.lines.flatMap((line, at): UnsafeRollingUpdate[] => {
     const row = parsePodRow(line, isFromZero);
     if (!row?.isServer) return [];
     const { name, sid, state } = row;
@@ -35,7 +36,7 @@ export function readUnsafeRollingUpdates(file: string, text: string): UnsafeRoll
     const before = started;
     started = undefined;
     if (!before || before.name === name || before.age > soon) return [];
-    const evidence = evidenceAt(file, at, line);
+    const evidence = document.evidenceAt(at);
     return [{ started: before, ended: { name, sid }, age: before.age, evidence }];
   });
 }

@@ -1,6 +1,7 @@
 /** Istio's proxies beside servers, which call them at another address than that at which these listen for each other. */
+
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 /** A container of that name, or what has it put into each pod. */
 const sidecar =
@@ -14,9 +15,8 @@ export function bypassesSidecar(text: string): boolean {
   return excluded.test(text) || listensAll.test(text);
 }
 
-export function readSidecars(file: string, text: string): Evidence[] {
-  if (!sidecar.test(text) || bypassesSidecar(text)) return [];
-  const lines = text.split(/\r\n|\r|\n/);
-  const at = lines.findIndex((line) => sidecar.test(line));
-  return [evidenceAt(file, at, lines[at])];
+export function readSidecars(document: Document): Evidence[] {
+  if (!sidecar.test(document.text) || bypassesSidecar(document.text)) return [];
+  const at = document.lines.findIndex((line) => sidecar.test(line));
+  return [document.evidenceAt(at)];
 }

@@ -3,7 +3,7 @@
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FailedStartCause } from "../../model/findings/processes.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 export interface FailedStartCommand {
   readonly why: FailedStartCause;
@@ -33,9 +33,9 @@ const isUp = /\.\.\. ?STARTED\s*$|\bQuorumPeerMain\b|^Mode: |\b(?:INFO|WARN|ERRO
 /** So many lines above the complaint the command stands at most: scripts say first what they use. */
 const near = 4;
 
-export function readFailedStartCommands(file: string, text: string): FailedStartCommand[] {
-  if (!script.test(text)) return [];
-  const written = text.split(/\r\n|\r|\n/);
+export function readFailedStartCommands(document: Document): FailedStartCommand[] {
+  if (!script.test(document.text)) return [];
+  const written = document.lines;
   const lines = written.map((line) => translateOsMessages(line).trim());
   const last = lines.findLastIndex((line) => isUp.test(line));
   return lines.flatMap((line, at): FailedStartCommand[] => {
@@ -50,7 +50,7 @@ export function readFailedStartCommands(file: string, text: string): FailedStart
             .reverse()
         : [line];
     const called = above.flatMap((one) => script.exec(one)?.[1] ?? [])[0];
-    const evidence = evidenceAt(file, at, written[at]);
+    const evidence = document.evidenceAt(at);
     if (!called) return [];
     return [{ why, script: called, call: `${called} ${told.find(([name]) => name.test(called))?.[1]}`, evidence }];
   });

@@ -1,4 +1,5 @@
 /** Containers in which Java does not find ZooKeeper: the script that starts it is made for another image. */
+import type { Document } from "../document/document.ts";
 
 export interface ImageMismatch {
   readonly file: string;
@@ -15,7 +16,7 @@ const ofContainer =
 /** A release that can run is unpacked to a folder that ends with -bin. */
 const sources = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 
-export function readImageMismatches(file: string, text: string): ImageMismatch[] {
+export function readImageMismatches({ file, text }: Document): ImageMismatch[] {
   if (!lacking.test(text) || !ofContainer.test(text) || sources.test(text)) return [];
   const image =
     /(?<![\w./-])((?:[\w.-]+(?::\d+)?\/)*[\w.-]*(?:zookeeper|zk|kafka)[\w.-]*:v?\d[\w.-]*)/.exec(text)?.[1] ?? "";

@@ -1,8 +1,8 @@
 /** Servers that somebody killed at a terminal, as when their port was wanted for another program, and did not start again. */
+
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import { commandTarget } from "../document/command-target.ts";
+import type { Document } from "../document/document.ts";
 import { readProcessList } from "./process-list.ts";
 
 export interface ManualKill {
@@ -34,20 +34,15 @@ const mostKills = 20;
 const longest = 400;
 
 /** Those after which the same terminal shows that nobody answers, and no other start. */
-export function readManualKills(file: string, text: string): ManualKill[] {
-  if (!/kill|fuser/i.test(text)) return [];
-  const servers = new Set(readProcessList(text).flatMap(({ pid, name }) => (server.test(name) ? [pid] : [])));
-  const lines = text.split(/\r\n|\r|\n/);
-  let current = "";
-  const hosts = lines.map((line) => {
-    current = commandTarget(line)?.host ?? current;
-    return current;
-  });
+export function readManualKills(document: Document): ManualKill[] {
+  if (!/kill|fuser/i.test(document.text)) return [];
+  const servers = new Set(readProcessList(document).flatMap(({ pid, name }) => (server.test(name) ? [pid] : [])));
+  const { lines } = document;
   const commands = lines.flatMap((line, at) => (line.length <= longest && kills.test(line) ? [{ line, at }] : []));
   return commands.slice(-mostKills).flatMap(({ line, at }): ManualKill[] => {
-    const host = hosts[at] ?? "";
+    const host = document.hostAt(at);
     // Others may lead since.
-    const below = lines.filter((_, other) => other > at && hosts[other] === host);
+    const below = lines.filter((_, other) => other > at && document.hostAt(other) === host);
     if (below.some((one) => isUp.test(one)) || !below.some((one) => silent.test(one))) return [];
     const above = lines.slice(0, at);
     const { port, holders } = lookedFor(line, above);
@@ -58,7 +53,7 @@ export function readManualKills(file: string, text: string): ManualKill[] {
     const isOwn = ofJava.test(line) || (isByPort && holders.length === 0 && ownPorts.has(port ?? 0));
     if (pid === undefined && !ofName.test(line) && !(isOwn && above.some((one) => isUp.test(one)))) return [];
     const isWanted = isByPort || (pid !== undefined && holders.includes(pid));
-    const evidence = evidenceAt(file, at, line);
+    const evidence = document.evidenceAt(at);
     const sid = host === "" ? undefined : sidFromName(host, false);
     return [{ sid, pid: pid ?? null, port: isWanted ? port : null, evidence }];
   });

@@ -2,10 +2,11 @@
  * Programs that fail beside ZooKeeper, where the output of several containers stands in one text. A JVM or a shell says the same
  * whatever it was to run: whose line it is tells the name before it.
  */
+
 import { exitErrorPatterns } from "../../../logs/messages/exit-errors.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
 import { isServerLog } from "../clients/client-log.ts";
+import type { Document } from "../document/document.ts";
 
 export interface NeighbourFailure {
   /** As its lines have it, "kafka_1". */
@@ -23,8 +24,8 @@ const own: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
 
-export function readNeighbourFailures(file: string, text: string): NeighbourFailure[] {
-  const lines = text.split(/\r\n|\r|\n/).flatMap((line, at) => {
+export function readNeighbourFailures(document: Document): NeighbourFailure[] {
+  const lines = document.lines.flatMap((line, at) => {
     const [front = "", ...names] = prefix.exec(line) ?? [];
     const name = names.find(Boolean);
     return name === undefined ? [] : [{ name, at, said: line.slice(front.length).replace(/^# /, "").trim() }];
@@ -36,12 +37,14 @@ export function readNeighbourFailures(file: string, text: string): NeighbourFail
     if (ofZooKeeper.test(name)) return [];
     const written = lines.filter((line) => line.name === name);
     if (isServerLog(written.map(({ said }) => said).join("\n"))) return [];
-    const ended = new RegExp(`^\\S*${name.replace(/\W/g, "\\$&")} exited with code (?!0\\b)\\d`, "m").test(text);
+    const ended = new RegExp(`^\\S*${name.replace(/\W/g, "\\$&")} exited with code (?!0\\b)\\d`, "m").test(
+      document.text,
+    );
     return written.flatMap(({ at, said }): NeighbourFailure[] => {
       const entry = exitErrorPatterns.map(({ parse }) => parse(said, "")).find(Boolean);
       if (entry?.kind !== "failure" || !own.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
-      const evidence = evidenceAt(file, at, said);
+      const evidence = document.evidenceAt(at, said);
       // `cub zk-ready` waits for ZooKeeper, and gives up.
       return [{ name, isEnd: (ended || isFatal) && !ofZooKeeper.test(said), evidence }];
     });

@@ -1,8 +1,7 @@
 /** Reads process listings: the output of `jps`, `ps` and `docker ps`. */
 
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import { commandTarget } from "../document/command-target.ts";
+import type { Document } from "../document/document.ts";
 
 export interface HostProcesses {
   /** "" where nothing says. */
@@ -32,12 +31,12 @@ export function parseRunningContainer(line: string): string | undefined {
   return containers.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
 }
 
-function containersIn(file: string, text: string): HostProcesses[] {
-  return text.split(/\r\n|\r|\n/).flatMap((line, at) => {
+function containersIn(document: Document): HostProcesses[] {
+  return document.lines.flatMap((line, at) => {
     const host = parseRunningContainer(line);
     if (host === undefined) return [];
     const closed = Array.from(line.matchAll(/(?<=\s)(\d+)\/tcp/g), ([, port]) => Number(port));
-    return [{ host, isRunning: true, closed, evidence: evidenceAt(file, at, line) }];
+    return [{ host, isRunning: true, closed, evidence: document.evidenceAt(at) }];
   });
 }
 
@@ -50,9 +49,9 @@ function nameIn(line: string): string | undefined {
 }
 
 /** The last state of each host, and containers that run. */
-export function readHostProcesses(file: string, text: string): HostProcesses[] {
-  const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(text) ? containersIn(file, text) : [];
-  if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(text)) return running;
+export function readHostProcesses(document: Document): HostProcesses[] {
+  const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? containersIn(document) : [];
+  if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
   const found = new Map<string, HostProcesses>();
   let host = "";
   let rows: { readonly name: string; readonly evidence: Evidence }[] = [];
@@ -65,13 +64,13 @@ export function readHostProcesses(file: string, text: string): HostProcesses[] {
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });
     rows = [];
   };
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, line] of document.lines.entries()) {
     const name = nameIn(line) ?? (row.test(line) ? (row.exec(line)?.[1] ?? "") : undefined);
     if (name !== undefined) {
-      rows.push({ name, evidence: evidenceAt(file, at, line) });
+      rows.push({ name, evidence: document.evidenceAt(at) });
       continue;
     }
-    const asked = commandTarget(line);
+    const asked = document.targetAt(at);
     if (asked || asks.test(line)) end();
     if (asked) host = asked.host;
   }
@@ -90,9 +89,9 @@ const psRow = /^\s*(?:[a-z_][\w+-]*\s+)?(\d{1,7})\s(?:.*\s)?\d+:\d\d(?::\d\d)?(?
 const ofJava = /^\s*(\d{1,7}) ([A-Z]\w+)\s*$/;
 const interpreters = /^(?:python[\d.]*|perl|ruby|node|bash|sh|java)$/;
 
-export function readProcessList(text: string): ListedProcess[] {
-  if (!/\bj?ps\b/.test(text)) return [];
-  return text.split(/\r\n|\r|\n/).flatMap((line): ListedProcess[] => {
+export function readProcessList(document: Document): ListedProcess[] {
+  if (!/\bj?ps\b/.test(document.text)) return [];
+  return document.lines.flatMap((line): ListedProcess[] => {
     const [, pid, command] = ofJava.exec(line) ?? psRow.exec(line) ?? [];
     return pid === undefined || command === undefined ? [] : [{ pid, name: nameOf(command) }];
   });

@@ -1,7 +1,8 @@
 /** Exceptions that were copied without the message above them, as people do who have found the line that matters. */
+
 import { failurePatterns } from "../../../logs/messages/index.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 export interface StackTrace {
   /** The innermost of those that belong together: it is the cause. */
@@ -23,10 +24,10 @@ const journal = /^\S.{0,80}? [\w@.-]+\[\d+\]: (?=\S)/;
 const logged = /\b(?:INFO|WARN|ERROR|DEBUG|FATAL)\b|\d:\d\d:\d\d/;
 const ofSystem = /\bsystemd\[\d+\]: /;
 
-export function readStackTraces(file: string, text: string): StackTrace[] {
-  if (!/Exception|Error/.test(text)) return [];
+export function readStackTraces(document: Document): StackTrace[] {
+  if (!/Exception|Error/.test(document.text)) return [];
   const found: StackTrace[] = [];
-  const lines = text.split(/\r\n|\r|\n/);
+  const { lines } = document;
   let isOpen = false;
   for (const [at, written] of lines.entries()) {
     const line = written.replace(journal, "");
@@ -39,7 +40,7 @@ export function readStackTraces(file: string, text: string): StackTrace[] {
     if (last && said === undefined) found.push(last);
     isOpen = said !== undefined && (last !== undefined || !isMessage(lines[at - 1] ?? ""));
     if (!isOpen) continue;
-    const evidence = evidenceAt(file, at, said);
+    const evidence = document.evidenceAt(at, said);
     found.push({ from: last?.from ?? (ofStart.test(evidence.text) ? "start" : "untold"), evidence });
   }
   return found;

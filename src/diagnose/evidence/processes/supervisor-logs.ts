@@ -3,7 +3,7 @@
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
-import { buildLineContexts, type LineContext } from "../document/document.ts";
+import type { Document, LineContext } from "../document/document.ts";
 
 type Event = "stops" | "serves" | "down" | "list" | "other";
 
@@ -34,17 +34,14 @@ const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
   ["Monit", "other", new RegExp(`\\b(?:info|error)\\s*: ${name} (?:start|stop|restart|process|failed|connection)`)],
 ];
 
-export function readSupervisorLogs(file: string, text: string): SupervisorReport[] {
-  const lines = text.split(/\r\n|\r|\n/);
-  if (!lines.some((line) => events.some(([, , pattern]) => pattern.test(line)))) return [];
-  const shown = buildLineContexts(lines);
-  return lines.flatMap((line, at): SupervisorReport[] => {
+export function readSupervisorLogs(document: Document): SupervisorReport[] {
+  return document.lines.flatMap((line, at): SupervisorReport[] => {
     const [by, event, pattern] = events.find(([, , one]) => one.test(line)) ?? [];
-    const log = shown[at];
-    if (!by || !event || !log) return [];
+    if (!by || !event) return [];
+    const log = document.contextAt(at) as LineContext;
     const stamp = findTimestamps(line)[0]?.stamp;
     const time = /\d\d:\d\d:\d\d/.exec(stamp?.at ?? "")?.[0] ?? null;
-    const evidence = { file, line: at + 1, at: time, ms: stamp?.local ?? null, text: line.trim() };
+    const evidence = { ...document.evidenceAt(at), at: time, ms: stamp?.local ?? null };
     return [{ by, event, log, list: (event === "list" && pattern?.exec(line)?.[1]) || "", evidence }];
   });
 }

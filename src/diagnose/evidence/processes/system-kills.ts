@@ -3,7 +3,7 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type ExitCode, exitCodes, type Killer } from "../../model/findings/processes.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 import {
   areDeploymentsZeroBased,
   isZooKeeperWorkload,
@@ -131,9 +131,9 @@ interface Line {
 }
 
 /** Lines, but for exit codes: such a one stands for the line below it that says how often the container was started. */
-function* linesOf(text: string): Generator<Line> {
+function* linesOf(document: Document): Generator<Line> {
   let exit: Line | undefined;
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, line] of document.lines.entries()) {
     if (line === "" || line.length > longest) continue;
     const started = /^\s*Restart Count: +(\d+)/.exec(line)?.[1];
     if (/^\s*Exit Code: /.test(line)) exit = { at, line };
@@ -152,27 +152,27 @@ function codeIn(line: string): ExitCode | undefined {
 }
 
 /** What the system says of each process in a text: kubectl describe, get and events, docker, journalctl, dmesg. */
-export function readSystemKills(file: string, text: string): SystemKill[] {
+export function readSystemKills(document: Document): SystemKill[] {
   const kills = new Map<string, SystemKill & { readonly rank: number }>();
   const restarts = new Map<string, number>();
   let current: WorkloadName = noWorkload;
   let unit = "zookeeper";
   const said = new Map<string, Evidence>();
   const codes = new Map<string, ExitCode>();
-  const isFromZero = areDeploymentsZeroBased(text);
-  const listed = readPodLists(text);
-  const outdated = findOutdatedRows(text);
+  const isFromZero = areDeploymentsZeroBased(document.text);
+  const listed = readPodLists(document);
+  const outdated = findOutdatedRows(document);
   // Another namespace may have another pod of that name.
   const homes = groupBy([...listed.values()], ({ name }) => name).filter(
     (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
   );
   // Beside pods that are called so, "pinot-server-0" is a server of something else.
-  const isCalledSo = readPodNames(text).some((pod) => isSoCalled.test(pod));
+  const isCalledSo = readPodNames(document.text).some((pod) => isSoCalled.test(pod));
   const isShared = (name: string) => homes.some(([one]) => one.name === name);
-  for (const { at, line: raw, started } of linesOf(text)) {
+  for (const { at, line: raw, started } of linesOf(document)) {
     if (outdated.has(at)) continue;
     const line = raw.replace(podRowPrefix, "");
-    const evidence = evidenceAt(file, at, raw);
+    const evidence = document.evidenceAt(at);
     const speaker = output.exec(line)?.[1];
     if (speaker !== undefined) said.set(speaker, evidence);
     if (logged.test(line)) continue;

@@ -1,7 +1,9 @@
 /** Followers whose connection a leader closes: where the log does not tell which server that is, by address. */
+
 import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import { ipOf } from "../../parse/socket-address.ts";
 
 /** More hosts than this are not kept. */
 const most = 100;
@@ -33,7 +35,7 @@ export class DroppedFollowers {
   }
 
   #loses(address: string): void {
-    const host = address.replace(/^.*\//, "").replace(/:\d+$/, "");
+    const host = ipOf(address);
     const open = this.#open;
     this.#open = undefined;
     if (!open || host === "" || (this.#hosts.size >= most && !this.#hosts.has(host))) return;

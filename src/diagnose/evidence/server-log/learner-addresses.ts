@@ -1,12 +1,14 @@
 /** Which server is at the other end of a connection that a leader closes: what it says then has an address, and no id. */
+
 import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
+import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
 
 /** A broken log may have any number of connections; more than this are not kept. */
 const most = 1000;
 
-const hostIn = memoize((address) => /\/((?!127\.)\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1] ?? null);
+const hostIn = memoize((address) => remoteIpv4Of(address) ?? null);
 
 export class LearnerAddresses {
   /** By address and port of a connection: its thread has them in its name. */
@@ -35,6 +37,6 @@ export class LearnerAddresses {
   /** @param address such as "/10.0.0.2:45250", with a name before it or without */
   at(address: string): number | undefined {
     const place = address.replace(/^.*\//, "");
-    return this.#connections.get(place) ?? this.#hosts.get(place.replace(/:\d+$/, "")) ?? undefined;
+    return this.#connections.get(place) ?? this.#hosts.get(stripPort(place)) ?? undefined;
   }
 }

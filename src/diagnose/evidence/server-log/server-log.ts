@@ -7,6 +7,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyConnectError } from "../../parse/java-errors.ts";
+import { stripPort, stripResolvedIp } from "../../parse/socket-address.ts";
 import { isWildcard } from "../config/zoo-cfg.ts";
 import {
   type LookingPeriod,
@@ -434,8 +435,8 @@ export class ServerLog {
 
   /** Notes where a server is; 0.0.0.0 is everywhere. */
   #place(sid: number, address: string): void {
-    const place = address.replace(/^([^/]+)\/.*?(:\d+)?$/, "$1$2").replace(/^\//, "");
-    if (place !== "" && !isWildcard(place.replace(/:\d+$/, ""))) this.hosts.set(sid, place);
+    const place = stripResolvedIp(address);
+    if (place !== "" && !isWildcard(stripPort(place))) this.hosts.set(sid, place);
   }
 
   #drops(peer: number, evidence: Evidence): void {

@@ -1,11 +1,14 @@
 /** What servers said to `srvr`, `stat`, `mntr` or `ruok`, or to the AdminServer, saved to a file or copied from a terminal. */
+
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { splitLines } from "../../../text/lines.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import { stripPort } from "../../parse/socket-address.ts";
 import type { ConfigFile } from "../config/zoo-cfg.ts";
 import { type CommandTarget, commandPort, commandTarget } from "../document/command-target.ts";
+import type { Document } from "../document/document.ts";
 import { assignLoopHosts } from "../document/shell-loops.ts";
 import type { ServerLog } from "../server-log/server-log.ts";
 import { selectLatestResponses } from "./latest-responses.ts";
@@ -62,8 +65,7 @@ function partedFromHost(line: string): { readonly host: string | undefined; read
 }
 
 /** Whether a text has such answers in it. */
-export function hasStatusResponses(text: string): boolean {
-  const lines = text.split(/\r\n|\r|\n/);
+export function hasStatusResponses(lines: readonly string[]): boolean {
   return lines.some((line) => modeIn(partedFromHost(line).text) !== undefined || isStatusListLine(line));
 }
 
@@ -74,14 +76,16 @@ const unstarted =
 /** Whether a text is such answers, and no log that repeats one, nor a terminal at which a server did not start. */
 export function looksLikeStatusOutput(text: string): boolean {
   return (
-    hasStatusResponses(text) && !/\b(?:INFO|WARN|ERROR)\b/.test(text) && !unstarted.test(translateOsMessages(text))
+    hasStatusResponses(splitLines(text)) &&
+    !/\b(?:INFO|WARN|ERROR)\b/.test(text) &&
+    !unstarted.test(translateOsMessages(text))
   );
 }
 
 /** All answers in a file, each with the server that gave it where that can be told. */
-export function readStatusResponses(file: string, text: string): StatusResponse[] {
-  const statuses = readStatusList(text);
-  if (statuses.length > 0) return statuses.map((status) => listed(file, text, status));
+export function readStatusResponses(document: Document): StatusResponse[] {
+  const statuses = readStatusList(document.text);
+  if (statuses.length > 0) return statuses.map((status) => listed(document, status));
   const blocks: Block[] = [];
   let asked: CommandTarget = { host: "", isPod: false };
   let port: number | undefined;
@@ -89,7 +93,7 @@ export function readStatusResponses(file: string, text: string): StatusResponse[
   let block: Block | undefined;
   let above = "";
   const place = new Place();
-  const lines = text.split(/\r\n|\r|\n/);
+  const { lines } = document;
   const looped = assignLoopHosts(lines, (line) => modeIn(line) !== undefined);
   for (const [at, whole] of lines.entries()) {
     const { host: shown, text: line } = partedFromHost(whole);
@@ -109,37 +113,36 @@ export function readStatusResponses(file: string, text: string): StatusResponse[
       blocks.push(block);
     }
     if (mode) block.config = config;
-    block.add(line, mode, port, place.since, evidenceAt(file, at, whole));
+    block.add(line, mode, port, place.since, document.evidenceAt(at));
   }
   const answers = [
     ...blocks.flatMap((one) => one.answer ?? []),
-    ...findMissingResponses(lines).map((one) => unsaid(file, one, lines)),
+    ...findMissingResponses(lines).map((one) => unsaid(document, one)),
   ];
   return selectLatestResponses(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter(
-    (one) => !isServedAfter(one, text),
+    (one) => !isServedAfter(one, lines),
   );
 }
 
 /** Of a server that said nothing. */
-function unsaid(file: string, { host, isPod, port, line }: MissingResponse, lines: readonly string[]): StatusResponse {
-  const evidence = evidenceAt(file, line - 1, lines[line - 1]);
+function unsaid(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
+  const evidence = document.evidenceAt(line - 1);
   return { ...emptyStatusDetails, sid: sidFromName(host, isPod), host, port, mode: "unreachable", evidence };
 }
 
 /** Whether a client on the same machine has a session further down: the server has been started since. */
-function isServedAfter({ mode, host, evidence }: StatusResponse, text: string): boolean {
+function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
-  const below = text.split(/\r\n|\r|\n/).slice(evidence.line);
+  const below = lines.slice(evidence.line);
   return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
 }
 
 /** An answer that stands in a list of all servers. */
-function listed(file: string, text: string, { host, mode }: Status): StatusResponse {
-  const lines = text.split(/\r\n|\r|\n/);
-  const at = lines.findIndex(
+function listed(document: Document, { host, mode }: Status): StatusResponse {
+  const at = document.lines.findIndex(
     (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
   );
-  const evidence = evidenceAt(file, at, lines[at]);
+  const evidence = document.evidenceAt(at);
   return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
 }
 
@@ -221,7 +224,7 @@ export function assignResponsesToServers(
   const servers = configs.flatMap((config) => [...config.servers.values()]);
   const places = [
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
-    ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: place.replace(/:\d+$/, "") }))),
+    ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
   /** Pods are asked by their names alone. */
   const listedAt = (host: string) =>

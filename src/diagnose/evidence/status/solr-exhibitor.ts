@@ -1,4 +1,5 @@
 /** What Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`) say of all servers at once, in JSON. */
+import { stripPort } from "../../parse/socket-address.ts";
 import type { StatusMode } from "./status-response.ts";
 
 export interface Status {
@@ -28,7 +29,7 @@ function* statusesOf(value: unknown): Generator<Status> {
   const fields = value as Readonly<Record<string, unknown>>;
   const host = fields["host"] ?? fields["hostname"];
   const mode = modeOf(fields);
-  if (typeof host === "string" && mode) yield { host: host.replace(/:\d+$/, ""), mode };
+  if (typeof host === "string" && mode) yield { host: stripPort(host), mode };
   else for (const each of Object.values(fields)) yield* statusesOf(each);
 }
 

@@ -1,6 +1,7 @@
 /** Four-letter commands that a server does not allow, as those tell who ask them: Solr, exporters, other monitoring. */
+
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 
 export interface RefusedCommands {
   readonly commands: readonly string[];
@@ -16,12 +17,12 @@ const refusal =
 /** The server's own words, in its log or as its answer: these are read as what they are. */
 const ofServer = /\bCommand \w+ is not executed|^\s*\w{4} is not executed/;
 
-export function readRefusedCommands(file: string, text: string): RefusedCommands[] {
-  if (!/whitelist/i.test(text)) return [];
-  return text.split(/\r\n|\r|\n/).flatMap((line, at): RefusedCommands[] => {
+export function readRefusedCommands(document: Document): RefusedCommands[] {
+  if (!/whitelist/i.test(document.text)) return [];
+  return document.lines.flatMap((line, at): RefusedCommands[] => {
     const commands = [...new Set(line.match(command) ?? [])];
     if (!/whitelist/i.test(line) || !refusal.test(line) || ofServer.test(line) || commands.length === 0) return [];
     const host = /(?<![\w.-])([\w-]+(?:\.[\w-]+)*):\d{4,5}\b/.exec(line)?.[1] ?? "";
-    return [{ commands, host, evidence: evidenceAt(file, at, line) }];
+    return [{ commands, host, evidence: document.evidenceAt(at) }];
   });
 }

@@ -1,6 +1,7 @@
 /** What lists of processes say of servers that run: `kubectl get pods`, `docker ps`, `systemctl status`. */
+
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import type { Document } from "../document/document.ts";
 import { areDeploymentsZeroBased } from "../document/workload-names.ts";
 import { type PodRow, parsePodRow } from "../kubernetes/pod-rows.ts";
 import { parseRunningContainer } from "../processes/process-list.ts";
@@ -21,11 +22,11 @@ interface Process {
 }
 
 /** The servers in a text that run, by the last row of each. */
-export function readWorkloadStatus(file: string, text: string): StatusResponse[] {
+export function readWorkloadStatus(document: Document): StatusResponse[] {
   const found = new Map<string, StatusResponse>();
-  const isFromZero = areDeploymentsZeroBased(text);
+  const isFromZero = areDeploymentsZeroBased(document.text);
   let service = "";
-  for (const [at, raw] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, raw] of document.lines.entries()) {
     service = unit.exec(raw)?.[1] ?? service;
     const row = parsePodRow(raw, isFromZero);
     // With `kubectl get pods -w` a later row says that it runs no more.
@@ -33,7 +34,7 @@ export function readWorkloadStatus(file: string, text: string): StatusResponse[]
     const process = active.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
     if (!process) continue;
     const { host, sid, isReady } = process;
-    const evidence = evidenceAt(file, at, raw);
+    const evidence = document.evidenceAt(at);
     found.set(host, { ...emptyStatusDetails, sid, host, mode: isReady ? "running" : "unready", evidence });
   }
   return [...found.values()];

@@ -1,5 +1,6 @@
 /** Servers that do not reach each other behind Istio's proxies. */
 
+import { Document } from "../../evidence/document/document.ts";
 import { bypassesSidecar, readSidecars } from "../../evidence/kubernetes/sidecars.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
@@ -10,7 +11,7 @@ export function sidecarFindings(about: Facts): Finding[] {
   const { answers, configs, logs, objects } = about;
   const texts = objects.map(({ file, lines }) => ({ file, text: lines.join("\n") }));
   const isOpen = texts.some(({ text }) => bypassesSidecar(text));
-  const seen = [...texts.flatMap(({ file, text }) => readSidecars(file, text)), ...about.sidecars];
+  const seen = [...texts.flatMap(({ file, text }) => readSidecars(new Document(file, text))), ...about.sidecars];
   const lists = configs.filter(({ servers }) => servers.size > 1);
   const isSet = lists.some(({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true");
   const isIdle =

@@ -1,0 +1,41 @@
+import type { Collector } from "./collector.ts";
+import type { Input } from "./read-input.ts";
+
+/** Adds an input from `file` to what is known about an ensemble. */
+export function addInput(collector: Collector, file: string, input: Input): void {
+  const { given } = collector;
+  switch (input.kind) {
+    case "myid":
+      given.addMyid(file, input.text);
+      break;
+    case "epoch":
+      given.addEpoch(file, input.text);
+      break;
+    case "config":
+      given.addConfig(file, input.text);
+      break;
+    case "embedded-myid":
+      given.addShownMyid(file, input.embedded);
+      break;
+    case "embedded-config":
+      given.addShownConfig(file, input.embedded);
+      break;
+    case "data-file":
+      given.addDataFile(input.dataFile);
+      break;
+    case "containers":
+      given.addContainers(file, input.text, input.servers, input.origin);
+      break;
+    case "kubernetes":
+      given.addObjects(file, input.text, input.workloads);
+      break;
+    case "status":
+      collector.addAnswers(input.document);
+      break;
+    case "observations":
+      collector.addObservations(input.observations);
+      break;
+    default:
+      input.kind satisfies "helm-values" | "template";
+  }
+}

@@ -1,0 +1,67 @@
+/** Reads the beginning of a file without consuming it, so that the file can be classified before it is read. */
+import { shortenLongRuns } from "../../logs/model/long-runs.ts";
+import { detectUtf16 } from "../../text/encoding.ts";
+
+export interface FileHead {
+  /** The beginning of the file, decoded. */
+  readonly head: string;
+  /** All bytes of the file, including those of the head. */
+  readonly rest: AsyncIterable<Uint8Array>;
+  /** Closes the file if the caller does not read `rest` to its end. */
+  readonly close: () => Promise<unknown>;
+}
+
+/** So many bytes of a file are looked at for what stands beside a log: what a file gives at once. A pipe may give a line. */
+const headBytes = 1 << 16;
+
+/** How a text begins, and all of it from the beginning. */
+export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
+  const pieces = chunks[Symbol.asyncIterator]();
+  const first: Uint8Array[] = [];
+  for (let bytes = 0; bytes < headBytes; ) {
+    const next = await pieces.next();
+    if (next.done) break;
+    bytes += next.value.length;
+    // A piece is good only until the next is asked for.
+    first.push(bytes < headBytes ? new Uint8Array(next.value) : next.value);
+  }
+  const [begin] = first;
+  const close = async () => pieces.return?.();
+  if (!begin) return { head: "", rest: joined([], pieces), close };
+  const decoder = decoderOf(begin);
+  const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
+  return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: joined(first, pieces), close };
+}
+
+/** Maximum number of lines in the head of a file. Dozens of readers look at each line, even if it is empty. */
+export const maxHeadLines = 30_000;
+
+function firstLines(text: string): string {
+  const lineEnd = /\r\n?|\n/g;
+  for (let count = 0; count < maxHeadLines; count++) if (!lineEnd.test(text)) return text;
+  return text.slice(0, lineEnd.lastIndex);
+}
+
+async function* joined(first: readonly Uint8Array[], rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield* first;
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+}
+
+/** Longest text of a configuration, in bytes: more is something else. */
+export const maxConfig = 1 << 20;
+
+/** For the encoding that a file begins with. A byte-order mark stays: the server reads it, too. */
+function decoderOf(head: Uint8Array) {
+  return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
+}
+
+export async function decodeAllText(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+  let decoder: ReturnType<typeof decoderOf> | undefined;
+  let text = "";
+  for await (const chunk of chunks) {
+    decoder ??= decoderOf(chunk);
+    text += decoder.decode(chunk, { stream: true });
+    if (text.length > maxConfig) break;
+  }
+  return shortenLongRuns(text);
+}
