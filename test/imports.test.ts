@@ -20,10 +20,11 @@ const table: Record<string, string> = {
   trace: "valibot @valibot/to-json-schema",
   logs: "trace",
   compare: "trace",
-  scenario: "deployment parsers trace valibot @valibot/to-json-schema virtual:builtin-scenarios",
+  scenario: "parsers trace valibot @valibot/to-json-schema",
+  "scenario/importers": "scenario deployment parsers trace valibot virtual:builtin-scenarios",
   locales: "trace logs compare scenario",
   render: "trace locales compare logs chalk cli-table3 fast-string-width",
-  diagnose: "deployment parsers logs scenario trace locales render",
+  diagnose: "deployment parsers logs scenario scenario/importers trace locales render",
   "simulation/actors/protocol.ts": "",
   simulation: "scenario trace simulation/actors/protocol.ts",
 
@@ -64,17 +65,17 @@ const table: Record<string, string> = {
   // The use cases, and the interfaces that call them.
   app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/actors zookeeper/index.ts zookeeper/locales
     zookeeper/replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
-    archives simulation diagnose scenario compare render locales logs trace chalk virtual:page`,
+    archives simulation diagnose scenario scenario/importers compare render locales logs trace chalk virtual:page`,
   // Only types: the events that a program can receive from a run.
   "app/protocols/run-event.ts": "protocols/*/rules trace",
   // Only types: every JSON document that is printed.
   "app/json-documents.ts": `app protocols/actors protocols/api protocols/*/explain zookeeper/service zookeeper/views
     zookeeper/teaching diagnose render`,
-  library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives diagnose scenario render locales
+  library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives diagnose scenario scenario/importers render locales
     logs trace`,
   "index.ts":
-    "app app/protocols/run-event.ts library zookeeper/explain zookeeper/facts simulation scenario locales trace",
-  cli: `app app/json-documents.ts archives simulation diagnose scenario compare render locales logs trace
+    "app app/protocols/run-event.ts library zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
+  cli: `app app/json-documents.ts archives simulation diagnose scenario scenario/importers compare render locales logs trace
     ../package.json chalk commander virtual:document-schemas`,
   page: `zookeeper/locales zookeeper/views zookeeper/simulation locales render simulation scenario trace
     preact preact/hooks`,

@@ -22,8 +22,8 @@ import { maxLength as maxServerList } from "../src/scenario/importers/list/serve
 import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
 import { mostFacts } from "../src/scenario/importers/prose/facts-to-flags.ts";
 import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
-import { maxLength } from "../src/scenario/importers/read-description.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
+import { maxLength } from "../src/scenario/model/limits.ts";
 import { mostFaults } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
 import { maxDepth } from "../src/text/json-depth.ts";

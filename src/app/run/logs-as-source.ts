@@ -2,7 +2,7 @@
 import { readFileHead } from "../../diagnose/input/file-head.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { isSentence } from "../../scenario/importers/prose/prose-only.ts";
+import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
 import { isLogName } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";

@@ -16,3 +16,6 @@ export const maxTicks = 1_000_000;
 export const maxSeed = 2 ** 32 - 1;
 /** Weights, transactions in one `write` step, and proposals that a leader keeps. */
 export const maxCount = 2 ** 31 - 1;
+
+/** Maximum length of a scenario file, in UTF-16 units. Two thousand servers with all their fields take a twentieth of it. */
+export const maxLength = 5_000_000;

@@ -44,11 +44,3 @@ export function readProseOnly(text: string, file: string): Description {
   const args = ["simulate", ...flagsToArgv(told.flags, {})];
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }
-
-const sentence = /(?:\S+\s+){4}\S|\p{Script=Han}{3}.*[，。？、,?]/u;
-const otherLine = /[{}[\]\\]|\/\w|\.[a-z]{2,4}$/;
-
-/** Whether a line of a text has so many words that it is a sentence, and no name, setting or path. */
-export function isSentence(text: string): boolean {
-  return text.split("\n", 100).some((line) => sentence.test(line) && !otherLine.test(line));
-}

@@ -1,0 +1,115 @@
+/** The input formats of a scenario, in the order in which they are tried. */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { htmlTablesToText } from "../../parsers/html-table.ts";
+import { joinQuotedLines } from "../../parsers/quoted-cells.ts";
+import { positionAt } from "../../text/lines.ts";
+import type { Description } from "../model/description.ts";
+import { maxLength } from "../model/limits.ts";
+import { canonicalize } from "./aliases/canonicalize.ts";
+import { cleanText } from "./clean-text.ts";
+import { readContainers } from "./config/containers.ts";
+import { detectKraftConfig } from "./config/detect-kraft.ts";
+import { looksLikeZooCfg, readZooCfg } from "./config/zoo-cfg.ts";
+import { isJson, readJsonScenario } from "./json-scenario.ts";
+import { readServerList } from "./list/server-list.ts";
+import { readVoteList } from "./list/vote-list.ts";
+import { extractObjectLiteral } from "./object-literal.ts";
+import { readProseWithList } from "./prose/prose-with-list.ts";
+import { rejectUnparsedProse } from "./prose/split-prose-from-list.ts";
+import { readTable } from "./table/find-table.ts";
+import { detectUnsupportedInput } from "./unsupported-input.ts";
+import { readYamlScenario } from "./yaml-scenario.ts";
+
+interface Importer {
+  readonly name: string;
+  /**
+   * Returns the description, or undefined if the input has another format.
+   *
+   * @param text the input after `cleanText`
+   * @param original the input as the user gave it
+   * @throws {InputError} if the input has this format and is invalid
+   */
+  read(text: string, file: string, original: string): Description | undefined | Promise<Description | undefined>;
+}
+
+/** The order decides ambiguous input. YAML is last because nearly every text is valid YAML. */
+const importers: readonly Importer[] = [
+  { name: "html-table", read: readHtmlTable },
+  { name: "unsupported", read: rejectUnsupported },
+  { name: "containers", read: (text, file) => readContainers(text, file) },
+  { name: "kraft", read: rejectKraftConfig },
+  { name: "json", read: (text, file) => (isJson(text, file) ? canonicalize(readJsonScenario(text, file)) : undefined) },
+  { name: "zoo.cfg", read: (text, file) => (looksLikeZooCfg(text, file) ? readZooCfg(text, file) : undefined) },
+  { name: "list", read: readListWithProse },
+  { name: "yaml", read: async (text, file) => canonicalize(await readYamlScenario(extractObjectLiteral(text), file)) },
+];
+
+/** Returns the result of the first importer that recognizes the input. */
+export async function importDescription(original: string, file: string): Promise<Description> {
+  if (original.length > maxLength) rejectTooLong(original, file);
+  const text = cleanText(original.replace(/^\ufeff/, ""));
+  for (const importer of importers) {
+    const description = await importer.read(text, file, original);
+    if (description) return description;
+  }
+  throw new Error(`none of the importers read the input: ${importers.map(({ name }) => name).join(", ")}`);
+}
+
+function readHtmlTable(text: string, file: string): Description | undefined {
+  const tables = htmlTablesToText(text);
+  return tables === undefined ? undefined : readTable(tables, file);
+}
+
+function rejectKraftConfig(text: string, file: string): undefined {
+  const fault = detectKraftConfig(text);
+  if (fault) throw new InputError([{ file, fault }]);
+}
+
+/** Reads a list of votes, a table or a list of servers, together with the sentences around it. */
+function readListWithProse(text: string, file: string, original: string): Description | undefined {
+  const readList = (list: string) => readVoteList(list, file) ?? tableIn(list, file) ?? readServerList(list, file);
+  const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
+  const description = read(text);
+  if (!description) return undefined;
+  // `cleanText` keeps only the inside of a Markdown code block, but the sentences around it may describe its servers.
+  const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
+  return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
+}
+
+const fences = /^[^\S\n]*(?:```|~~~).*/gm;
+
+/** Returns a table with each row on one line, and any other text unchanged. */
+function withWholeRows(text: string, file: string): string {
+  const joined = joinQuotedLines(text);
+  return joined !== text && readTable(joined, file) ? joined : text;
+}
+
+/** Reads a table. The table reader skips other lines, so sentences among them are rejected here. */
+function tableIn(text: string, file: string): Description | undefined {
+  const table = readTable(text, file);
+  if (table) rejectUnparsedProse(text, file, table.tableLines);
+  return table;
+}
+
+/** Rejects input over the size limit. Only its start is inspected, since a regular expression can overflow on all of it. */
+function rejectTooLong(text: string, file: string): never {
+  const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
+  throw new InputError([{ file, fault }]);
+}
+
+/** Rejects binary data, invalid UTF-8, and known kinds of text that are not scenarios. */
+function rejectUnsupported(text: string, file: string): undefined {
+  const reject = (...fault: ErrorCode): never => {
+    throw new InputError([{ file, fault }]);
+  };
+  const other = detectUnsupportedInput(text);
+  if (other) reject(...other);
+  const unreadable = text.indexOf("\ufffd");
+  // Decoded text never contains NUL characters, so this is a binary file.
+  if (unreadable !== -1 && text.slice(0, 1000).includes("\0")) reject("notText");
+  if (unreadable !== -1) {
+    throw new InputError([{ file, ...positionAt(text, unreadable), fault: ["notUtf8"] }]);
+  }
+}

@@ -1,0 +1,50 @@
+/** Reads a scenario that is written in JSON. */
+
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { type Path, pathToLocation } from "../../errors/path.ts";
+import { quote } from "../../errors/quote.ts";
+import { JsonSyntaxError, type ParsedJson, readJson } from "../../parsers/json.ts";
+import { positionAt } from "../../text/lines.ts";
+import { maxZxid } from "../../zxid.ts";
+import type { Description } from "../model/description.ts";
+import { inexactZxidErrorCode } from "../schema/zxid-errors.ts";
+
+/** The fields that hold zxids, or lists of them. */
+const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
+
+/** Detects JSON. `{ servers: 5 }` counts as YAML, unless the file name ends in `.json`. */
+export function isJson(text: string, file: string): boolean {
+  const begin = text.slice(0, 10_000).replace(/(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)\s*/g, "");
+  return /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(begin) || (/^\s*\{/.test(text) && /\.json$/i.test(file));
+}
+
+/** Parses JSON into a description that knows the position of each value. */
+export function readJsonScenario(text: string, file: string): Description {
+  const json = parseJson(text, file);
+  const at = (offset: number, path: Path) => ({ file, ...positionAt(text, offset), ...pathToLocation(path) });
+  const repeated = json.repeated.map(({ path, key, offset }): LocatedError => {
+    return { ...at(offset, path), fault: ["givenTwice", quote(key)] };
+  });
+  // Exact here, but not in most programs that read JSON: the file would mean different things to different readers.
+  const rounded = json.bigints
+    .filter(({ path, value }) => zxidFields.includes(fieldOf(path)) && value >= 0n && value <= maxZxid)
+    .map(({ path, value, offset }) => ({ ...at(offset, path), fault: inexactZxidErrorCode(value) }));
+  return {
+    data: json.data,
+    faults: [...repeated, ...rounded],
+    place: (path, key) => at(json.offset(path, key), path),
+  };
+}
+
+function fieldOf(path: Path): string | number | undefined {
+  return path.findLast((part) => typeof part === "string");
+}
+
+function parseJson(text: string, file: string): ParsedJson {
+  try {
+    return readJson(text);
+  } catch (error) {
+    if (!(error instanceof JsonSyntaxError)) throw error;
+    throw new InputError([{ file, ...positionAt(text, error.offset), fault: error.fault }]);
+  }
+}
