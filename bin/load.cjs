@@ -1,54 +1,63 @@
-// Runs the bundled program, with the code cache for this version of Node that the build left beside it, or, where the
-// program was installed from a package, its first command. Without one, or when V8 finds that it does not fit, the
-// program is compiled as usual.
+// Runs the built program. A bundle in dist/cli is an array of chunks, each a function that returns its exports (see
+// src/build/program.mjs). Bundles are compiled on demand, with a V8 code cache if one fits this version of Node.
 const fs = require("node:fs");
 const path = require("node:path");
 const vm = require("node:vm");
 
-/** Commands that are in a file of their own, which is read sooner than that of all. */
-const quick = ["simulate", "explain", "table", "scenarios"];
-
 const folder = path.join(__dirname, "../dist/cli");
-// A build of before has one file for all.
-const isQuick = quick.includes(process.argv[2]) && fs.existsSync(path.join(folder, "quick.cjs"));
-const name = isQuick ? "quick" : "entry";
-const filename = path.join(folder, `${name}.cjs`);
-const cacheFile = path.join(folder, `${name}-${process.version}-${process.arch}.cache`);
+const cacheFileOf = (name) => path.join(folder, `${name}-${process.version}-${process.arch}.cache`);
 
-function compiled() {
-  const cachedData = fs.existsSync(cacheFile) ? fs.readFileSync(cacheFile) : undefined;
-  // The bundle is ASCII, which is read fastest so.
-  return new vm.Script(fs.readFileSync(filename, "latin1"), { filename, cachedData });
+/** The compiled bundles, by name. */
+const bundles = new Map();
+
+/** Identifies V8's current flags. A code cache fits only runs with the same flags. */
+const flagsTag = () => require("node:v8").cachedDataVersionTag();
+
+/** The tag before the program changed any flag. It is read late, because loading node:v8 takes time. */
+let initialTag;
+
+function requireBuiltin(name) {
+  if (name === "node:v8") initialTag ??= flagsTag();
+  return require(name);
 }
 
-/** Tells the flags of V8, among other things: a code cache fits only runs with the same. */
-const tag = () => require("node:v8").cachedDataVersionTag();
+function compile(name) {
+  const filename = path.join(folder, `${name}.cjs`);
+  const cacheFile = cacheFileOf(name);
+  const cachedData = fs.existsSync(cacheFile) ? fs.readFileSync(cacheFile) : undefined;
+  // Bundles are ASCII, and latin1 is the fastest way to decode it.
+  const script = new vm.Script(fs.readFileSync(filename, "latin1"), { filename, cachedData });
+  return { script, chunks: script.runInThisContext() };
+}
 
-/**
- * Writes what V8 compiled for the runs so far as the code cache. Who may not write here starts without one.
- *
- * @param before what `tag` said at the start: a command that has changed flags since, as for long logs, leaves no cache
- */
-function keep(script, before = tag()) {
-  if (tag() !== before) return;
-  const unfinished = `${cacheFile}.${process.pid}`;
-  try {
-    fs.accessSync(folder, fs.constants.W_OK);
-    fs.writeFileSync(unfinished, script.createCachedData(), { flag: "wx" });
-    fs.renameSync(unfinished, cacheFile);
-  } catch {
-    fs.rmSync(unfinished, { force: true });
+/** Runs the program with `process.argv`. Each call starts with fresh modules. */
+function run() {
+  const loaded = new Map();
+  function loadChunk(name, index) {
+    if (!bundles.has(name)) bundles.set(name, compile(name));
+    const chunk = bundles.get(name).chunks[index];
+    if (!loaded.has(chunk)) loaded.set(chunk, chunk(requireBuiltin, loadChunk));
+    return loaded.get(chunk);
+  }
+  loadChunk("quick", 0);
+}
+
+/** Writes a code cache for each loaded bundle that had no usable one. Does nothing if the folder is read-only. */
+function saveCodeCaches() {
+  // Reading a long log changes V8's flags. No other run could use a cache that is written after that.
+  if (initialTag !== undefined && flagsTag() !== initialTag) return;
+  for (const [name, { script }] of bundles) {
+    // The property is undefined if there was no cache.
+    if (script.cachedDataRejected === false) continue;
+    const unfinished = `${cacheFileOf(name)}.${process.pid}`;
+    try {
+      fs.accessSync(folder, fs.constants.W_OK);
+      fs.writeFileSync(unfinished, script.createCachedData(), { flag: "wx" });
+      fs.renameSync(unfinished, cacheFileOf(name));
+    } catch {
+      fs.rmSync(unfinished, { force: true });
+    }
   }
 }
 
-// What createRequire gives, without loading node:module for it.
-function requireFromFolder(name) {
-  return require(name.startsWith("./") ? path.join(folder, name) : name);
-}
-
-function load(script = compiled()) {
-  script.runInThisContext()({}, requireFromFolder, { exports: {} }, filename, folder);
-  return script;
-}
-
-module.exports = { load, keep, tag, quick, isBuilt: fs.existsSync(filename) };
+module.exports = { run, saveCodeCaches, isBuilt: fs.existsSync(path.join(folder, "quick.cjs")) };

@@ -1,13 +1,10 @@
 #!/usr/bin/env node
-const { isBuilt, keep, load, tag } = require("./load.cjs");
+const { isBuilt, run, saveCodeCaches } = require("./load.cjs");
 
 if (isBuilt) {
-  const script = load();
-  // True where the code cache does not fit, undefined without one. What --help or --version runs is too little to keep.
-  if (script.cachedDataRejected !== false && /^\w/.test(process.argv[2] ?? "")) {
-    const before = tag();
-    process.once("exit", () => keep(script, before));
-  }
+  run();
+  // --help and --version run too little of the program to make a useful cache.
+  if (/^\w/.test(process.argv[2] ?? "")) process.once("exit", saveCodeCaches);
 } else {
   process.stderr.write("zk-elect: not installed yet; in its folder run: npm ci\n");
   process.exitCode = 2;

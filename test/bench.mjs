@@ -34,8 +34,8 @@ function compareWithNode(label, args, runs) {
   );
 }
 
-/** Times two commands in turn, and prints the ratio of their medians. */
-function compareCommands(label, args, otherArgs, runs) {
+/** Times two commands in turn, and prints the difference and the ratio of their medians. */
+function compareCommands(label, args, otherArgs, runs, otherLabel = otherArgs[0]) {
   const own = [];
   const other = [];
   for (let run = 0; run < runs; run++) {
@@ -43,7 +43,8 @@ function compareCommands(label, args, otherArgs, runs) {
     own.push(processMs([program, ...args]));
   }
   const [ms, otherMs] = [median(own), median(other)];
-  print(label, `${ms.toFixed(0)} ms, ${otherArgs[0]} ${otherMs.toFixed(0)} ms: ratio ${(ms / otherMs).toFixed(2)}`);
+  const comparison = `${ms < otherMs ? "" : "+"}${(ms - otherMs).toFixed(1)} ms, ratio ${(ms / otherMs).toFixed(2)}`;
+  print(label, `${ms.toFixed(0)} ms, ${otherLabel} ${otherMs.toFixed(0)} ms: ${comparison}`);
 }
 
 /** Runs a snippet in a process of its own, which prints one JSON value. */
@@ -97,6 +98,10 @@ function print(label, value) {
 
 compareWithNode("simulate five-server-restart", ["simulate", "five-server-restart"], 31);
 compareWithNode("explain five-server-restart", ["explain", "five-server-restart"], 31);
+for (const command of ["simulate", "explain"]) {
+  const args = [command, "five-server-restart", "--lang"];
+  compareCommands(`${command} five-server-restart --lang zh`, [...args, "zh"], [...args, "en"], 31, "English");
+}
 print("five-server elections, no trace", electionsPerSecond("undefined"));
 print("five-server elections, with events", electionsPerSecond("() => {}"));
 print("101 servers at once, no trace", largeEnsemble(101));

@@ -1,20 +1,16 @@
-// Runs the built program once for each command and keeps what V8 compiled for them: a run that finds this beside the
-// program starts in two thirds of the time. Arguments: the commands, all of one file of the program.
-const commands = process.argv.splice(2);
-const args = process.argv.length;
-process.argv.push(...commands[0].split(" "));
-const { keep, load } = require("../../bin/load.cjs");
+// Runs the built program once for each argument, then saves what V8 compiled as the code caches that are still missing.
+const { run, saveCodeCaches } = require("../../bin/load.cjs");
 
-let script;
+const commands = process.argv.splice(2);
 
 function runNext() {
   const command = commands.shift();
   if (command === undefined) return;
-  process.argv.splice(args, process.argv.length, ...command.split(" "));
-  script = load(script);
+  process.argv.splice(2, process.argv.length, ...command.split(" "));
+  run();
 }
 
-// A command is over when nothing is left to do.
+// A command has finished when the event loop is empty.
 process.on("beforeExit", runNext);
-process.on("exit", () => keep(script));
+process.on("exit", saveCodeCaches);
 runNext();

@@ -1,60 +1,70 @@
-// A run speaks one language. So the program has only English in itself; each other language is a file beside it, and one
-// for each protocol, that is loaded when its texts are asked for.
-import { existsSync, readdirSync } from "node:fs";
+// A run uses one language and a few of its message files. This plugin makes the program load only those.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { traditionalModule } from "./traditional.mjs";
 
-const others = readdirSync("src/locales").filter((name) => name !== "en" && existsSync(`src/locales/${name}/index.ts`));
-
-/** Where texts are, and where their files go in dist/cli: `src/locales/zh-CN/index.ts` becomes `locales/zh-CN.cjs`. */
-const folders = [
-  ["src/locales", "locales"],
-  ["src/diagnose/report", "diagnose"],
-  ["src/zookeeper/locales", "protocols/zookeeper"],
-  ...readdirSync("src/protocols").map((name) => [`src/protocols/${name}/presenter`, `protocols/${name}`]),
-];
-
-/** For esbuild: the texts of every language but English, those of simplified Chinese in traditional characters, too. */
-export const entryPoints = folders.flatMap(([folder, out]) =>
-  others
-    .filter((language) => existsSync(`${folder}/${language}/index.ts`))
-    .flatMap((language) => {
-      const file = `./${folder}/${language}/index.ts`;
-      const traditional = { in: `${file}?traditional`, out: `${out}/zh-TW` };
-      return [{ in: file, out: `${out}/${language}` }, ...(language === "zh-CN" ? [traditional] : [])];
-    }),
+/** The languages that have a folder, except English. */
+export const otherLanguages = readdirSync("src/locales").filter(
+  (name) => name !== "en" && existsSync(`src/locales/${name}/index.ts`),
 );
 
-/**
- * For esbuild: what imports another language than English gets an object with the same exports.
- *
- * @param contentsOf source of the module that stands for a file of `entryPoints`, by its name there
- */
-function plugin(contentsOf) {
-  return {
-    name: "languages",
-    setup({ onResolve, onLoad }) {
-      onResolve({ filter: /^\.[\w./-]*\/index\.ts$/ }, ({ path, resolveDir, kind }) => {
-        const file = relative("", join(resolveDir, path)).replaceAll("\\", "/");
-        const entry = entryPoints.find((one) => one.in === `./${file}`);
-        return entry && kind !== "entry-point" ? { path: entry.out, namespace: "language" } : undefined;
-      });
-      onResolve({ filter: /^/, namespace: "language" }, ({ path }) => ({ path, external: true }));
-      onLoad({ filter: /^/, namespace: "language" }, ({ path }) => ({ contents: contentsOf(path) }));
-    },
-  };
-}
+/** Catalogues that are loaded file by file. Each of their `<language>/index.ts` only lists the files beside it. */
+const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 
-/** @param folder of dist/cli in which the importing file will be */
-export function loadedFrom(folder) {
-  return plugin((out) => {
-    const path = relative(folder, out).replaceAll("\\", "/");
-    const file = path.startsWith(".") ? path : `./${path}`;
-    return `module.exports = {
-      get texts() { return require("${file}.cjs").texts; },
-      get traditional() { return require("${dirname(file)}/zh-TW.cjs").texts; },
-    };`;
+/** The folders that have a `<language>/index.ts` for each language. */
+const folders = [
+  ...foldersByTopic,
+  "src/diagnose/report",
+  ...readdirSync("src/protocols").map((name) => `src/protocols/${name}/presenter`),
+];
+
+const indexFiles = (roots, languages) => roots.flatMap((root) => languages.map((name) => `${root}/${name}/index.ts`));
+const translations = indexFiles(folders, otherLanguages);
+const topicLists = indexFiles(foldersByTopic, ["en", ...otherLanguages]);
+const fromRoot = (path) => relative("", path).replaceAll("\\", "/");
+
+/** Returns an expression that program.mjs turns into a synchronous load of a file. */
+const loadNow = (file) => `loadNow(import(${JSON.stringify(file)}))`;
+
+/** Replaces each `import * as name` of a translation with an object that loads the translation when it is read. */
+function withLazyTranslations(source, path) {
+  return source.replace(/^import \* as (\w+) from "(\.[\w./-]*\/index\.ts)";$/gm, (line, name, file) => {
+    if (!translations.includes(fromRoot(join(dirname(path), file)))) return line;
+    const getter = (property, suffix) => `get ${property}() { return ${loadNow(file + suffix)}.texts; },`;
+    const traditional = file.includes("/zh-CN/") ? getter("traditional", "?traditional") : "";
+    return `const ${name} = { ${getter("texts", "")} ${traditional} };`;
   });
 }
 
-/** For what speaks English only, and for a language itself. */
-export const leftOut = plugin(() => "module.exports = {};");
+/** Replaces each property of `texts` that is an imported message file with a getter that loads the file. */
+function withLazyTopics(source, suffix) {
+  let result = source;
+  for (const [line, name, topic, file] of source.matchAll(
+    /^import \{.* (\w+) as (\w+) \} from "(\.\/[\w-]+\.ts)";$/gm,
+  )) {
+    const property = new RegExp(`^  ${topic}(?:: ${topic} as \\w+)?,$`, "m");
+    const getter = `get ${topic}() { return ${loadNow(file + suffix)}.${name}; },`;
+    if (property.test(result)) result = result.replace(line, "").replace(property, getter);
+  }
+  return result;
+}
+
+/** For esbuild. */
+export const lazyMessagesPlugin = {
+  name: "lazy-messages",
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/](?:languages|messages|texts)\.ts$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      const contents = withLazyTranslations(source, path);
+      return contents === source ? undefined : { contents, loader: "ts" };
+    });
+    onLoad({ filter: /[\\/]index\.ts$/ }, ({ path, suffix }) => {
+      const file = fromRoot(path);
+      if (!topicLists.includes(file) && !translations.includes(file)) return undefined;
+      // The getter of `withLazyTranslations` takes the place of this export.
+      const source = readFileSync(path, "utf8").replace(/^export \{ texts as traditional \}.*$/m, "");
+      const contents = topicLists.includes(file) ? withLazyTopics(source, suffix) : source;
+      return { contents: suffix ? traditionalModule(contents, path) : contents, loader: "ts" };
+    });
+  },
+};

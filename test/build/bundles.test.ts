@@ -17,20 +17,49 @@ function bundlesWith(path: string): string[] {
 }
 
 test.each([
-  ["src/cli/commands/simulate.ts", ["entry", "quick"]],
-  ["src/cli/commands/explain.ts", ["entry", "quick"]],
-  ["src/zookeeper/election/fast-leader-election.ts", ["entry", "quick"]],
-  ["src/cli/commands/diagnose.ts", ["entry"]],
-  ["src/cli/commands/learn.ts", ["entry"]],
-  ["src/diagnose/pipeline.ts", ["entry"]],
-  ["src/diagnose/report/en/index.ts", ["entry"]],
-  ["src/diagnose/report/zh-CN/", ["diagnose/zh-CN", "diagnose/zh-TW"]],
-  ["node_modules/yaml/", ["yaml-parser"]],
+  ["src/cli/commands/simulate.ts", ["quick"]],
+  ["src/cli/commands/explain.ts", ["quick"]],
+  ["src/zookeeper/election/fast-leader-election.ts", ["quick"]],
+  ["src/cli/commands/diagnose.ts", ["commands"]],
+  ["src/cli/commands/learn.ts", ["commands"]],
+  ["src/diagnose/pipeline.ts", ["commands"]],
+  ["src/diagnose/report/en/index.ts", ["commands"]],
+  ["src/diagnose/report/zh-CN/", ["zh-CN", "zh-TW"]],
+  ["src/scenario/importers/importers.ts", ["importers"]],
+  ["node_modules/yaml/", ["importers"]],
   ["virtual:page", ["page-files"]],
-  ["src/protocols/raft/rules/step.ts", ["protocols/raft"]],
-  ["src/locales/zh-CN/help.ts", ["locales/zh-CN", "locales/zh-TW"]],
-  ["src/zookeeper/locales/zh-CN/explain-short.ts", ["protocols/zookeeper/zh-CN", "protocols/zookeeper/zh-TW"]],
-  ["src/protocols/raft/presenter/zh-CN/", ["protocols/raft/zh-CN", "protocols/raft/zh-TW"]],
+  ["src/protocols/raft/rules/step.ts", ["protocols"]],
+  ["src/locales/zh-CN/help.ts", ["zh-CN", "zh-TW"]],
+  ["src/zookeeper/locales/zh-CN/explain-short.ts", ["zh-CN", "zh-TW"]],
+  ["src/protocols/raft/presenter/zh-CN/", ["zh-CN", "zh-TW"]],
 ])("%s is only in the bundles %j", (path, bundles) => {
   expect(bundlesWith(path)).toEqual(bundles);
+});
+
+test.each([
+  "src/diagnose/",
+  "src/logs/",
+  "src/deployment/",
+  "src/scenario/importers/config/",
+  "src/scenario/importers/list/",
+  "src/scenario/importers/table/",
+  "src/scenario/importers/prose/parse-sentence.ts",
+  "src/app/teaching/",
+  "src/zookeeper/teaching/",
+  "src/zookeeper/locales/en/terms.ts",
+])("%s is built, but is not in quick.cjs", (path) => {
+  expect(bundlesWith(path)).not.toEqual([]);
+  expect(bundlesWith(path)).not.toContain("quick");
+});
+
+test("no module is in two bundles, so instanceof works across them", () => {
+  const files = Object.entries(contents).flatMap(([bundle, inputs]) => (bundle.includes("zh-TW") ? [] : inputs));
+  expect(files).toContain("src/errors/input-error.ts");
+  expect(files.filter((file, index) => files.indexOf(file) !== index)).toEqual([]);
+});
+
+test("no source file exports a variable that can change, because chunks copy their imports once", () => {
+  const sources = Object.values(contents).flatMap((files) => files.filter((file) => /^src\/[\w./-]+\.ts$/.test(file)));
+  const root = join(import.meta.dirname, "../..");
+  expect(sources.filter((file) => /^export (?:let|var) /m.test(readFileSync(join(root, file), "utf8")))).toEqual([]);
 });

@@ -11,8 +11,8 @@ let folder = "";
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "zk-elect-cache-"));
   for (const part of ["bin", "dist"]) cpSync(join(root, part), join(folder, part), { recursive: true });
-  // Other tests may have run commands that leave one of their own.
-  for (const file of caches()) if (/entry-v[^/\\]*$/.test(file)) rmSync(file);
+  // The build and other tests also leave caches of the other bundles.
+  for (const file of caches()) if (!/quick-v[^/\\]*$/.test(file)) rmSync(file);
 });
 
 afterEach(() => rmSync(folder, { recursive: true }));
@@ -53,10 +53,10 @@ test("where there is none, as in a package, the first command leaves one, and th
   expect(statSync(built).mtimeMs).toBe(mtimeMs);
 });
 
-test("a command that few type first has a file and a cache of its own", () => {
+test("a command outside quick.cjs leaves a cache for its own bundle", () => {
   const [built = ""] = caches();
   const rules = run(["rules", "epoch"]);
-  expect(caches().sort()).toEqual([built.replace(/quick(?=-v)/, "entry"), built]);
+  expect(caches()).toEqual(expect.arrayContaining([built.replace(/quick(?=-v)/, "commands"), built]));
   expect(run(["rules", "epoch"])).toBe(rules);
 });
 
@@ -84,4 +84,17 @@ test("on a full disk the program does the same, and leaves no part of a code cac
   writeFileSync(fullDisk, source);
   expect(run(undefined, ["--require", fullDisk])).toBe(expected);
   expect(readdirSync(join(folder, "dist/cli"))).toEqual(before);
+});
+
+test.each(["simulate", "explain"])("%s of a built-in scenario loads only quick.cjs and its language", (command) => {
+  const outputs = () => ["en", "zh"].map((language) => run([command, "five-server-restart", "--lang", language]));
+  const before = outputs();
+  const cli = join(folder, "dist/cli");
+  for (const name of readdirSync(cli)) if (!/^(?:quick|zh-CN)\b/.test(name)) rmSync(join(cli, name));
+  expect(outputs()).toEqual(before);
+});
+
+test("an input error that another bundle throws is reported as bad input", () => {
+  writeFileSync(join(folder, "broken.json"), '{"servers": }');
+  expect(() => run(["simulate", join(folder, "broken.json")])).toThrow(expect.objectContaining({ status: 2 }));
 });

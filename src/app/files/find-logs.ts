@@ -11,6 +11,7 @@ import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isLogByContent } from "./file-kinds.ts";
 import { type Io, NotTextError } from "./io.ts";
+import { isLogName } from "./recognize-logs.ts";
 import { urlErrorCode } from "./reject-url.ts";
 
 /** Which files below a directory are taken beside logs, by their names or by how they begin. */
@@ -57,15 +58,6 @@ export function findLogsCollectingErrors(
   return { files: findLogs(good, io, isBeside), faults };
 }
 
-/**
- * zookeeper.log, zookeeper.log.1, zookeeper.log.2026-11-22, zookeeper-1.out, and each of them packed in any way; zk-0-log.txt and
- * zookeeper-1.txt, as logs are called that somebody sent.
- */
-export function isLogName(name: string): boolean {
-  if (/(?:log|zookeeper|zoo|zk|node|server)s?[-_.]?\d*\.txt$/i.test(name)) return !isStatusResponseName(name);
-  return /\.(?:log|out)(?:[.-][\d._-]*\d)?(?:\.(?:gz|xz|bz2|zst|lz4|zip|7z|Z))?$/i.test(name);
-}
-
 /** Whether a file is a server's log, by its name or by how it begins. */
 export function isLog(path: string, beginning: () => string): boolean {
   const name = path.replace(/^.*\//s, "");
@@ -77,11 +69,6 @@ function isTextName(name: string): boolean {
   return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
     name,
   );
-}
-
-/** srvr.txt, zk1-monitor.json: names under which answers of servers are saved. */
-export function isStatusResponseName(name: string): boolean {
-  return /(?:^|[-_.])(?:srvr|mntr|stats?|status|ruok|monitor|leader)(?![a-z]).*\.(?:txt|json)$/i.test(name);
 }
 
 /** zoo_sample.cfg, zoo.example.cfg: what comes with a program, for somebody to begin with. */

@@ -4,8 +4,8 @@ import type { Language } from "../../locales/languages.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
-import { isLogName } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
+import { headLength, isLogName } from "../files/recognize-logs.ts";
 import { startsLikeTrace } from "../input/open-trace.ts";
 import { traceElections } from "../logs/elections.ts";
 import { formatStandaloneNotice, openLogFiles } from "../logs/open-log-files.ts";
@@ -36,17 +36,8 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
   }
 }
 
-/** As much of a file as tells what it is, in UTF-16 units. */
-const headLength = 10_000;
 /** What every description has. */
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
-
-/** Whether a text that is no trace has lines as servers log them. */
-export function looksLikeLog(text: string): boolean {
-  const lines = text.slice(0, headLength).split(/[\r\n]+/);
-  if (lines.some((line) => /\bNotification: .*\bn\.leader\b/.test(line))) return true;
-  return lines.some((line) => /\d:\d\d:\d\d/.test(line) && /\b(?:TRACE|DEBUG|INFO|WARN|ERROR)\b|\[myid:/.test(line));
-}
 
 /** What logs hold for `explain`: their last election, or why there is none. */
 export type LogSourceResult =

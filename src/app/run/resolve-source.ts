@@ -4,16 +4,16 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../locales/languages.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
+import { builtinDescription } from "../../scenario/importers/builtins.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
 import type { Io } from "../files/io.ts";
+import { looksLikeLog } from "../files/recognize-logs.ts";
 import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
 import { detectTrace, openTrace } from "../input/open-trace.ts";
 import { buildRerunArguments, isPipe, toInputArgument } from "../input/rerun-command.ts";
-import { mountLogArchives } from "../logs/open-log-files.ts";
 import type { Source } from "./explain.ts";
-import { detectLogFile, isDirectoryOrPattern, looksLikeLog, openLogsAsSource } from "./logs-as-source.ts";
 
 /** What is to be explained, and how it was named. */
 export interface ResolvedSource {
@@ -41,6 +41,11 @@ export async function resolveSource(
     arguments: buildRerunArguments(name, flags, options),
   });
   if (name === undefined) return cluster(undefined);
+  // A built-in scenario needs none of the log readers, which take long to load.
+  const builtin = others.length === 0 ? builtinDescription(name) : undefined;
+  if (builtin && given.find(name) === undefined) return cluster(builtin);
+  const { mountLogArchives } = await import("../logs/open-log-files.ts");
+  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-as-source.ts");
   const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], options, given));
   const inLogs = async (begun?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);

@@ -1,9 +1,10 @@
 import { Command, Option } from "commander";
 import { diagnose } from "../../app/diagnose/diagnose.ts";
 import { isCompanionByContent, mayBeTerminalOutput } from "../../app/files/file-kinds.ts";
-import { findLogsCollectingErrors, isStatusResponseName, openLog } from "../../app/files/find-logs.ts";
+import { findLogsCollectingErrors, openLog } from "../../app/files/find-logs.ts";
 import type { Io } from "../../app/files/io.ts";
 import { mountArchives } from "../../app/files/mount-archives.ts";
+import { isStatusResponseName } from "../../app/files/recognize-logs.ts";
 import { isMyidFile } from "../../diagnose/evidence/config/myid.ts";
 import { isDataFileName } from "../../diagnose/evidence/data-dir/data-files.ts";
 import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";

@@ -1,9 +1,9 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
+import { looksLikeLog } from "../../app/files/recognize-logs.ts";
 import { readInputChunks, readInputText } from "../../app/input/load-scenario.ts";
 import { eventSchemas } from "../../app/protocols/event-schemas.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import { looksLikeLog } from "../../app/run/logs-as-source.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { addFileToError } from "../../errors/trace-error.ts";

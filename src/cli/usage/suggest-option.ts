@@ -1,7 +1,7 @@
 /** What a word means that is unknown where it stands: an option of another command, or the name of a file. */
 import { CommanderError } from "commander";
-import { isLogName } from "../../app/files/find-logs.ts";
 import type { Io } from "../../app/files/io.ts";
+import { isLogName } from "../../app/files/recognize-logs.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";

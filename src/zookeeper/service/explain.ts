@@ -7,7 +7,6 @@ import { blocksToText } from "../../render/text.ts";
 import { roundOf } from "../explain/select.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/messages.ts";
-import { renderExecutedBranches } from "../teaching/glossary/source-tour.ts";
 import { describeUnknown, renderFullExplanation, renderHeadline } from "../views/explain-full/explanation.ts";
 import { renderShortExplanation } from "../views/explain-short/index.ts";
 import { buildBriefExplanation, buildExplanation, buildExplanationWithView } from "./build-explanation.ts";
@@ -27,7 +26,7 @@ export async function explain(source: Source, asked: ExplainOptions, tools: Expl
   checkServers(options.server ?? [], explanation.servers);
   const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
   checkRounds(options.round, rounds, "--round");
-  return { text: print(explanation, options, tools), met: explanation.expect?.met !== false };
+  return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
 }
 
 /** Whether the story is told once through, not what single servers did and heard. */
@@ -72,7 +71,7 @@ async function brief(source: Source, options: ExplainOptions, { style }: Explain
   return { text: `${words.paragraph(texts)}\n`, met };
 }
 
-function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): string {
+async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
   const { format, server, round, step, source = false } = options;
   if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
   const look = style();
@@ -81,7 +80,10 @@ function print(explanation: Explanation, options: ExplainOptions, { style }: Exp
   const blocks = [
     ...renderFullExplanation(explanation, { server, round, step, source }, messages, words, symbolsFor(look.ascii)),
     ...(source && round === undefined
-      ? renderExecutedBranches(explanation, sourceTourMessagesOf(messages.language))
+      ? (await import("../teaching/glossary/source-tour.ts")).renderExecutedBranches(
+          explanation,
+          sourceTourMessagesOf(messages.language),
+        )
       : []),
   ];
   return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);

@@ -1,0 +1,148 @@
+// Builds the command-line program.
+//
+// esbuild splits the program into chunks at every `import()`. Each module is in exactly one chunk, so a class such as
+// InputError exists once. Node would need a file read and ES module linking for each chunk, which is slow. Instead each
+// chunk becomes a function, and the functions are collected in a few bundles, which bin/load.cjs loads on demand.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { basename, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Script } from "node:vm";
+import { build } from "esbuild";
+import { lazyMessagesPlugin, otherLanguages } from "./languages.mjs";
+
+const entryPoint = "src/cli/entry.ts";
+
+/** What `simulate`, `explain`, `table` and `scenarios` need for a built-in scenario, flags or a trace. */
+const quick = [
+  /^src\/cli\/(entry|commands\/(simulate|explain|table|scenarios))\.ts$/,
+  /^src\/(locales\/en|zookeeper\/service|trace\/read)\//,
+  /^src\/zookeeper\/locales\/en\/(?!faq|lessons|myths|quiz|quorum-answers|rules|source-tour|terms)/,
+];
+
+/** Returns the bundle for a file that is imported with `import()`. */
+function bundleOf(file) {
+  const language = otherLanguages.find((name) => file.includes(`/${name}/`));
+  if (language) return file.endsWith("?traditional") ? "zh-TW" : language;
+  if (quick.some((pattern) => pattern.test(file))) return "quick";
+  if (file.startsWith("src/scenario/importers/") || file.startsWith("src/parsers/")) return "importers";
+  if (file.startsWith("src/protocols/")) return "protocols";
+  return file.endsWith("/page-files.ts") ? "page-files" : "commands";
+}
+
+/** A chunk that several bundles need goes into the first of them. */
+const bundles = ["quick", "importers", "protocols", "commands", "page-files", ...otherLanguages, "zh-TW"];
+
+/** commander imports node:child_process for a feature that the program does not use. */
+const noChildProcess = {
+  name: "no-child-process",
+  setup({ onResolve }) {
+    const path = fileURLToPath(new URL("no-child-process.cjs", import.meta.url));
+    onResolve({ filter: /^node:child_process$/ }, ({ importer }) =>
+      importer.includes("commander") ? { path } : undefined,
+    );
+  },
+};
+
+/** Returns the paths of the chunks in each bundle. The program's entry point is the first chunk of the first bundle. */
+function assignChunks(outputs) {
+  const assigned = new Set();
+  const collect = (chunk) => {
+    if (assigned.has(chunk)) return [];
+    assigned.add(chunk);
+    const needed = outputs[chunk].imports.filter(({ kind, external }) => kind === "import-statement" && !external);
+    return [chunk, ...needed.flatMap(({ path }) => collect(path))];
+  };
+  const entries = Object.keys(outputs).filter((chunk) => outputs[chunk].entryPoint);
+  const main = entries.filter((chunk) => outputs[chunk].entryPoint === entryPoint);
+  const entriesOf = (bundle) => [...main, ...entries.filter((chunk) => bundleOf(outputs[chunk].entryPoint) === bundle)];
+  return new Map(bundles.map((bundle) => [bundle, entriesOf(bundle).flatMap(collect)]));
+}
+
+/**
+ * Rewrites a minified ES module as a function that returns its exports. Imported values are copied once, so an
+ * `export let` would not update; test/build/bundles.test.ts forbids it.
+ *
+ * @param loaders for each import specifier, the expression that loads it
+ */
+function toFunction(code, loaders) {
+  const bind = (clause, module) =>
+    clause
+      .match(/\{[^}]*\}|[^,{]+/g)
+      .map((part) => `const ${part.replace(/^\s*\*\s*as /, "").replaceAll(" as ", ":")}=${module};`)
+      .join("");
+  const rewriteImport = (rewrite) => (whole, clause, specifier) =>
+    loaders.has(specifier) ? rewrite(loaders.get(specifier), clause) : whole;
+  const body = code
+    .replace(
+      /\b(loadNow)\(import\("([^"]+)"\)\)/g,
+      rewriteImport((module) => module),
+    )
+    .replace(
+      /\b(import)\("([^"]+)"\)/g,
+      rewriteImport((module) => `Promise.resolve().then(()=>${module})`),
+    )
+    .replace(
+      /\bimport(?:([\w$ ,{}*]+?)from)?"([^"]+)";/g,
+      rewriteImport((module, clause) => (clause ? bind(clause, module) : `${module};`)),
+    )
+    .replace(/\bexport\{([^{}]*)\};\s*$/, (_, names) => `return{${names.replace(/([\w$]+) as ([\w$]+)/g, "$2:$1")}}`);
+  return `function(require,loadChunk){${body}\n}`;
+}
+
+/** Throws if a CommonJS file imports a source file: esbuild would initialize that one after its exports were copied. */
+function rejectCommonJsImporters(inputs) {
+  for (const [file, { format, imports }] of Object.entries(inputs)) {
+    const source = format === "cjs" && imports.find(({ path }) => /^src\/.*\.ts/.test(path));
+    if (source) throw new Error(`${file} is CommonJS and must not import ${source.path}`);
+  }
+}
+
+/** A single character outside ASCII would make V8 store the whole source with two bytes per character. */
+function toAscii(source) {
+  return source.replace(/[^\0-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+/**
+ * Writes the bundles to dist/cli.
+ *
+ * @param common esbuild options that the library build also uses
+ * @returns esbuild's metafile, and the source files that have code in each bundle
+ */
+export async function buildProgram(common) {
+  const { metafile, outputFiles } = await build({
+    ...common,
+    entryPoints: [entryPoint],
+    platform: "node",
+    format: "esm",
+    splitting: true,
+    minify: true,
+    outdir: "dist/cli",
+    write: false,
+    plugins: [lazyMessagesPlugin, noChildProcess, ...common.plugins],
+    alias: { ...common.alias, "#supports-color": "./src/build/no-supports-color.mjs" },
+  });
+  const { inputs, outputs } = metafile;
+  rejectCommonJsImporters(inputs);
+  const code = new Map(outputFiles.map(({ path, text }) => [relative("", path).replaceAll("\\", "/"), text]));
+  const assigned = [...assignChunks(outputs)];
+  const calls = new Map(
+    assigned.flatMap(([bundle, chunks]) => chunks.map((chunk, index) => [chunk, `loadChunk("${bundle}",${index})`])),
+  );
+  const loaderOf = ({ path, external }) =>
+    external ? [path, `require("${path}")`] : [`./${basename(path)}`, calls.get(path)];
+  const filesOf = (chunk) =>
+    Object.entries(outputs[chunk].inputs).flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? [file] : []));
+
+  mkdirSync("dist/cli", { recursive: true });
+  const contents = {};
+  for (const [bundle, chunks] of assigned) {
+    const filename = `dist/cli/${bundle}.cjs`;
+    const functions = chunks.map((chunk) => toFunction(code.get(chunk), new Map(outputs[chunk].imports.map(loaderOf))));
+    const source = toAscii(`"use strict";[${functions.join(",")}]`);
+    // Throws a syntax error if an import or export statement was not rewritten.
+    new Script(source, { filename });
+    writeFileSync(filename, source);
+    contents[filename] = chunks.flatMap(filesOf);
+  }
+  return { metafile, contents };
+}
