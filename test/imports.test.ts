@@ -47,14 +47,15 @@ const table: Record<string, string> = {
   "zookeeper/simulation": "zookeeper/election zookeeper/zab simulation scenario trace",
   "zookeeper/replay": "zookeeper/election zookeeper/simulation logs trace",
   "zookeeper/rounds": "trace",
+  "zookeeper/timeline": "trace",
   "zookeeper/facts": "zookeeper/rounds trace",
-  "zookeeper/explain": "zookeeper/facts zookeeper/rounds trace",
+  "zookeeper/explain": "zookeeper/timeline zookeeper/facts zookeeper/rounds trace",
   "zookeeper/what-if": "zookeeper/explain zookeeper/facts scenario trace",
   "zookeeper/teaching/content": "zookeeper/teaching/questions zookeeper/explain scenario",
   "zookeeper/teaching/questions": "zookeeper/explain zookeeper/facts trace",
-  "zookeeper/locales": `zookeeper/explain zookeeper/facts zookeeper/what-if zookeeper/teaching/content
+  "zookeeper/locales": `zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/what-if zookeeper/teaching/content
     zookeeper/teaching/questions locales trace`,
-  "zookeeper/views": `zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/replay
+  "zookeeper/views": `zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/replay
     zookeeper/locales locales render scenario trace`,
   "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/questions zookeeper/explain zookeeper/facts
     zookeeper/views zookeeper/locales locales render scenario trace`,

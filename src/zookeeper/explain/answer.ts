@@ -3,14 +3,15 @@ import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { isBetterVote, sameVote } from "../../trace/cluster/vote-order.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Field } from "../facts/explanation.ts";
-import type { ElectionTracker, WonElection } from "./trackers/election-tracker.ts";
-import { ownVote, type VoteTracker } from "./trackers/vote-tracker.ts";
-import { endsMidElection } from "./unfinished-election.ts";
+import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
+import { findFinalLeader, isFollowedByQuorum } from "../timeline/final-leader.ts";
+import { endsMidElection } from "../timeline/unfinished-election.ts";
+import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 
 /** Who leads in the end, and by what; or why nobody does. */
 export function buildAnswer(ledger: ElectionTracker): Answer {
   const { header, result } = ledger;
-  const leader = leaderOf(ledger);
+  const leader = findFinalLeader(ledger);
   if (leader === null) return noneOf(ledger);
   const won = ledger.electionOf(leader);
   const resultLines = result ? [result.line] : [];
@@ -51,7 +52,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
       }),
     ),
     field,
-    inOffice: result?.event.leader === leader || isFollowed(ledger, leader),
+    inOffice: result?.event.leader === leader || isFollowedByQuorum(ledger, leader),
     events: sortUnique([...cast, ...events]),
   };
 }
@@ -61,40 +62,12 @@ export function canWin({ role, weight }: TraceServer): boolean {
   return role === "participant" && weight !== 0;
 }
 
-/** Who leads in the end; logs may show a leader, but not the quorum that follows it. */
-function leaderOf(ledger: ElectionTracker): number | null {
-  const { result, header } = ledger;
-  if (!result) return leaderByStates(ledger);
-  return result.event.leader ?? (header.source === "log" ? leaderByStates(ledger) : null);
-}
-
 /** Whether it led when the trace began, and nobody was elected since. */
 function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker): boolean {
   const { servers, leader: first } = header.cluster;
   if (leader !== first) return false;
   if (header.source === "simulation") return true;
   return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
-}
-
-/** By the states that the trace shows: who leads, of several the one that decided last. */
-function leaderByStates(ledger: ElectionTracker): number | null {
-  // A log that has nothing of a server does not show that it is what it was at first.
-  const isShown = ({ changed }: VoteTracker) => changed !== undefined || ledger.header.source === "simulation";
-  const leading = [...ledger.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
-  const decidedAt = ({ sid, changed }: VoteTracker) => ledger.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
-  const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
-  if (last) return last.sid;
-  // Its own events may be missing: then it is whom a quorum follows.
-  const silent = [...ledger.standings.values()].filter(({ changed }) => changed === undefined).map(({ sid }) => sid);
-  return silent.find((sid) => ledger.electionOf(sid) && isFollowed(ledger, sid)) ?? null;
-}
-
-function isFollowed({ header, standings }: ElectionTracker, leader: number): boolean {
-  const followers = [...standings.values()].filter(
-    ({ state, decision }) => state === "FOLLOWING" && decision?.event.leader === leader,
-  );
-  const { have, need } = supportOf(header.cluster, [leader, ...followers.map(({ sid }) => sid)]);
-  return have >= need;
 }
 
 /** The initial votes of all who came to hold the winner's vote. */

@@ -5,10 +5,10 @@ import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.
 import { condenseThreshold } from "../../trace/view/condense-threshold.ts";
 import type { Explanation, Loss, Unknown } from "../facts/explanation.ts";
 import { RoundLogBuilder } from "../rounds/builder.ts";
+import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildAnswer } from "./answer.ts";
 import { explainLosses } from "./losses.ts";
 import { buildPart, type PartContext } from "./parts.ts";
-import { ElectionTracker } from "./trackers/election-tracker.ts";
 import { EventIndex } from "./trackers/event-index.ts";
 import { TransactionTracker } from "./trackers/transaction-tracker.ts";
 

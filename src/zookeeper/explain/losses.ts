@@ -2,10 +2,10 @@ import { linkLatency } from "../../trace/cluster/links.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Criterion, Loss } from "../facts/explanation.ts";
+import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
+import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import { findBestSupportedVote } from "./answer.ts";
-import type { ElectionTracker, NetworkReach, WonElection } from "./trackers/election-tracker.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
-import { ownVote, type VoteTracker } from "./trackers/vote-tracker.ts";
 
 /** For every configured server but the leader, the first criterion on which it lost. */
 export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {

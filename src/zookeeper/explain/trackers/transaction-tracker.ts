@@ -14,7 +14,7 @@ import type { Batch } from "../../rounds/batch.ts";
 import { HistoryTracker } from "../../rounds/history-tracker.ts";
 import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-history.ts";
 import type { ZxidSet } from "../../rounds/zxid-set.ts";
-import type { EventAtLine } from "./vote-tracker.ts";
+import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 
 /** What was not settled when a leader was elected, and what was committed last. */
 interface Term {

@@ -6,8 +6,8 @@ import { maxRowsWithoutRepeat } from "../../../render/board-heading.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
-import { summarizeOutages } from "../common/outage-text.ts";
 import { isJoinOnly } from "./elections.ts";
 import { describeUnexpectedWinner } from "./expected-winner.ts";
 import type { Chapter } from "./frames.ts";
@@ -84,14 +84,10 @@ export function describeRepetitions(chapters: readonly Chapter[], words: BoardMe
 }
 
 /** For how long nobody could write; whether they can again. */
-function serviceText(
-  { trace }: ZooKeeperView,
-  words: BoardMessages,
-  before: ZooKeeperView | undefined,
-): string | undefined {
-  const { outages, isLost } = summarizeOutages(trace);
+function serviceText(view: ZooKeeperView, words: BoardMessages, before: ZooKeeperView | undefined): string | undefined {
+  const { outages, isLost } = timelineOf(view).service;
   if (isLost) return before ? words.noServiceNow : words.noServiceAnyMore;
-  const own = outages.slice(before && summarizeOutages(before.trace).outages.length);
+  const own = outages.slice(before && timelineOf(before).service.outages.length);
   return own.length === 0 ? undefined : words.noService(own);
 }
 

@@ -5,8 +5,9 @@ import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
-import { type CellState, CellStateTimeline, isSameCellState, isUnresponsive, votersOf } from "./cell-state.ts";
+import { votersOf } from "../../timeline/server-histories.ts";
+import { isElectionUnfinished } from "../../timeline/unfinished-election.ts";
+import { type CellState, CellStateTimeline, isSameCellState, isUnresponsive } from "./cell-state.ts";
 import { type Election, findElectedLeader, findElections, findServersAheadOfLeader, isJoinOnly } from "./elections.ts";
 import { dropRepeatedElections, findRepetition, type Repetition } from "./repetition.ts";
 

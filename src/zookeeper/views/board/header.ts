@@ -7,7 +7,7 @@ import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { hexZxid, isEpochStart } from "../../../zxid.ts";
-import { isElectionUnfinished } from "../../explain/unfinished-election.ts";
+import { isElectionUnfinished } from "../../timeline/unfinished-election.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import type { Chapter, Frame } from "./frames.ts";

@@ -8,6 +8,7 @@ import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import { isUnresponsive } from "../board/cell-state.ts";
 import { type Election, findElectedLeader, findServersAheadOfLeader, isJoinOnly } from "../board/elections.ts";
 import {
@@ -22,7 +23,7 @@ import { findVoteChangeReasons } from "../board/reasons.ts";
 import { timeOfDay } from "../board/rows.ts";
 import { findTrigger } from "../board/trigger.ts";
 import { type BoardNotation, formatBoardVote } from "../common/notation.ts";
-import { detectionTimeoutOf, findDetectionTimeout, summarizeOutages } from "../common/outage-text.ts";
+import { detectionTimeoutOf, findDetectionTimeout } from "../common/outage-text.ts";
 
 export interface ChapterContext {
   readonly words: ShortExplanationMessages;
@@ -88,7 +89,7 @@ function returnedTexts({ segment }: Chapter, { words, view }: ChapterContext): s
   const isLast = to === view.trace.events.length;
   const resumed = parseSidList(step?.action["resume"]);
   const { timing } = view.trace.header.cluster;
-  return summarizeOutages(view.trace).outages.flatMap((outage) => {
+  return timelineOf(view).service.outages.flatMap((outage) => {
     const isHere = outage.ended >= start && (isLast || outage.ended < end);
     if (outage.decided !== undefined || !isHere) return [];
     return resumed.includes(outage.leader)
@@ -260,9 +261,7 @@ function decisionTexts(election: Election, leader: number, chapter: Chapter, con
   const wait =
     waited !== undefined && !known.has("wait") ? [words.waits(waited, view.trace.header.cluster.servers.length)] : [];
   known.add("wait");
-  const outage = summarizeOutages(view.trace).outages.find(
-    (one) => one.leader === leader && one.decided === decided?.t,
-  );
+  const outage = timelineOf(view).service.outages.find((one) => one.leader === leader && one.decided === decided?.t);
   const serves = outage ? words.outage(outage, findDetectionTimeout(outage, view)) : words.elected(leader);
   return [...wait, serves, ...astrayTexts(election, leader, chapter, context)];
 }

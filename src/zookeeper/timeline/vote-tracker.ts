@@ -6,7 +6,7 @@ import type {
   TraceEvent,
   Vote,
   VoteEvent,
-} from "../../../trace/format/events.ts";
+} from "../../trace/format/events.ts";
 
 /** An event and its line in the trace. */
 export interface EventAtLine<Event> {

@@ -1,5 +1,5 @@
-import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
-import { applyMembershipToCluster } from "../../../trace/cluster/members.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { applyMembershipToCluster } from "../../trace/cluster/members.ts";
 import type {
   DecideEvent,
   Header,
@@ -8,8 +8,8 @@ import type {
   TraceCluster,
   TraceEvent,
   VoteEvent,
-} from "../../../trace/format/events.ts";
-import { NetworkSplit } from "../../../trace/trackers/network-split.ts";
+} from "../../trace/format/events.ts";
+import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
 /** An election that was won: who stood where when the leader decided, and who came too late for it. */

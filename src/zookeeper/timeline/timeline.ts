@@ -1,0 +1,211 @@
+/**
+ * The timeline of a ZooKeeper trace: what every server was doing, who was elected, who served, and what is unknown.
+ * Views and explanations read it instead of interpreting the events themselves.
+ *
+ * A moment is an index into `view.trace.events`. What holds "at" a moment holds just before that event, and
+ * `timeline.end` is the end of the trace. An `Occurrence` is an event with its index and its line in the trace.
+ * Each part is computed once, when it is first used.
+ */
+
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { sameVote } from "../../trace/cluster/vote-order.ts";
+import type { DecideEvent, ResultEvent, VoteEvent } from "../../trace/format/events.ts";
+import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
+import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
+import type { Span } from "../../trace/view/leaderships.ts";
+import type { Occurrence } from "../../trace/view/occurrence.ts";
+import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import { ElectionTracker } from "./election-tracker.ts";
+import { findFinalLeader } from "./final-leader.ts";
+import { findLeaderTerms, type LeaderTerm } from "./leader-terms.ts";
+import { type ServerActivity, ServerHistories, votersOf } from "./server-histories.ts";
+import { isElectionUnfinished } from "./unfinished-election.ts";
+import { findUnknownStretches, type UnknownStretch } from "./unknown-stretches.ts";
+
+/** What a server is doing, or `unknown` if the logs do not show it. Unknown never means off, down or not leading. */
+export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
+
+/** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
+export interface LeaderOverlap extends Span {
+  /** Ascending. */
+  readonly sids: readonly number[];
+  /** How long it lasted, or has lasted by the end of the trace. */
+  readonly ms: number;
+  /** The lines on which these servers became LEADING, and on which the overlap began and ended. */
+  readonly events: readonly number[];
+}
+
+/** The times in which no server could commit a write, after one could. */
+export interface OutageSummary {
+  /** The outages that are over, in order. */
+  readonly outages: readonly Outage[];
+  /** The last outage has not ended, and no server is about to serve. */
+  readonly isLost: boolean;
+}
+
+/** How a trace ends. */
+export type Outcome =
+  | {
+      readonly kind: "leader";
+      readonly leader: number;
+      /**
+       * Whether a quorum follows the leader. `unknown`: the logs leave it open. `missing`: too many servers are known
+       * not to follow it, so it was elected but cannot serve.
+       */
+      readonly quorum: "shown" | "unknown" | "missing";
+    }
+  /** No server leads with a quorum. */
+  | { readonly kind: "none" }
+  /** The logs end in the middle of an election. */
+  | { readonly kind: "open" }
+  /** The logs show no leader, but the servers that they leave open are enough to have one. */
+  | { readonly kind: "unknown" };
+
+export class Timeline {
+  readonly view: ZooKeeperView;
+  /** The moment after the last event. */
+  readonly end: number;
+  #histories: ServerHistories | undefined;
+  #unknown: readonly UnknownStretch[] | undefined;
+  #terms: readonly LeaderTerm[] | undefined;
+  #overlaps: readonly LeaderOverlap[] | undefined;
+  #service: OutageSummary | undefined;
+  #outcome: Outcome | undefined;
+
+  /** Use `timelineOf`, which returns the same timeline for the same view. */
+  constructor(view: ZooKeeperView) {
+    this.view = view;
+    this.end = view.trace.events.length;
+  }
+
+  /** Returns what a server is doing at a moment. */
+  serverAt(sid: number, moment: number): ServerSituation {
+    const isUnknown = this.unknownStretches.some((one) => one.sid === sid && one.from <= moment && moment <= one.to);
+    return isUnknown ? { kind: "unknown" } : this.#servers.activityAt(sid, moment);
+  }
+
+  /** Returns the last vote that a server cast in its current or last election. It stays after the server has decided. */
+  voteAt(sid: number, moment: number): Occurrence<VoteEvent> | undefined {
+    return this.#servers.voteAt(sid, moment);
+  }
+
+  /** Returns the servers that are FOLLOWING this leader at a moment, ascending. Observers are not included. */
+  followersAt(leader: number, moment: number): number[] {
+    return sidsOf(this.view.trace.header.cluster.servers).filter((sid) => {
+      const now = this.serverAt(sid, moment);
+      return now.kind === "follows" && now.leader === leader;
+    });
+  }
+
+  /**
+   * Returns the servers that voted for the winner of a decision, ascending. These are the votes that the deciding server
+   * counted, and the same vote of other running servers in that election, which it did not wait for.
+   */
+  votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
+    const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
+      const { kind } = this.serverAt(sid, index);
+      const cast = kind === "vote" || kind === "follows" ? this.voteAt(sid, index)?.event : undefined;
+      return cast?.electionEpoch === event.electionEpoch && sameVote(cast.vote, event.vote);
+    });
+    return sortUnique([...event.supporters, ...others]);
+  }
+
+  /** Every time that a server was LEADING, in order: how it was elected, when it started to serve, and how it ended. */
+  get terms(): readonly LeaderTerm[] {
+    this.#terms ??= findLeaderTerms(this.view);
+    return this.#terms;
+  }
+
+  /** Every time that several servers were LEADING, in order. Each view must report these. */
+  get overlaps(): readonly LeaderOverlap[] {
+    this.#overlaps ??= this.#findOverlaps();
+    return this.#overlaps;
+  }
+
+  get unknownStretches(): readonly UnknownStretch[] {
+    this.#unknown ??= findUnknownStretches(this.view);
+    return this.#unknown;
+  }
+
+  get service(): OutageSummary {
+    this.#service ??= this.#findOutages();
+    return this.#service;
+  }
+
+  /** The leader at the end. It is the same server that the explanation's `answer` names. */
+  get outcome(): Outcome {
+    this.#outcome ??= this.#findOutcome();
+    return this.#outcome;
+  }
+
+  get #servers(): ServerHistories {
+    this.#histories ??= new ServerHistories(this.view);
+    return this.#histories;
+  }
+
+  #findOverlaps(): LeaderOverlap[] {
+    const { events, result } = this.view.trace;
+    return this.view.overlaps.flatMap(({ leaderships, began, ended }) => {
+      const moment = (began?.index ?? -1) + 1;
+      const shown = leaderships.filter((one) => {
+        const { kind } = this.serverAt(one.sid, moment);
+        // A crash leaves no line in a log. A silent leader is known to be running only if it logs its end later.
+        if (kind === "silent") return one.ended !== undefined;
+        return kind === "leads" || kind === "elected";
+      });
+      if (shown.length < 2) return [];
+      const ms = ((ended?.event ?? result ?? events.at(-1))?.t ?? 0) - (began?.event.t ?? 0);
+      const lines = [...shown.map((one) => one.began), began, ended].flatMap((one) => one?.line ?? []);
+      return [{ sids: sidsOf(shown), began, ended, ms, events: sortUnique(lines) }];
+    });
+  }
+
+  #findOutages(): OutageSummary {
+    const { header, events, result } = this.view.trace;
+    const states = new Map([...this.view.servers.at(0)].map(([sid, { state }]) => [sid, state]));
+    const tracker = new OutageTracker(header.cluster, states);
+    const silences = findSilentServers(header, events, states, result?.t);
+    events.forEach((event, index) => {
+      tracker.add(event);
+      const silent = silences.get(index);
+      if (silent) for (const { sid } of silent) tracker.silence(sid);
+    });
+    tracker.finish();
+    // A truncated trace does not show how it continued, and a leader without a log does not show when it serves.
+    return { outages: tracker.outages, isLost: tracker.isLost && result?.leader === null };
+  }
+
+  #findOutcome(): Outcome {
+    const { view, end } = this;
+    const { header, events, result } = view.trace;
+    const tracker = new ElectionTracker(header);
+    events.forEach((event, index) => {
+      const { type } = event;
+      if (type === "state" || type === "decide" || type === "members") tracker.add(event, view.lineOf(index));
+    });
+    if (result) tracker.finish(result as ResultEvent, view.lineBefore(end) + 1);
+    const leader = findFinalLeader(tracker);
+    if (leader !== null && result?.leader === leader) return { kind: "leader", leader, quorum: "shown" };
+    const cluster = view.clusterAt(end);
+    const mayFollow = sidsOf(cluster.servers).filter((sid) => {
+      const now = this.serverAt(sid, end);
+      if (now.kind === "follows") return leader === null || now.leader === null || now.leader === leader;
+      return now.kind === "unknown" || now.kind === "leads" || sid === leader;
+    });
+    const support = supportOf(cluster, mayFollow);
+    const isPossible = isQuorum(support) || (support.guessed !== undefined && mayFollow.length > 0);
+    if (leader !== null) return { kind: "leader", leader, quorum: isPossible ? "unknown" : "missing" };
+    if (isElectionUnfinished(view)) return { kind: "open" };
+    return { kind: header.source === "log" && isPossible ? "unknown" : "none" };
+  }
+}
+
+const timelines = new WeakMap<ZooKeeperView, Timeline>();
+
+/** Returns the timeline of a view. The view may lack `send`, `receive` and `timeout` events. */
+export function timelineOf(view: ZooKeeperView): Timeline {
+  const timeline = timelines.get(view) ?? new Timeline(view);
+  timelines.set(view, timeline);
+  return timeline;
+}
