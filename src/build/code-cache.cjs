@@ -8,6 +8,8 @@ function runNext() {
   if (command === undefined) return;
   process.argv.splice(2, process.argv.length, ...command.split(" "));
   run();
+  // Node emits "beforeExit" again only if the event loop had work, and a built-in scenario needs no I/O.
+  setImmediate(() => {});
 }
 
 // A command has finished when the event loop is empty.

@@ -1,6 +1,11 @@
-// cli-table3 measures every cell with string-width, which compiles a large regular expression at each call: half the
-// time of printing a table. This gives the same widths without, and has nothing to load for texts of single columns.
-const singleColumns = /^[\x20-\x7e·→✔…\u2500-\u257f]*$/;
+// Replaces string-width and fast-string-width in the build. Both compile large regular expressions, which takes longer than
+// printing a table. This gives the same widths, and loads fast-string-width only for text that is neither English nor Chinese.
+const singleColumns = /^[\x20-\x7e·→✔…“”\u2500-\u257f]*$/;
+const doubleColumns = /[\u4e00-\u9fff、。「」，：；！？（）]/g;
 
-module.exports = (text) =>
-  singleColumns.test(text) ? text.length : require("../../node_modules/fast-string-width/dist/index.js").default(text);
+module.exports = (text) => {
+  if (singleColumns.test(text)) return text.length;
+  const narrow = text.replace(doubleColumns, "");
+  if (singleColumns.test(narrow)) return 2 * text.length - narrow.length;
+  return require("../../node_modules/fast-string-width/dist/index.js").default(text);
+};
