@@ -1,7 +1,9 @@
 /** The ZooKeeper servers of a docker-compose file. */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
+import { expandDefaults } from "../parsers/shell.ts";
 import { type ParsedYaml, readYaml } from "../parsers/yaml.ts";
+import { positionAt } from "../text/lines.ts";
 import { findHostPortConnections, type HostPortConnection, looksLikeEnsemble } from "./compose-network.ts";
 import { type EnvFiles, mergeEnvFiles, substituteEnvVariables } from "./env-files.ts";
 import {
@@ -156,7 +158,7 @@ export function parseImageVersion(image: string, line: () => number): ImageVersi
 }
 
 function lineAt(text: string, at: number): number {
-  return text.slice(0, at).split("\n").length;
+  return positionAt(text, at).line;
 }
 
 /** By which Docker finds the containers of a file: services, names, aliases; and what one service adds for itself. */
@@ -202,12 +204,7 @@ function variablesOf(environment: unknown, service: string, { offset }: ParsedYa
       ? lineAt(text, offset([...path, "environment", Number(key)]))
       : lineAt(text, offset([...path, "environment"], key));
     const [, name = key, content = ""] = isList ? (/^([^=]*)=?(.*)$/s.exec(String(value)) ?? []) : [];
-    return [name, { value: filled(isList ? content : String(value)), line }];
+    return [name, { value: expandDefaults(isList ? content : String(value)), line }];
   });
   return new Variables(new Map(all), lineAt(text, offset(path.slice(0, 1), service)));
-}
-
-/** With the defaults of what the shell may fill in: `${ZK_ID:-1}`. */
-function filled(value: string): string {
-  return value.replace(/\$\{\w+:?-([^${}]*)\}/g, "$1");
 }

@@ -1,6 +1,7 @@
 /** ZooKeeper servers that are started by `docker run`, as people paste the commands. */
 
-import { unrollLoop } from "../parsers/shell.ts";
+import { splitShellWords, unrollLoop } from "../parsers/shell.ts";
+import { splitLines } from "../text/lines.ts";
 import { type ComposeServer, parseImageVersion, parsePortMappings, parsePublishedPorts } from "./compose.ts";
 import { looksLikeEnsemble } from "./compose-network.ts";
 import {
@@ -23,7 +24,7 @@ const looking = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|pi
  * they are to be an ensemble
  */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
-  const lines = text.split(/\r\n|\r|\n/);
+  const lines = splitLines(text);
   const isJoined = /\b(?:docker|podman) network connect\b/.test(text);
   const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
   const servers = lines.flatMap((line, at) => {
@@ -69,7 +70,7 @@ interface Word {
  * @param isJoined whether containers get into a network later
  */
 function serverIn(lines: readonly string[], first: number, isJoined: boolean): Started | undefined {
-  const words = lines.flatMap((line, at) => wordsIn(line).map((text): Word => ({ text, line: first + at })));
+  const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
   const begin = words.findIndex(({ text }) => text === "run") + 1;
   const variables = new Map<string, Variable>();
   let name = "";
@@ -112,10 +113,4 @@ function serverIn(lines: readonly string[], first: number, isJoined: boolean): S
     ...(isMounted && { isOpen: true as const }),
   };
   return { ...own, ...more, neighbours, published, copies: 1, version, isMounted, isSet, top: first };
-}
-
-/** As a shell takes a line apart, without its quotes. */
-function wordsIn(line: string): string[] {
-  const words = line.replace(/\\\s*$/, "").match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
-  return words.map((word) => word.replace(/["']/g, ""));
 }

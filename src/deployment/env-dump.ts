@@ -1,4 +1,6 @@
 /** ZooKeeper servers of which only the environment is there: the output of `env` or `docker inspect`, an .env file, a line of a chat. */
+
+import { splitLines } from "../text/lines.ts";
 import type { ComposeServer } from "./compose.ts";
 import { buildContainerServer, serverIdVariables, Variables } from "./image-entrypoints.ts";
 
@@ -24,7 +26,7 @@ export function parseEnvDumps(text: string): ComposeServer[] {
       });
     own = new Map();
   };
-  for (const [at, line] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [at, line] of splitLines(text).entries()) {
     const [, name, rest = ""] = variable.exec(line) ?? [];
     // What a command prints is not known here.
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;

@@ -2,6 +2,7 @@
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import { readYaml } from "../parsers/yaml.ts";
+import { splitLines } from "../text/lines.ts";
 import { hasOwnConfig } from "./compose.ts";
 import { Variables } from "./image-entrypoints.ts";
 
@@ -35,7 +36,7 @@ export async function parseKubernetesObjects(text: string): Promise<KubernetesOb
 
 /** Each with empty lines for those before it, so that its own keep their numbers. */
 function documentsIn(text: string): string[] {
-  const lines = text.split(/\r\n|\r|\n/);
+  const lines = splitLines(text);
   const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
   return [-1, ...ends].map((from, at) => "\n".repeat(from + 1) + lines.slice(from + 1, ends[at]).join("\n"));
 }

@@ -2,6 +2,7 @@
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import type { Property } from "../parsers/properties.ts";
+import { splitLines } from "../text/lines.ts";
 import { buildContainerServer, serverIdVariables, settingsFromVariables } from "./image-entrypoints.ts";
 import { variablesOfImage } from "./images.ts";
 import {
@@ -67,7 +68,7 @@ export async function readWorkloads(text: string): Promise<KubernetesWorkloads> 
 
 /** `echo $((ORD+1)) > /data/myid`, or a variable that was set so, where the number of the pod is taken from its name. */
 function numberingIn(text: string): StatefulSet["numbered"] {
-  const lines = text.split(/\r\n|\r|\n/);
+  const lines = splitLines(text);
   const own = lines.findIndex((line) => /\bstart-zookeeper\b/.test(line));
   if (own >= 0) return { from: 1, line: own + 1 };
   const at = lines.findIndex((line) => /(?:>|\btee\b)\s*["']?[^\s"']*\bmyid\b/.test(line));

@@ -1,5 +1,7 @@
 /** Lines of a Java properties file, the format of zoo.cfg (java.util.Properties.load). */
 
+import { splitLines } from "../text/lines.ts";
+
 export interface Property {
   key: string;
   value: string;
@@ -23,7 +25,7 @@ export function readProperties(text: string, blank: keyof typeof blanks = "any")
   );
   const pair = new RegExp(`^((?:\\\\.|[^\\\\=:${space}])*)[${space}]*[=:]?[${space}]*(.*)$`);
   const properties: Property[] = [];
-  const lines = text.split(/\r\n|\r|\n/);
+  const lines = splitLines(text);
   for (let index = 0; index < lines.length; index++) {
     const line = index + 1;
     let logical = lines[index] ?? "";

@@ -1,12 +1,12 @@
-/** What lines of a shell script stand for, as far as it says so itself: its variables, and loops over a list. */
+/** The parts of shell syntax that can be evaluated without running anything: words, variables, and loops over a list. */
 
-/** More servers no ensemble has. */
-const mostItems = 100;
+/** Maximum number of loop iterations. No ensemble has more servers. */
+const maxItems = 100;
 
 const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([^']*)'|([^\s"'$`;]+))\s*(?:#.*)?$/;
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
-/** These lines, for each turn of the loop that they are in, with what is set above them. */
+/** Returns the lines `from` to `to` once per iteration of the loop around them, with the variables assigned above expanded. */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const own = lines.slice(from, to + 1);
   if (!own.some((line) => line.includes("$"))) return [own];
@@ -20,15 +20,13 @@ export function unrollLoop(lines: readonly string[], from: number, to: number): 
   const [, name = "", list = ""] = around.findLast((found) => found !== null) ?? [];
   const items = name === "" ? [] : expandLoopItems(list.trim());
   const turns = items.length === 0 ? [set] : items.map((item) => [...set, [name, item] as [string, string]]);
-  return turns.map((values) => own.map((line) => filled(line.replace(/; *done\b.*$/, ""), values)));
+  return turns.map((values) => own.map((line) => expandLine(line.replace(/; *done\b.*$/, ""), values)));
 }
 
-function filled(line: string, values: readonly (readonly [string, string])[]): string {
-  // What is set last counts.
+function expandLine(line: string, values: readonly (readonly [string, string])[]): string {
+  // The last assignment wins.
   const known = new Map(values);
-  const named = line.replace(/\$(?:\{(\w+)\}|(\w+))/g, (written, inner?: string, name?: string) => {
-    return known.get(inner ?? name ?? "") ?? written;
-  });
+  const named = expandVariables(line, known, "shell");
   return named.replace(/\$\(\( *(\w+) *([+-]) *(\w+) *\)\)/g, (written, one: string, sign: string, other: string) => {
     const [left, right] = [one, other].map((word) => Number(known.get(word) ?? word));
     const sum = (left ?? 0) + (sign === "+" ? 1 : -1) * (right ?? 0);
@@ -36,14 +34,15 @@ function filled(line: string, values: readonly (readonly [string, string])[]): s
   });
 }
 
-/** `1 2 3`, `zk1 zk2`, `{1..5}`, `zk{1..3}`, `zk{1,2}`, `$(seq 0 4)`; nothing where only the shell knows them. */
+/** Expands `1 2 3`, `zk{1..3}`, `zk{1,2}` or `$(seq 0 4)`. Returns no items if only a shell could compute them. */
 export function expandLoopItems(written: string): string[] {
   const [, from = "1", to] = /^[`$(\s]*seq (?:(\d+) )?(\d+)[`)\s]*$/.exec(written) ?? [];
-  const items = to === undefined ? written.split(/\s+/).flatMap(expanded) : range(Number(from), Number(to)).map(String);
-  return items.every((item) => /^[\w.-]+$/.test(item)) ? items.slice(0, mostItems) : [];
+  const items =
+    to === undefined ? written.split(/\s+/).flatMap(expandBraces) : range(Number(from), Number(to)).map(String);
+  return items.every((item) => /^[\w.-]+$/.test(item)) ? items.slice(0, maxItems) : [];
 }
 
-function expanded(word: string): string[] {
+function expandBraces(word: string): string[] {
   const [, before = "", first = "", last = "", items = "", after = ""] =
     /^([^{}]*)\{(?:(\d{1,3})\.\.(\d{1,3})|([\w.,-]+))\}([^{}]*)$/.exec(word) ?? [];
   if (items !== "") return items.split(",").map((item) => before + item + after);
@@ -52,5 +51,34 @@ function expanded(word: string): string[] {
 }
 
 function range(from: number, to: number): number[] {
-  return Array.from({ length: Math.min(Math.max(to - from + 1, 0), mostItems) }, (_, at) => from + at);
+  return Array.from({ length: Math.min(Math.max(to - from + 1, 0), maxItems) }, (_, at) => from + at);
+}
+
+/** Splits a line into words as a shell does, and removes the quotes. */
+export function splitShellWords(line: string): string[] {
+  const words = line.replace(/\\\s*$/, "").match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
+  return words.map((word) => word.replace(/["']/g, ""));
+}
+
+const variableSyntax = {
+  shell: /\$(?:\{(\w+)\}|(\w+))/g,
+  /** Also `${NAME:-default}` and `${NAME:?error}`. `$$` is an escaped dollar sign. */
+  compose: /(?<!\$)\$(?:\{(\w+)(?::?[-?][^{}]*)?\}|(\w+))/g,
+};
+
+/** Replaces `$NAME` and `${NAME}` with their values. An unknown variable stays as it is written. */
+export function expandVariables(
+  text: string,
+  values: ReadonlyMap<string, string>,
+  syntax: keyof typeof variableSyntax,
+): string {
+  return text.replace(
+    variableSyntax[syntax],
+    (written, braced?: string, bare?: string) => values.get(braced ?? bare ?? "") ?? written,
+  );
+}
+
+/** Replaces each `${NAME:-default}` and `${NAME-default}` with its default. */
+export function expandDefaults(text: string): string {
+  return text.replace(/\$\{\w+:?-([^${}]*)\}/g, "$1");
 }
