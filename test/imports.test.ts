@@ -7,7 +7,7 @@ import { dirname, join, normalize } from "node:path";
 import { expect, test } from "vitest";
 
 /** Every other folder may import these. */
-const ground = ["errors", "text", "zxid.ts"];
+const ground = ["errors", "text", "parsers/plain-data.ts", "zxid.ts"];
 
 /** `*` stands for a protocol: the same one within `protocols/`, and any one elsewhere. */
 const table: Record<string, string> = {
@@ -15,6 +15,7 @@ const table: Record<string, string> = {
   errors: "text",
   text: "",
   parsers: "yaml",
+  "parsers/plain-data.ts": "",
   archives: "",
   deployment: "parsers",
   trace: "valibot @valibot/to-json-schema",

@@ -3,7 +3,7 @@
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../locales/languages.ts";
-import { isMapping } from "../scenario/schema/builders.ts";
+import { isMapping } from "../parsers/plain-data.ts";
 
 /** How text is to look. */
 export interface TextOptions {

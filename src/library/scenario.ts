@@ -2,13 +2,13 @@
 import { applySettings, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
 import { InputError } from "../errors/input-error.ts";
 import { pathToLocation } from "../errors/path.ts";
+import { isMapping } from "../parsers/plain-data.ts";
 import { applyProtocol } from "../scenario/flags/set-option.ts";
 import { canonicalize } from "../scenario/importers/aliases/canonicalize.ts";
 import { builtinDescription } from "../scenario/importers/builtins.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";
-import { isMapping } from "../scenario/schema/builders.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { normalizeSettings, type Settings } from "./options.ts";
 

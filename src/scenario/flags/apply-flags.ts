@@ -3,12 +3,12 @@
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 import { mergeNotices, renamedServerNotices } from "../model/notice.ts";
 import { findLetteredServers } from "../model/server-names.ts";
-import { isMapping } from "../schema/builders.ts";
 import { startStepsFor } from "../values/pod-start-order.ts";
 import { convertZxidPairs } from "../values/zxid-pairs.ts";
 import {

@@ -4,11 +4,11 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { formatPath, type Path, parsePath } from "../../errors/path.ts";
 import { quote } from "../../errors/quote.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { parseShallowJson } from "../../text/json-depth.ts";
 import type { Description } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { findEquivalentRelease } from "../model/release.ts";
-import { isMapping } from "../schema/builders.ts";
 
 interface Setting {
   readonly path: Path;

@@ -3,11 +3,11 @@
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { pathToLocation } from "../../errors/path.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { readYaml } from "../../parsers/yaml.ts";
 import { findPunctuationTypo } from "../../parsers/yaml-errors.ts";
 import { positionAt } from "../../text/lines.ts";
 import type { Description } from "../model/description.ts";
-import { isMapping } from "../schema/builders.ts";
 import { chineseFieldNames } from "./aliases/chinese-fields.ts";
 import { isSentence } from "./prose/is-sentence.ts";
 import { readProseOnly } from "./prose/prose-only.ts";

@@ -21,3 +21,6 @@ export const defaultRelease: Release = "3.8.0";
 
 /** ZKDatabase.DEFAULT_COMMIT_LOG_COUNT. */
 export const defaultCommitLogCount = 500;
+
+/** Placeholder for a zxid that the user does not know. */
+export const unknownZxid = "-";

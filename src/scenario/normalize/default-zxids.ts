@@ -1,9 +1,11 @@
 /** Servers of which nobody says what they logged last: they are taken to have as much as any other. */
+
+import { isMapping } from "../../parsers/plain-data.ts";
 import { hexZxid, parseZxid } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
+import { unknownZxid } from "../model/defaults.ts";
 import type { ValidationIssue } from "../model/description.ts";
-import { isMapping } from "../schema/builders.ts";
-import { type ServerData, unknownZxid } from "../schema/cluster-schema.ts";
+import type { ServerData } from "../schema/cluster-schema.ts";
 
 /** The servers with the highest zxid of the others in place of each that is not known. */
 export function fillUnknownZxids(

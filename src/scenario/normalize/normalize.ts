@@ -1,13 +1,13 @@
 /** From a description to the cluster that it means, or to everything that is wrong with it. */
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { stripColours } from "../../text/sanitize.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
 import { type Description, describeLocation, type ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
-import { isMapping } from "../schema/builders.ts";
 import { checkShape } from "../schema/check-shape.ts";
 import { rewriteFlagErrors } from "./flag-errors.ts";
 import { checkExpectedLeader, checkInitialLeader, implicitStartSteps, initialConditions } from "./initial-leader.ts";

@@ -6,6 +6,7 @@ import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { describeValue } from "../../errors/quote.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;
@@ -37,10 +38,6 @@ export function reject(fault: (input: unknown) => ErrorCode): Schema {
 /** "expected an integer from 0 to 10, found …", as a message function of valibot. */
 export function expectedMessage(what: MessagePart) {
   return issueMessage((issue: { input: unknown }) => ["expected", what, describeValue(issue.input)]);
-}
-
-export function isMapping(input: unknown): input is Record<string, unknown> {
-  return typeof input === "object" && input !== null && !Array.isArray(input);
 }
 
 /**

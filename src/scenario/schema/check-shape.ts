@@ -3,9 +3,10 @@ import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath } from "../../errors/path.ts";
 import { describeValue, quote } from "../../errors/quote.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
-import { errorCodeOfIssue, isMapping } from "./builders.ts";
+import { errorCodeOfIssue } from "./builders.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 
 interface Structure {

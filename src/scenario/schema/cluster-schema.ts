@@ -7,6 +7,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { describeValue } from "../../errors/quote.ts";
 import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
+import { unknownZxid } from "../model/defaults.ts";
 import { maxCount, maxLinks, maxLog, maxMs, maxSeed, maxServers, maxSid, maxSteps, maxTicks } from "../model/limits.ts";
 import { type ProtocolExtensions, protocolNames } from "../model/protocol-extension.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
@@ -51,9 +52,6 @@ const zxid = either(
   ]),
   () => writtenZxid,
 );
-
-/** What stands in place of a zxid that is not known. */
-export const unknownZxid = "-";
 
 /** A last zxid; `-` where it is not known, as of a server in an example that tells of it only that it crashed. */
 const lastZxid = either(

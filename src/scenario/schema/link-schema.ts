@@ -1,8 +1,9 @@
 /** The shape of single links: which they are, and what else is said of them. */
 import * as v from "valibot";
 import { describeValue } from "../../errors/quote.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { maxLinks } from "../model/limits.ts";
-import { either, isMapping, listSchema, objectSchema, optional, reject, required, sid } from "./builders.ts";
+import { either, listSchema, objectSchema, optional, reject, required, sid } from "./builders.ts";
 
 const pair = v.strictTuple([sid, sid]);
 const noPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { describeValue, escapeControlCharacters } from "../../errors/quote.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-extension.ts";
@@ -10,7 +11,6 @@ import {
   either,
   expectedMessage,
   integer,
-  isMapping,
   issueMessage,
   listSchema,
   ms,

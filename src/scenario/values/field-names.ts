@@ -1,8 +1,8 @@
 /** What the columns of a table of servers are called, and what their cells mean. */
 
+import { unknownZxid } from "../model/defaults.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type StatusColumn, statusColumns } from "../model/server-states.ts";
-import { unknownZxid } from "../schema/cluster-schema.ts";
 
 /** Fields of a server that fit a cell. */
 const fields = [

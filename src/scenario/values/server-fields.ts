@@ -1,5 +1,6 @@
 /** What names and values say of servers, in whatever form these are written. */
 
+import { unknownZxid } from "../model/defaults.ts";
 import {
   parseStatusCell,
   parseStatusWords,
@@ -7,7 +8,6 @@ import {
   type StatusColumn,
   statusColumns,
 } from "../model/server-states.ts";
-import { unknownZxid } from "../schema/cluster-schema.ts";
 import { type Column, parseCellValue } from "./field-names.ts";
 import { convertZxidPairs } from "./zxid-pairs.ts";
 

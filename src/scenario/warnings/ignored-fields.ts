@@ -1,5 +1,5 @@
+import { isMapping } from "../../parsers/plain-data.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
-import { isMapping } from "../schema/builders.ts";
 
 /**
  * What stands in a description and is nothing to its protocol, by the names of fields and steps, in the order of the

@@ -1,5 +1,5 @@
 /** Zxids in hexadecimal, as ZooKeeper names its files with them, that lack the prefix by which they would be read so. */
-import { isMapping } from "../schema/builders.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 
 /** An epoch, and a counter of eight digits that begins with 0: as a decimal number that is a hundred million writes. */
 const looksHexadecimal = /^[1-9]\d?0\d{7}$/;

@@ -1,7 +1,8 @@
 /** A first step that starts everybody at once, as they would without it: who wrote it may have meant one after another. */
+
+import { isMapping } from "../../parsers/plain-data.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
-import { isMapping } from "../schema/builders.ts";
 
 /**
  * These servers; undefined where nothing is likely to be mistaken. A scenario with a title is one that has been

@@ -1,5 +1,5 @@
 /** Zxids such as `3:9` that may have been meant as a server and its zxid, as articles write them. */
-import { isMapping } from "../schema/builders.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
 
 /** What a description says under which every server would have its own sid as the epoch of its last zxid. */
 export interface SidsAsEpochs {

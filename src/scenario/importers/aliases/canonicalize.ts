@@ -1,10 +1,10 @@
 /** Descriptions as people write them, brought into the form that the schema has. */
 
 import type { Path } from "../../../errors/path.ts";
+import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Description } from "../../model/description.ts";
 import { mergeNotices } from "../../model/notice.ts";
 import { findEquivalentRelease } from "../../model/release.ts";
-import { isMapping } from "../../schema/builders.ts";
 import { parseCellValue } from "../../values/field-names.ts";
 import { convertUnits } from "../../values/units.ts";
 import { translateChineseFields } from "./chinese-fields.ts";

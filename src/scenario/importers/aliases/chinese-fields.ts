@@ -1,6 +1,7 @@
 /** Fields and steps of a description by their Chinese names; those of a server are called as in tables. */
+
+import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Description } from "../../model/description.ts";
-import { isMapping } from "../../schema/builders.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 

@@ -1,9 +1,9 @@
 /** Servers as people write them: by their sids or names, and with fields that are called as in tables. */
 import type { Path } from "../../../errors/path.ts";
+import { isMapping } from "../../../parsers/plain-data.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
-import { isMapping } from "../../schema/builders.ts";
 import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import {
   buildServerFromFields,

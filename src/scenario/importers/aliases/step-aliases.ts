@@ -1,7 +1,7 @@
 /** Steps as people write them, who know the flags. */
 
+import { isMapping } from "../../../parsers/plain-data.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
-import { isMapping } from "../../schema/builders.ts";
 
 /** One step may stand alone, and each may be a flag with what it is given: `fail 3,5`, or `fail: S3`. */
 export function canonicalizeSteps(steps: unknown): unknown {

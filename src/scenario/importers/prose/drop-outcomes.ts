@@ -1,5 +1,7 @@
 /** Elections that articles tell step by step: `Server 1 starts and votes for itself. Server 2 starts, …`. How each step ends follows by itself. */
-import type { Fact, ParsedSentence } from "./parse-sentence.ts";
+
+import type { Fact } from "./facts.ts";
+import type { ParsedSentence } from "./parse-sentence.ts";
 
 interface Read {
   readonly said: ParsedSentence;

@@ -2,8 +2,8 @@
 import { InputError } from "../../../errors/input-error.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
-import { unknownZxid } from "../../schema/cluster-schema.ts";
-import type { Fact } from "./parse-sentence.ts";
+import { unknownZxid } from "../../model/defaults.ts";
+import type { Fact } from "./facts.ts";
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { Sentence } from "./split-sentences.ts";
 

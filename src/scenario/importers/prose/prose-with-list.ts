@@ -2,18 +2,18 @@
 
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
+import { isMapping } from "../../../parsers/plain-data.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import type { StepFlag } from "../../flags/parse-flags.ts";
 import { flagsToArgv } from "../../flags/to-argv.ts";
+import { unknownZxid } from "../../model/defaults.ts";
 import type { Description } from "../../model/description.ts";
 import { findNotice, mergeNotices } from "../../model/notice.ts";
-import { isMapping } from "../../schema/builders.ts";
-import { unknownZxid } from "../../schema/cluster-schema.ts";
 import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
 import { dropOutcomes } from "./drop-outcomes.ts";
+import type { Fact } from "./facts.ts";
 import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./facts-to-flags.ts";
-import type { Fact } from "./parse-sentence.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
 import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./split-prose-from-list.ts";
 import {

@@ -2,7 +2,7 @@
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
 import { positionAt } from "../../../text/lines.ts";
-import type { Fact } from "./parse-sentence.ts";
+import type { Fact } from "./facts.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";
 
 /** `quote` cuts off longer text, which could hide the part that was not understood. */

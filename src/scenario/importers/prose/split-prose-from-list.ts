@@ -6,7 +6,7 @@ import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
 import { matchColumnName } from "../../values/field-names.ts";
 import { votePattern } from "../../values/vote-tuples.ts";
-import type { Fact } from "./parse-sentence.ts";
+import type { Fact } from "./facts.ts";
 import { parseServerReference } from "./parse-server-reference.ts";
 import {
   boundaryPatterns,

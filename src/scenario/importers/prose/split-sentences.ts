@@ -1,7 +1,8 @@
 /** A text as sentences, each with what it says. */
 
+import type { Fact } from "./facts.ts";
 import { isGeneralStatement } from "./general-statements.ts";
-import { type Fact, type ParsedSentence, parseSentence } from "./parse-sentence.ts";
+import { type ParsedSentence, parseSentence } from "./parse-sentence.ts";
 import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
 import { tokenize } from "./tokenize.ts";
 
