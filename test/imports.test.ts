@@ -67,7 +67,8 @@ const table: Record<string, string> = {
   // The use cases, and the interfaces that call them.
   app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/actors zookeeper/index.ts zookeeper/locales
     zookeeper/replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
-    archives simulation diagnose scenario scenario/importers compare render locales logs trace chalk virtual:page`,
+    archives simulation diagnose scenario scenario/importers compare render locales logs trace chalk virtual:page
+    app/json-documents.ts virtual:document-schemas`,
   // Only types: the events that a program can receive from a run.
   "app/protocols/run-event.ts": "protocols/*/rules trace",
   // Only types: every JSON document that is printed.
@@ -78,20 +79,14 @@ const table: Record<string, string> = {
   "index.ts":
     "app app/protocols/run-event.ts library zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
   cli: `app app/json-documents.ts archives simulation diagnose scenario scenario/importers compare render locales logs trace
-    ../package.json chalk commander virtual:document-schemas`,
+    ../package.json chalk commander`,
   page: `zookeeper/locales zookeeper/views zookeeper/simulation locales render simulation scenario trace
     preact preact/hooks`,
   build: "esbuild opencc-js/cn2t typescript yaml ../bin/load.cjs ../bin/zk-elect.cjs",
 };
 
 /** Imports that still point the wrong way, as prefixes of the two paths. The checks below skip them. */
-const wrongWay = [
-  ["app/", "cli/"],
-  ["app/input/load-scenario.ts", "app/teaching/"],
-  ["cli/usage/", "cli/commands/"],
-  ["cli/terminal/next-commands.ts", "cli/commands/"],
-  ["cli/options/output-options.ts", "cli/terminal/"],
-] as const;
+const wrongWay = [["app/", "cli/"]] as const;
 
 const statement = /^(?:import|export)\b(?:[^"'`;=()]*\bfrom)?\s*"([^"]+)"|\bimport\(\s*"([^"]+)"/gm;
 

@@ -6,7 +6,7 @@ import { maxRuns } from "../src/app/run/compare.ts";
 import { deepest as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
-import { mostQuestions } from "../src/cli/commands/quiz-options.ts";
+import { mostQuestions } from "../src/cli/commands/quiz.ts";
 import { maxTasks } from "../src/deployment/compose.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";

@@ -3,8 +3,6 @@
  * (`src/build/schema-maker.mjs`): the comments here, and in the files that they come from, are what users read there.
  */
 
-import type { LessonDocument, LessonsDocument } from "../cli/commands/learn.ts";
-import type { ScenariosDocument } from "../cli/commands/scenarios.ts";
 import type { DiagnosisDocument } from "../diagnose/report/format.ts";
 import type { ProtocolExplanationDocument, ProtocolExplanationJson } from "../protocols/actors/explanation-json.ts";
 import type { Fact } from "../protocols/api/presenter.ts";
@@ -17,6 +15,8 @@ import type { ComparisonDocument } from "../render/compare/json.ts";
 import type { ElectionsDocument } from "../render/logs/election-list.ts";
 import type { ExplanationDocument } from "../zookeeper/service/explanation-json.ts";
 import type { ReplayDocument } from "../zookeeper/views/common/replay-report.ts";
+import type { ScenariosDocument } from "./protocols/scenarios-document.ts";
+import type { LessonDocument, LessonsDocument } from "./teaching/lessons.ts";
 import type { QuizDocument } from "./teaching/quiz-format.ts";
 import type { RulesDocument } from "./teaching/rules.ts";
 

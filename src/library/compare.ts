@@ -1,6 +1,6 @@
+import { comparableProtocolNames } from "../app/protocols/protocol-names.ts";
 import {
   type ComparedProtocol,
-  comparableProtocolNames,
   compareProtocols as compareSystems,
   formatComparison,
   loadComparedProtocols,

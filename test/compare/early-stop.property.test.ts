@@ -2,8 +2,9 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
 import { builtin } from "../../src/app/protocols/scenarios.ts";
-import { type ComparedProtocol, comparableProtocolNames, loadComparedProtocols } from "../../src/app/run/compare.ts";
+import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/run/compare.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

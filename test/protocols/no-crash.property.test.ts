@@ -1,7 +1,7 @@
 /** No valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { comparableProtocolNames } from "../../src/app/run/compare.ts";
+import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
 import { serializeStep } from "../../src/scenario/normalize/serialize.ts";
 import { run } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";

@@ -3,12 +3,12 @@
 import { BrokenArchiveError } from "../../archives/byte-source.ts";
 import { unpackCommandForName } from "../../archives/file-names.ts";
 import { rejectUnreadableFormats } from "../../archives/sniff.ts";
-import { fileError } from "../../cli/usage/report-error.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
+import { fileError } from "./file-errors.ts";
 import { isLogByContent } from "./file-kinds.ts";
 import { type Io, NotTextError } from "./io.ts";
 import { isLogName } from "./recognize-logs.ts";

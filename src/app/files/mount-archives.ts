@@ -4,7 +4,6 @@ import type { Archive } from "../../archives/archive.ts";
 import { archiveKindOf } from "../../archives/archive-kind.ts";
 import { isArchiveName } from "../../archives/file-names.ts";
 import { MemoryBudget } from "../../archives/memory-budget.ts";
-import { fileError } from "../../cli/usage/report-error.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import { decodeStream } from "../../text/encoding.ts";
@@ -17,6 +16,7 @@ import {
   stripTrailingSlash,
 } from "./archive-candidates.ts";
 import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
+import { fileError } from "./file-errors.ts";
 import { isLog } from "./find-logs.ts";
 import type { Io } from "./io.ts";
 

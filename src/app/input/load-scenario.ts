@@ -2,7 +2,6 @@ import { rejectUnreadableFormats } from "../../archives/sniff.ts";
 import { resolveLanguage } from "../../cli/options/language.ts";
 import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
 import { printAssumptionNotices, printIgnoredFieldNotices } from "../../cli/terminal/notices.ts";
-import { fileError } from "../../cli/usage/report-error.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
@@ -18,6 +17,7 @@ import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
 import { decodeStream } from "../../text/encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
+import { fileError } from "../files/file-errors.ts";
 import type { Io } from "../files/io.ts";
 import { urlErrorCode } from "../files/reject-url.ts";
 import { applySettings, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
@@ -140,7 +140,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
     if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);
     const described = await describedIn(name);
     if (described) return described;
-    const { isTerm } = await import("../teaching/term-names.ts");
+    const { isTerm } = await import("./term-names.ts");
     const fault: ErrorCode =
       isTerm(name) && findScenarioName(name) === undefined
         ? ["noScenarioTerm", quote(name), formatShellCommand(["rules", name])]

@@ -1,6 +1,8 @@
-/** How to name a cluster on a command line when what described it came through a pipe, and is gone. */
+/** Builds the command-line arguments that run a scenario again. */
 
+import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
 import { InputError } from "../../errors/input-error.ts";
+import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsFromCluster } from "../../scenario/flags/from-cluster.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
@@ -9,19 +11,19 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 
-/** A built-in name, else flags, each only where it gives the same cluster; else the text of a description. */
+/** Returns a built-in name or flags that give the same cluster. If neither does, returns the scenario as JSON. */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = textOf(cluster);
   const known = builtinScenarios().find(({ name }) => textOf(builtin(name)) === text);
   if (known) return [known.name];
   const flags = flagsFromCluster(cluster);
-  return flags && textOf(described(() => normalize(applyFlags(undefined, flags)))) === text
+  return flags && textOf(tryBuild(() => normalize(applyFlags(undefined, flags)))) === text
     ? flagsToArgv(flags, {})
     : text;
 }
 
-/** The cluster, or nothing where the flags cannot describe one. */
-function described(make: () => Cluster): Cluster | undefined {
+/** Returns undefined if the input is not a valid cluster. */
+function tryBuild(make: () => Cluster): Cluster | undefined {
   try {
     return make();
   } catch (error) {
@@ -30,9 +32,29 @@ function described(make: () => Cluster): Cluster | undefined {
   }
 }
 
-/** What happens in it, without what is said of it. */
+/** Serializes a cluster without its title, source and expectation. */
 function textOf(cluster: Cluster | undefined): string {
   if (!cluster) return "";
   const { title, source, expect, ...rest } = cluster;
   return JSON.stringify(serializeCluster(rest));
+}
+
+/** Returns the arguments that load the same scenario again, or undefined if it came from a pipe. */
+export function buildRerunArguments(
+  name: string | undefined,
+  flags: ScenarioFlags,
+  options: ProtocolOptions,
+): readonly string[] | undefined {
+  return name !== undefined && isPipe(name) ? undefined : [...toInputArgument(name), ...flagsToArgv(flags, options)];
+}
+
+/** Returns whether an input can be read only once: standard input, or a shell's `<(…)`. */
+export function isPipe(name: string): boolean {
+  return name === "-" || /^\/(dev|proc)\//.test(name);
+}
+
+/** Returns a file name as an argument, with `./` in front if it would look like an option. */
+export function toInputArgument(name: string | undefined): string[] {
+  if (name === undefined) return [];
+  return [name.startsWith("-") ? `./${name}` : name];
 }

@@ -1,4 +1,5 @@
 /** The same cluster, and the same failure, under several protocols. */
+
 import type { Comparison } from "../../compare/comparison.ts";
 import { findDifferences } from "../../compare/find-differences.ts";
 import type { Row } from "../../compare/row.ts";
@@ -10,20 +11,15 @@ import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol
 import { buildComparisonBlocks } from "../../render/compare/blocks.ts";
 import { comparisonToCsv } from "../../render/compare/csv.ts";
 import { comparisonToJson } from "../../render/compare/json.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxSeed } from "../../scenario/model/limits.ts";
 import { switchProtocol } from "../../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../simulation/header.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import { protocols } from "../protocols/registry.ts";
 import { checkProtocolSupport } from "../protocols/scenarios.ts";
-
-/** Every protocol that can be compared, ZooKeeper's own first. */
-export const comparableProtocolNames: readonly string[] = ["zookeeper", ...Object.keys(protocols)];
 
 /** More runs than that take minutes, and tell nothing more. */
 export const maxRuns = 100_000;
@@ -136,5 +132,5 @@ export function formatComparison(
     signs: symbolsFor(look.ascii),
   };
   const blocks = buildComparisonBlocks(comparison, words);
-  return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+  return renderBlocks(blocks, format, look);
 }

@@ -13,7 +13,7 @@ import { loadProtocol } from "../protocols/load-protocol.ts";
 import { applyChanges, normalize } from "../protocols/scenarios.ts";
 import { checkSupportedOptions, findRequestedFeatures } from "../protocols/supported-options.ts";
 
-export type { ExplainResult, ProtocolService, Source };
+export type { ExplainOptions, ExplainResult, ProtocolService, Source };
 
 /** @throws InputError for options to which the protocol has no answer */
 export async function createTables(

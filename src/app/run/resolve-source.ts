@@ -12,7 +12,7 @@ import type { Io } from "../files/io.ts";
 import { looksLikeLog } from "../files/recognize-logs.ts";
 import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
 import { detectTrace, openTrace } from "../input/open-trace.ts";
-import { buildRerunArguments, isPipe, toInputArgument } from "../input/rerun-command.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "../input/rerun-arguments.ts";
 import type { Source } from "./explain.ts";
 
 /** What is to be explained, and how it was named. */

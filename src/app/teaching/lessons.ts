@@ -1,4 +1,5 @@
 /** The lessons, with their elections run: a board, and questions about others. */
+
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import type { Style } from "../../render/style.ts";
@@ -11,6 +12,7 @@ import { buildMythQuestion } from "../../zookeeper/teaching/quiz/myth.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 import { createQuiz, type QuizQuestion } from "./quiz.ts";
+import type { QuestionDocument } from "./quiz-format.ts";
 
 export { lessonIds };
 
@@ -81,4 +83,23 @@ async function boardOf(name: string, format: "table" | "markdown", style: Style)
   const tables = await system.tables({ format }, () => style);
   tables.add(traceHeader(cluster));
   return tables.add(system.simulate(cluster, (event) => tables.add(event))) ?? "";
+}
+
+/** All lessons, as `--json` has them. */
+export interface LessonsDocument {
+  readonly type: "lessons";
+  readonly version: 1;
+  readonly language: Language;
+  readonly lessons: readonly (Pick<Lesson, "id" | "title" | "lines"> & {
+    /** What `zk-elect learn` takes for it, from 1. */
+    readonly number: number;
+  })[];
+}
+
+/** One of them. */
+export interface LessonDocument extends Omit<Lesson, "board" | "questions"> {
+  readonly type: "lesson";
+  readonly version: 1;
+  readonly language: Language;
+  readonly questions: readonly QuestionDocument[];
 }

@@ -1,9 +1,8 @@
 import { omitTypeAndVersion } from "../../errors/quote.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { lookUpPage } from "../../zookeeper/teaching/faq/lookup.ts";
 import type { Counted } from "../../zookeeper/teaching/faq/pages.ts";
@@ -58,7 +57,7 @@ export function formatRules(
     const document: RulesDocument = { type: "rules", version: 1, language, ...data };
     return `${JSON.stringify(format === "json" ? omitTypeAndVersion(document) : document, undefined, 2)}\n`;
   }
-  return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, style());
+  return renderBlocks(blocks, format, style());
 }
 
 function told(subject: RulesSubject, language: Language): Told {

@@ -1,4 +1,4 @@
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import {
   defaultScenario,
@@ -6,15 +6,21 @@ import {
   loadDescriptionWithFlags,
   resolveInputName,
 } from "../../app/input/load-scenario.ts";
+import {
+  comparableProtocolNames,
+  parseProtocolNames,
+  resolveProtocolName,
+} from "../../app/protocols/protocol-names.ts";
 import { applySettings, findProtocolSettings, normalizeForAnyProtocol } from "../../app/protocols/scenarios.ts";
 import {
   type ComparedProtocol,
-  comparableProtocolNames,
   compareProtocols,
   formatComparison,
   loadComparedProtocols,
+  maxRuns,
 } from "../../app/run/compare.ts";
 import type { Comparison } from "../../compare/comparison.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatProblem, InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { formatErrorCode } from "../../locales/format-error.ts";
@@ -22,12 +28,44 @@ import { compareMessagesOf, errorMessagesOf } from "../../locales/index.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { resolveLanguage } from "../options/language.ts";
-import { resolveStyle } from "../options/output-options.ts";
-import { toScenarioFlags } from "../options/scenario-options.ts";
+import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { type SetOptions, setOption } from "../options/protocol-options.ts";
+import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import { printAssumptionNotices, printIgnoredFieldNotices } from "../terminal/notices.ts";
 import { ProgressLine } from "../terminal/progress.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { addCompareOptions, type CompareOptions, parseProtocolNames } from "./compare-options.ts";
+
+const formats = ["table", "markdown", "csv", "json"] as const;
+
+/** Options of `compare`. */
+interface CompareOptions extends SetOptions, ScenarioOptions, TextOptions<(typeof formats)[number]> {
+  /** In the order of the registry, each once; without it all that have a use for the description. */
+  protocols?: string[];
+  runs?: number;
+}
+
+function addCompareOptions(command: Command): Command {
+  const own = addScenarioOptions(command)
+    .addOption(new Option("--protocols <names>").argParser(parseProtocols))
+    .addOption(setOption())
+    .addOption(new Option("--runs <n>").argParser(parseRuns));
+  return addTextOptions(own, formats);
+}
+
+function parseProtocols(text: string): string[] {
+  const names = [...new Set(text.split(",").map(resolveProtocolName))];
+  const faults = names
+    .filter((name) => !comparableProtocolNames.includes(name))
+    .map((name) => ({ path: "--protocols", fault: unknownNameErrorCode("protocol", name, comparableProtocolNames) }));
+  if (faults.length > 0) throw new InputError(faults);
+  return comparableProtocolNames.filter((name) => names.includes(name));
+}
+
+function parseRuns(text: string): number {
+  const runs = /^\d{1,9}$/.test(text) ? Number(text) : 0;
+  if (runs >= 1 && runs <= maxRuns) return runs;
+  throw optionValueError("runs", ["integer", 1, maxRuns], text);
+}
 
 /** `zk-elect compare [scenario]`: the same cluster and the same failure under other election systems. */
 export function compareCommand(io: Io, done: (code: number) => void): Command {

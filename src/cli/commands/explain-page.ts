@@ -1,12 +1,13 @@
 import type { Io } from "../../app/files/io.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { collectTrace } from "../../app/run/collect-trace.ts";
+import type { ExplainOptions } from "../../app/run/explain.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain.ts";
 import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
+import type { Language } from "../../locales/languages.ts";
 import { languages } from "../../locales/languages.ts";
 import { createPagePrinter } from "../terminal/trace-printer.ts";
-import type { ExplainOptions } from "./explain-options.ts";
 
 type Tools = Parameters<typeof explain>[2];
 
@@ -20,7 +21,7 @@ const noWidth = 10_000;
  */
 export async function renderExplanationPage(
   source: Source,
-  options: Omit<ExplainOptions, "format">,
+  options: Omit<ExplainOptions, "format"> & { readonly lang?: Language },
   tools: Omit<Tools, "style">,
   io: Io,
 ): Promise<ExplainResult> {

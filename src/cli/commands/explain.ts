@@ -1,18 +1,64 @@
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
 import { explain } from "../../app/run/explain.ts";
 import { resolveSource } from "../../app/run/resolve-source.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
+import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { resolveLanguage } from "../options/language.ts";
-import { resolveStyle } from "../options/output-options.ts";
-import { toScenarioFlags } from "../options/scenario-options.ts";
+import {
+  addTextOptions,
+  optionValueError,
+  parseSids,
+  parseStep,
+  resolveStyle,
+  roundsParser,
+  type TextOptions,
+} from "../options/output-options.ts";
+import { addProtocolOptions, type ProtocolOptions } from "../options/protocol-options.ts";
+import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/next-commands.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
-import { addExplainOptions, type ExplainOptions } from "./explain-options.ts";
+
+const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
+
+/** Options of `explain`. */
+interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(typeof explainFormats)[number]> {
+  whyNot?: number;
+  whatIf?: string;
+  server?: number[];
+  round?: { from: number; to: number };
+  brief?: true;
+  /** Every comparison. */
+  full?: true;
+  step?: number;
+  source?: true;
+}
+
+function addExplainOptions(command: Command): Command {
+  const own = addProtocolOptions(addScenarioOptions(command))
+    .addOption(new Option("--why-not <sid>").argParser(parseSid("why-not")))
+    .option("--what-if <changes>")
+    .addOption(new Option("--server <sids>").argParser(parseSids))
+    .addOption(new Option("--round <n-m>").argParser(roundsParser("round")))
+    .option("--full")
+    .addOption(new Option("--step <number>").argParser(parseStep))
+    .option("--brief")
+    .option("--source");
+  return addTextOptions(own, explainFormats);
+}
+
+function parseSid(option: string): (text: string) => number {
+  return (text) => {
+    const plain = normalizeSidList(text);
+    const sid = /^\d{1,16}$/.test(plain) ? Number(plain) : Number.NaN;
+    if (Number.isSafeInteger(sid)) return sid;
+    throw optionValueError(option, ["anySid"], text);
+  };
+}
 
 /** `zk-elect explain [input]`: why it ended this way, in words. */
 export function explainCommand(io: Io, done: (code: number) => void): Command {

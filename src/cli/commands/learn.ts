@@ -1,5 +1,6 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
+import type { LessonDocument, LessonsDocument } from "../../app/teaching/lessons.ts";
 import {
   buildLesson,
   buildLessonBlocks,
@@ -7,18 +8,23 @@ import {
   lessonIds,
   loadLessonMessages,
 } from "../../app/teaching/lessons.ts";
-import { type QuestionDocument, QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-format.ts";
+import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-format.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
-import { blocksToText } from "../../render/text.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { resolveLanguage } from "../options/language.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
-import { askQuestions, isQuitInput, type PromptSession, printBlocks, readInputLine } from "../terminal/prompt.ts";
-import { readTypedLines } from "../terminal/typed-lines.ts";
+import {
+  askQuestions,
+  isQuitInput,
+  type PromptSession,
+  printBlocks,
+  readInputLine,
+  readTypedLines,
+} from "../terminal/prompt.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
 
@@ -27,25 +33,6 @@ const formats = ["text", "markdown", "json", "html"] as const;
 interface Options extends TextOptions<(typeof formats)[number]> {
   /** Whether to remember where somebody stopped. */
   save: boolean;
-}
-
-/** All lessons, as `--json` has them. */
-export interface LessonsDocument {
-  readonly type: "lessons";
-  readonly version: 1;
-  readonly language: Language;
-  readonly lessons: readonly (Pick<Lesson, "id" | "title" | "lines"> & {
-    /** What `zk-elect learn` takes for it, from 1. */
-    readonly number: number;
-  })[];
-}
-
-/** One of them. */
-export interface LessonDocument extends Omit<Lesson, "board" | "questions"> {
-  readonly type: "lesson";
-  readonly version: 1;
-  readonly language: Language;
-  readonly questions: readonly QuestionDocument[];
 }
 
 /** `zk-elect learn [n]`: the lessons, or one of them with its questions. */
@@ -94,7 +81,7 @@ function overview(options: Options, io: Io): string {
     ...headings.map((_, at) => listed(at, language)),
     { kind: "line", text: next("zk-elect learn 1") },
   ];
-  return options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, resolveStyle(options, io));
+  return renderBlocks(blocks, options.format, resolveStyle(options, io));
 }
 
 function listed(at: number, language: Language, note = ""): Block {
@@ -116,7 +103,7 @@ async function sheet(number: number, options: Options, io: Io): Promise<string> 
     const document: LessonDocument = { type: "lesson", version: 1, language, ...told, questions: asked };
     return `${JSON.stringify(document, undefined, 2)}\n`;
   }
-  const print = format === "markdown" ? blocksToMarkdown : (blocks: Block[]) => blocksToText(blocks, style);
+  const print = (blocks: Block[]) => renderBlocks(blocks, format, style);
   return [
     print(buildLessonBlocks(found, language)),
     found.board,

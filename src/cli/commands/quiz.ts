@@ -1,4 +1,4 @@
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
@@ -8,22 +8,53 @@ import { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-question.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
-import { blocksToText } from "../../render/text.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { resolveLanguage } from "../options/language.ts";
-import { resolveStyle } from "../options/output-options.ts";
-import { toScenarioFlags } from "../options/scenario-options.ts";
-import { askQuestions, isQuitInput, type PromptSession, printBlocks, readInputLine } from "../terminal/prompt.ts";
-import { readTypedLines } from "../terminal/typed-lines.ts";
+import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import {
+  askQuestions,
+  isQuitInput,
+  type PromptSession,
+  printBlocks,
+  readInputLine,
+  readTypedLines,
+} from "../terminal/prompt.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode, reportError } from "../usage/report-error.ts";
-import { addQuizOptions, type QuizOptions } from "./quiz-options.ts";
 
 /** Questions about one election, and about many on a sheet. */
 const mostOfOne = 6;
 const onSheet = 10;
+
+const formats = ["text", "markdown", "json"] as const;
+
+/** Options of `quiz`. */
+interface QuizOptions extends ScenarioOptions, TextOptions<(typeof formats)[number]> {
+  random?: true;
+  questions?: number;
+  /** As typed: keys between commas, and a change for the open question behind them. */
+  answers?: string;
+}
+
+function addQuizOptions(command: Command): Command {
+  const own = addScenarioOptions(command)
+    .option("--random")
+    .addOption(new Option("--questions <n>").argParser(parseQuestions))
+    .option("--answers <keys>");
+  return addTextOptions(own, formats);
+}
+
+/** Upper limit of `--questions`. */
+export const mostQuestions = 1000;
+
+function parseQuestions(text: string): number {
+  const count = /^\d{1,9}$/.test(text) ? Number(text) : 0;
+  if (count >= 1 && count <= mostQuestions) return count;
+  throw optionValueError("questions", ["integer", 1, mostQuestions], text);
+}
 
 /** `zk-elect quiz [scenario]`: questions about an election, one by one on a terminal, on a sheet elsewhere. */
 export function quizCommand(io: Io, done: (code: number) => void): Command {
@@ -57,11 +88,8 @@ async function run(scenario: string | undefined, options: QuizOptions, io: Io): 
   const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? onSheet);
   const given = options.answers === undefined ? undefined : givenIn(options.answers, questions);
   const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.open));
-  const text = {
-    json: () => texts.json(questions, asked.open, given),
-    markdown: () => blocksToMarkdown(blocks()),
-    text: () => blocksToText(blocks(), style),
-  }[options.format]();
+  const { format } = options;
+  const text = format === "json" ? texts.json(questions, asked.open, given) : renderBlocks(blocks(), format, style);
   await writeOutput(io, options.output, (output) => output.write(text));
   const isRight = !given || questions.every(({ answer }, at) => given[at] === answer);
   return isRight ? exitCode.done : exitCode.negative;

@@ -1,6 +1,7 @@
 import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts";
+import type { ScenariosDocument } from "../../app/protocols/scenarios-document.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
@@ -45,19 +46,7 @@ async function print(name: string | undefined, options: Options, language: Langu
   return (await import("../../app/teaching/playground.ts")).renderPlayground(language);
 }
 
-interface Entry {
-  readonly name: string;
-  readonly protocol: string;
-  readonly title: string | undefined;
-}
-
-/** Built-in scenarios as one document. */
-export interface ScenariosDocument {
-  readonly type: "scenarios";
-  readonly version: 1;
-  readonly language: Language;
-  readonly scenarios: readonly Entry[];
-}
+type Entry = ScenariosDocument["scenarios"][number];
 
 /** Of `--json` the list alone, to which nothing can be added. */
 function listJson(scenarios: readonly Entry[], { format }: Options, language: Language): string {

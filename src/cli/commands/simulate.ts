@@ -1,7 +1,7 @@
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { buildRerunArguments } from "../../app/input/rerun-command.ts";
+import { buildRerunArguments } from "../../app/input/rerun-arguments.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";

@@ -17,9 +17,10 @@ import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { resolveLanguage } from "../options/language.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
+import { isStdout } from "../options/output-options.ts";
 import type { LogNotices } from "../terminal/log-notices.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
-import { isStdout, type Output } from "../terminal/write-output.ts";
+import type { Output } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
 
 /** Options of `zk-elect trace`. */

@@ -6,10 +6,9 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import { isBefore } from "../../logs/time/time-argument.ts";
 import { resolveLanguage } from "../options/language.ts";
-import { addTraceOutputOptions, optionValueError, traceOutputFormats } from "../options/output-options.ts";
-import { parseTimeOption } from "../options/time-options.ts";
-import { zoneOption } from "../options/zone.ts";
-import { isStdout, type Output, writeOutput } from "../terminal/write-output.ts";
+import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
+import { parseTimeOption, zoneOption } from "../options/time-options.ts";
+import { type Output, writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
 import { printElectionList, printElectionTrace, printReplay, type TraceOptions } from "./trace-logs.ts";
 

@@ -3,7 +3,30 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { formatsByExtension } from "./format-names.ts";
+
+/** The formats that a file extension can mean. `--format` accepts these extensions too. */
+const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
+  svg: ["svg"],
+  html: ["html"],
+  htm: ["html"],
+  mermaid: ["mermaid"],
+  mmd: ["mermaid"],
+  md: ["markdown"],
+  markdown: ["markdown"],
+  csv: ["csv"],
+  json: ["json", "ndjson", "document"],
+  ndjson: ["ndjson"],
+  jsonl: ["ndjson"],
+};
+
+/** Returns the known format that a typed name or extension means. */
+export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
+  const name = typed.toLowerCase();
+  const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
+  // "text" means "table" only for commands that have no text format.
+  const meant = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
+  return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
+}
 
 /** Formats of other programs, which have them behind `-o`. */
 const ofOthers: readonly string[] = ["yaml", "wide"];

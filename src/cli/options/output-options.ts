@@ -10,8 +10,7 @@ import type { Language } from "../../locales/languages.ts";
 import { pictureFormats } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
-import { isStdout } from "../terminal/write-output.ts";
-import { resolveFormatName } from "./format-names.ts";
+import { resolveFormatName } from "./format.ts";
 import { langOption, resolveLanguage } from "./language.ts";
 
 export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
@@ -168,4 +167,9 @@ function colorLevel(wanted: boolean, terminal: boolean, env: Io["env"]): 0 | 1 {
   if (forced !== undefined) return forced === "0" || forced === "false" ? 0 : 1;
   if (env["NO_COLOR"]) return 0;
   return terminal && env["TERM"] !== "dumb" ? 1 : 0;
+}
+
+/** Returns whether output goes to standard output: `--output` is absent or `-`. */
+export function isStdout(file: string | undefined): file is undefined | "-" {
+  return file === undefined || file === "-";
 }

@@ -1,11 +1,35 @@
+import { Option } from "commander";
 import { parseTimeArgument, type TimeArgument } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
+import { offsetOf } from "../../logs/time/zone.ts";
 import { optionValueError } from "./output-options.ts";
 
-/** The moment that `--since` or `--until` names; undefined without it. */
+/** Parses the value of `--since` or `--until`. Returns undefined if the option was not given. */
 export function parseTimeOption(option: string, text: string | undefined, zone: Zone = 0): TimeArgument | undefined {
   if (text === undefined) return undefined;
   const moment = parseTimeArgument(text, zone);
   if (!moment) throw optionValueError(option, ["moment"], text);
   return moment;
+}
+
+/** `--tz`: the time zone of log timestamps that have none. */
+export function zoneOption(): Option {
+  return new Option("--tz <zone>").argParser(parseZone);
+}
+
+/** Abbreviations that name several zones. For example, CST is used in both Shanghai and Chicago. */
+const ambiguous = /^(?:AST|BST|CST|GST|IST|SST)$/i;
+
+function parseZone(text: string): Zone {
+  if (ambiguous.test(text)) throw optionValueError("tz", ["zone"], text);
+  const [, sign, hours, minutes] = /^([+-])(\d{2}):?(\d{2})$/.exec(text) ?? [];
+  if (Number(hours) > 14 || Number(minutes) > 59) throw optionValueError("tz", ["zone"], text);
+  if (sign !== undefined) return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+  try {
+    offsetOf(text, 0);
+    return text;
+  } catch (error) {
+    if (error instanceof RangeError) throw optionValueError("tz", ["zone"], text);
+    throw error;
+  }
 }

@@ -10,9 +10,9 @@ import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/protocol-events.ts";
-import { formatExamples } from "../commands/help.ts";
 import { resolveLanguage } from "../options/language.ts";
-import { isStdout } from "./write-output.ts";
+import { isStdout } from "../options/output-options.ts";
+import { formatExamples } from "../usage/help-format.ts";
 
 /** How an election ended, as far as a reader asks about it. */
 export interface ElectionEnding {

@@ -75,3 +75,14 @@ async function keyFor({ choices }: QuizQuestion, classroom: PromptSession): Prom
     io.stdout.write(`${texts.words.unknownKey(keys)} `);
   }
 }
+
+/** Yields typed input line by line, including a last line that has no newline. */
+export async function* readTypedLines(pieces: AsyncIterable<string>): AsyncGenerator<string> {
+  let rest = "";
+  for await (const piece of pieces) {
+    const lines = (rest + piece).split(/\r?\n/);
+    rest = lines.pop() ?? "";
+    yield* lines;
+  }
+  if (rest !== "") yield rest;
+}

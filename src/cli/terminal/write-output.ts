@@ -1,16 +1,12 @@
+import { fileError, outputError } from "../../app/files/file-errors.ts";
 import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { fileError, outputError } from "../usage/report-error.ts";
+import { isStdout } from "../options/output-options.ts";
 
 /** Texts are gathered up to this many UTF-16 units before they are written. */
 const chunkSize = 1 << 16;
 /** The same for a terminal, where a pager shows what does not fit; more is none that somebody reads. */
 const pagedSize = 1 << 20;
-
-/** Whether an `--output` is standard output: none is given, or `-`. */
-export function isStdout(file: string | undefined): file is undefined | "-" {
-  return file === undefined || file === "-";
-}
 
 /** Where a command's data goes: standard output, or a file that appears only when it is complete. */
 export class Output {

@@ -1,10 +1,11 @@
 import type { Command, Option } from "commander";
-import { comparableProtocolNames } from "../../app/run/compare.ts";
+import { findingKinds } from "../../app/diagnose/finding-kinds.ts";
+import { termNames } from "../../app/input/term-names.ts";
+import { schemaNames } from "../../app/json-schemas.ts";
+import { comparableProtocolNames } from "../../app/protocols/protocol-names.ts";
+import { protocolExtensions } from "../../app/protocols/registry.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
-import { termNames } from "../../app/teaching/term-names.ts";
-import { findingKinds } from "../../diagnose/model/kinds.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
-import { schemaNames } from "../commands/schema-names.ts";
 
 /** What may stand in place of the last word, which is not whole yet. */
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
@@ -50,7 +51,7 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
     case "ignore":
       return listed(findingKinds, begun);
     case "set":
-      return (await import("./setting-words.ts")).listSettingCompletions();
+      return listSettingCompletions();
     default:
       return option.argChoices ?? [];
   }
@@ -60,4 +61,27 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
 function listed(names: readonly string[], begun: string): string[] {
   const given = begun.split(",").slice(0, -1);
   return names.filter((name) => !given.includes(name)).map((name) => [...given, name].join(","));
+}
+
+interface Schema {
+  readonly $ref?: string;
+  readonly type?: string;
+  readonly enum?: readonly unknown[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly $defs?: Readonly<Record<string, Schema>>;
+}
+
+/** Lists completions for `--set`: `name=value` if a setting has few values, otherwise `name=`. */
+async function listSettingCompletions(): Promise<string[]> {
+  const { clusterJsonSchema } = await import("../../scenario/schema/json-schema.ts");
+  const { properties = {}, $defs = {} } = (await clusterJsonSchema(protocolExtensions)) as Schema;
+  const of = (path: string, schema: Schema): string[] => {
+    const found = $defs[schema.$ref?.split("/").at(-1) ?? ""] ?? schema;
+    if (found.properties)
+      return Object.entries(found.properties).flatMap(([name, field]) => of(`${path}.${name}`, field));
+    const values = found.type === "boolean" ? [true, false] : (found.enum ?? [""]);
+    return values.map((value) => `${path}=${value}`);
+  };
+  const settable = [...Object.keys(protocolExtensions), "timing", "release"];
+  return settable.flatMap((name) => of(name, properties[name] ?? {}));
 }

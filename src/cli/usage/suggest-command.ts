@@ -23,7 +23,7 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
 async function answering(words: readonly string[], io: Io): Promise<string[] | undefined> {
   if (words.length === 0) return undefined;
   const text = words.join(" ");
-  const { parseProtocolNames } = await import("../commands/compare-options.ts");
+  const { parseProtocolNames } = await import("../../app/protocols/protocol-names.ts");
   if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];

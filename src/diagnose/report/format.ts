@@ -1,7 +1,6 @@
 import { escapeJsonForTerminal } from "../../errors/quote.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { renderGithubAnnotations } from "./github-annotations.ts";
@@ -42,7 +41,7 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
   const words = diagnoseMessagesOf(look.messages.language);
   if (format === "github") return renderGithubAnnotations(diagnosis, words);
   const blocks = buildDiagnosisBlocks(diagnosis, words);
-  return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+  return renderBlocks(blocks, format, look);
 }
 
 /** The same for programs: what follows from another finding is among the others. */

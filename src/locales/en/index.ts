@@ -4,14 +4,12 @@ import { en as board } from "./board.ts";
 import { en as compare } from "./compare.ts";
 import { en as problems } from "./errors.ts";
 import { en as explanation } from "./explanation.ts";
-import { type HelpMessages, en as help } from "./help.ts";
+import { type HelpMessages, en as help, topics } from "./help.ts";
 import { en as logs } from "./logs.ts";
 import { en as hints } from "./notices.ts";
-import { en as protocol } from "./other-protocols.ts";
-import { en as protocolBoard } from "./other-protocols-board.ts";
+import { en as protocol, protocolBoard } from "./other-protocols.ts";
 import { en as page } from "./page.ts";
 import { en as tables } from "./tables.ts";
-import { en as topics } from "./topics.ts";
 
 export const texts = {
   board,

@@ -5,14 +5,12 @@ import { zhCN as board } from "./board.ts";
 import { zhCN as compare } from "./compare.ts";
 import { zhCN as problems } from "./errors.ts";
 import { zhCN as explanation } from "./explanation.ts";
-import { zhCN as help } from "./help.ts";
+import { zhCN as help, topics } from "./help.ts";
 import { zhCN as logs } from "./logs.ts";
 import { zhCN as hints } from "./notices.ts";
-import { zhCN as protocol } from "./other-protocols.ts";
-import { zhCN as protocolBoard } from "./other-protocols-board.ts";
+import { zhCN as protocol, protocolBoard } from "./other-protocols.ts";
 import { zhCN as page } from "./page.ts";
 import { zhCN as tables } from "./tables.ts";
-import { zhCN as topics } from "./topics.ts";
 
 export const texts: SharedMessages = {
   board,

@@ -2,11 +2,10 @@ import { addFileToError, TraceError } from "../../errors/trace-error.ts";
 import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
 import { buildFullExplanationBlocks, type FullExplanationText } from "../../render/protocol/full-explanation.ts";
 import { buildShortExplanationBlocks, type ShortExplanationText } from "../../render/protocol/short-explanation.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/header.ts";
 import { sanitize } from "../../text/sanitize.ts";
@@ -64,8 +63,7 @@ export async function explainActorProtocol(
   const { cutAfter } = placed;
   const frame = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
-  const print = (blocks: Block[]) =>
-    options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+  const print = (blocks: Block[]) => renderBlocks(blocks, options.format, look);
   // Lines are named sentence by sentence.
   if (presenter.short && !options.full && !options.source) {
     const short = presenter.short.words(language);

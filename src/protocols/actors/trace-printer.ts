@@ -1,12 +1,11 @@
 import { protocolMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
 import { buildFilm, type Film } from "../../render/film/film.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
 import { eventsToCsv } from "../../render/protocol/csv.ts";
 import { buildProtocolTableBlocks } from "../../render/protocol/tables.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import { toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
 import {
@@ -64,7 +63,7 @@ export function createTracePrinter(
       signs,
       office: presenter.leaderTitle(language),
     });
-    return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+    return renderBlocks(blocks, format, look);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { BoardMessages } from "../../locales/en/board.ts";
-import type { ProtocolBoardMessages } from "../../locales/en/other-protocols-board.ts";
+import type { ProtocolBoardMessages } from "../../locales/en/other-protocols.ts";
 import type { BoardCell, BoardRow, CellShape } from "../../render/board/board.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";

@@ -1,9 +1,8 @@
 import { boardMessagesOf } from "../../locales/index.ts";
 import { checkStep } from "../../protocols/api/check-step.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { symbolsFor } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import { roundOf } from "../explain/select.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/messages.ts";
@@ -48,7 +47,7 @@ async function short(source: Source, options: ExplainOptions, { style }: Explain
       what.kind === "condensed" ? [] : [describeUnknown(what, explainMessagesOf(language))],
     ),
   });
-  const text = options.format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+  const text = renderBlocks(blocks, options.format, look);
   const { result } = view.trace;
   return {
     text,
@@ -86,5 +85,5 @@ async function print(explanation: Explanation, options: ExplainOptions, { style 
         )
       : []),
   ];
-  return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+  return renderBlocks(blocks, format, look);
 }

@@ -1,7 +1,6 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
 import { RoundLogBuilder } from "../rounds/builder.ts";
 import { roundLogToCsv } from "../views/message-tables/csv.ts";
@@ -35,6 +34,6 @@ export function createRoundsPrinter(
     if (format === "csv") return roundLogToCsv(story, selection);
     const look = style();
     const blocks = renderMessageTables(story, selection, look.messages, symbolsFor(look.ascii));
-    return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, look);
+    return renderBlocks(blocks, format, look);
   }
 }

@@ -2,8 +2,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Block } from "../../render/blocks.ts";
-import { blocksToMarkdown } from "../../render/markdown.ts";
-import { blocksToText } from "../../render/text.ts";
+import { renderBlocks } from "../../render/render-blocks.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
 import { explainMessagesOf, whatIfMessagesOf } from "../locales/messages.ts";
@@ -89,5 +88,5 @@ function print(
   const { messages } = look;
   const { language } = messages;
   const words = { tables: messages, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
-  return format === "markdown" ? blocksToMarkdown(blocks(words)) : blocksToText(blocks(words), look);
+  return renderBlocks(blocks(words), format, look);
 }

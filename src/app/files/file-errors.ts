@@ -1,0 +1,37 @@
+import { BrokenArchiveError } from "../../archives/byte-source.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { phrases } from "../../locales/en/message-parts.ts";
+
+/** Converts a system error or a broken archive into an error about a file. Rethrows any other error. */
+export function fileError(file: string, error: unknown): InputError {
+  if (error instanceof BrokenArchiveError) return new InputError([{ file, fault: ["brokenArchive"] }]);
+  return new InputError([{ file, fault: ["refused", systemReason(error)] }]);
+}
+
+/** Converts a system error from writing to standard output. Rethrows any other error. */
+export function outputError(error: unknown): InputError {
+  return new InputError([{ fault: ["notWritten", systemReason(error)] }]);
+}
+
+function systemReason(error: unknown): MessagePart {
+  const reason = systemErrorReason(error);
+  if (reason === undefined) throw error;
+  return reason;
+}
+
+/** Returns the reason of a system error, or undefined for any other error. */
+export function systemErrorReason(error: unknown): MessagePart | undefined {
+  if (!(error instanceof Error && "syscall" in error && "code" in error)) return undefined;
+  const code = String(error.code);
+  if (isNamed(code)) return [code];
+  // "ETXTBSY: text file is busy, open '…'"
+  return ["system", /^\w+: ([^,]+),/.exec(error.message)?.[1] ?? error.message];
+}
+
+type SystemCode = Extract<MessagePart[0], `E${Uppercase<string>}`>;
+
+/** Returns whether a system error code has a translated message. */
+function isNamed(code: string): code is SystemCode {
+  return /^E[A-Z]+$/.test(code) && Object.hasOwn(phrases, code);
+}

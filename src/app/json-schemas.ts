@@ -1,0 +1,46 @@
+/** The JSON Schemas that `zk-elect schema` prints. */
+
+import type { Documents } from "./json-documents.ts";
+import { protocolExtensions, protocols } from "./protocols/registry.ts";
+
+/** A record instead of a list, so that the compiler reports a missing document. The order is that of the printed list. */
+const documents: Readonly<Record<keyof Documents, true>> = {
+  explanation: true,
+  diagnosis: true,
+  comparison: true,
+  elections: true,
+  replay: true,
+  quiz: true,
+  lessons: true,
+  lesson: true,
+  rules: true,
+  scenarios: true,
+};
+
+export type SchemaName = "cluster" | "trace" | keyof Documents;
+
+/** The input formats, followed by every document that is printed as JSON. */
+export const schemaNames: readonly SchemaName[] = [
+  "cluster",
+  "trace",
+  ...(Object.keys(documents) as (keyof Documents)[]),
+];
+
+/** Builds or loads a schema on demand, so that other commands do not pay for it. */
+export async function loadJsonSchema(name: SchemaName): Promise<object> {
+  if (name === "cluster")
+    return (await import("../scenario/schema/json-schema.ts")).clusterJsonSchema(protocolExtensions);
+  if (name === "trace") return traceSchema();
+  const { default: schemas } = await import("virtual:document-schemas");
+  const schema = schemas[name];
+  if (!schema) throw new Error(`the build made no schema of ${name}`);
+  return schema;
+}
+
+/** Builds the trace schema, including the events of every protocol. */
+async function traceSchema(): Promise<object> {
+  const { traceJsonSchema } = await import("../trace/format/json-schema.ts");
+  const { zookeeperSchemas } = await import("../trace/format/zookeeper-schemas.ts");
+  const all = await Promise.all(Object.values(protocols).map(({ load }) => load()));
+  return traceJsonSchema([...zookeeperSchemas, ...all.flatMap(({ presenter }) => presenter.schemas)]);
+}

@@ -1,0 +1,15 @@
+import type { Language } from "../../locales/languages.ts";
+
+interface Entry {
+  readonly name: string;
+  readonly protocol: string;
+  readonly title: string | undefined;
+}
+
+/** Built-in scenarios as one document. */
+export interface ScenariosDocument {
+  readonly type: "scenarios";
+  readonly version: 1;
+  readonly language: Language;
+  readonly scenarios: readonly Entry[];
+}
