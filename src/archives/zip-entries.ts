@@ -40,14 +40,20 @@ export async function readZipEntries(
     const fault = faultOf(member, command);
     const isWanted = !fault && from !== undefined && headLengthFor(name) > 0;
     const begin = room.keep(isWanted ? await near.part(from, from + Math.min(packed, headBytes)) : new Uint8Array(0));
+    let packedInHead = begin.length;
     files.push({
       name,
       length,
       isCut,
       ...(fault && { fault }),
-      head: () => (method === 8 ? inflatedHead(begin) : begin),
+      head() {
+        if (method !== 8) return begin;
+        const { bytes, used } = inflateHead(begin);
+        packedInHead = used;
+        return bytes;
+      },
       async *rest(skipped) {
-        if (skipped > 0 && begin.length === packed) return;
+        if (skipped > 0 && packedInHead === packed) return;
         if (from === undefined) throw new BrokenArchiveError();
         const bytes = raw.part(from, from + packed);
         yield* without(skipped, method === 8 ? decompressWithLimit(bytes, file, tooMuch, inflateRawStream) : bytes);
@@ -62,12 +68,20 @@ function faultOf({ method, isEncrypted }: ZipMember, command: string): ErrorCode
   return method === 0 || method === 8 ? undefined : ["packed", methods[method] ?? String(method), command];
 }
 
-/** What can be unpacked of the first bytes of something; nothing where they are damaged, as is told when it is read. */
-function inflatedHead(packed: Uint8Array): Uint8Array {
+/** Maximum unpacked size of a head. 64 KiB of packed empty lines would unpack to 64 MiB. */
+const maxHeadBytes = 2 << 20;
+
+/**
+ * Unpacks the start of a member, and returns how many packed bytes it used. Damaged data gives no bytes; the damage is reported
+ * when the member is read.
+ */
+function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly used: number } {
   try {
-    return inflateRawSync(packed, { finishFlush: constants.Z_SYNC_FLUSH });
-  } catch {
-    return new Uint8Array(0);
+    const bytes = inflateRawSync(packed, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxHeadBytes });
+    return { bytes, used: packed.length };
+  } catch (error) {
+    if (error instanceof RangeError) return inflateHead(packed.subarray(0, packed.length >> 1));
+    return { bytes: new Uint8Array(0), used: 0 };
   }
 }
 
