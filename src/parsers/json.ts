@@ -9,10 +9,47 @@ import type { Path } from "../errors/path.ts";
 import { quote } from "../errors/quote.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
-/** Offsets of a value and, where it is a field's, of the field's name. */
-interface Span {
-  value: number;
-  key?: number;
+/** The places of all values, in the order of the text. Parallel lists take much less memory than an object per value. */
+class Places {
+  /** The field name or list index under which its parent has each value. */
+  readonly #names: (string | number)[] = [];
+  readonly #offsets: number[] = [];
+  readonly #keyOffsets: (number | undefined)[] = [];
+  /** For each value, the index of the first value that is not inside it. */
+  readonly #ends: number[] = [];
+
+  /** Records the start of a value, and returns the index to pass to `close` at its end. */
+  open(offset: number, name: string | number = "", keyOffset?: number): number {
+    this.#names.push(name);
+    this.#offsets.push(offset);
+    this.#keyOffsets.push(keyOffset);
+    return this.#ends.push(0) - 1;
+  }
+
+  close(index: number): void {
+    this.#ends[index] = this.#ends.length;
+  }
+
+  nearestOffset(path: Path, key?: string): number {
+    let index = 0;
+    for (const name of path) {
+      const child = this.#childOf(index, name);
+      if (child === undefined) return this.#offsets[index] ?? 0;
+      index = child;
+    }
+    const field = key === undefined ? undefined : this.#childOf(index, key);
+    return (field === undefined ? undefined : this.#keyOffsets[field]) ?? this.#offsets[index] ?? 0;
+  }
+
+  /** Returns the index of a field or list item. If a field is given twice, the last one counts. */
+  #childOf(parent: number, name: string | number): number | undefined {
+    const end = this.#ends[parent] ?? 0;
+    let found: number | undefined;
+    for (let child = parent + 1; child < end; child = this.#ends[child] ?? end) {
+      if (this.#names[child] === name) found = child;
+    }
+    return found;
+  }
 }
 
 export interface ParsedJson {
@@ -48,30 +85,18 @@ const anyToken = /"[^"\n]*"?|[\w.+-]+|\S|$/uy;
 export function readJson(text: string): ParsedJson {
   const reader = new Reader(text);
   const data = reader.document();
-  const { spans, repeated, bigints } = reader;
-  return { data, repeated, bigints, offset: (path, key) => nearestOffset(spans, path, key) };
-}
-
-function nearestOffset(spans: ReadonlyMap<string, Span>, path: Path, key?: string): number {
-  const named = key === undefined ? undefined : spans.get(spanKey([...path, key]))?.key;
-  if (named !== undefined) return named;
-  for (let length = path.length; length > 0; length--) {
-    const span = spans.get(spanKey(path.slice(0, length)));
-    if (span) return span.value;
-  }
-  return spans.get(spanKey([]))?.value ?? 0;
-}
-
-function spanKey(path: Path): string {
-  return JSON.stringify(path);
+  const { places, repeated, bigints } = reader;
+  return { data, repeated, bigints, offset: (path, key) => places.nearestOffset(path, key) };
 }
 
 /** Recursive descent; one object a text, `at` is where it has come to. */
 class Reader {
-  readonly spans = new Map<string, Span>();
+  places = new Places();
   readonly repeated: ParsedJson["repeated"] = [];
   readonly bigints: ParsedJson["bigints"] = [];
   private readonly text: string;
+  /** Path of the value that is being read. */
+  private readonly path: (string | number)[] = [];
   private at = 0;
 
   constructor(text: string) {
@@ -81,7 +106,9 @@ class Reader {
   document(): unknown {
     this.match(blank);
     const isObject = this.text[this.at] === "{";
-    const data = this.value([], undefined);
+    const root = this.places.open(this.at);
+    const data = this.value();
+    this.places.close(root);
     this.match(blank);
     if (this.at === this.text.length) return data;
     return isObject && /[{,]/.test(this.text[this.at] ?? "") ? this.objects() : this.fail(["end"]);
@@ -90,52 +117,65 @@ class Reader {
   /** Objects one after another, as programs print them: the same as a list of them. */
   private objects(): unknown[] {
     for (const found of [this.repeated, this.bigints]) found.length = 0;
-    this.spans.clear();
+    this.places = new Places();
+    const root = this.places.open(0);
     this.at = 0;
     this.match(blank);
     const objects: unknown[] = [];
     while (this.at < this.text.length) {
       if (this.text[this.at] !== "{") this.fail(["end"]);
-      objects.push(this.value([objects.length], undefined));
+      objects.push(this.child(objects.length));
       this.match(blank);
       if (this.text[this.at] === ",") this.at += 1;
       this.match(blank);
     }
+    this.places.close(root);
     return objects;
   }
 
-  private value(path: Path, key: number | undefined): unknown {
-    if (path.length > maxDepth) throw new JsonSyntaxError(["deepJson", maxDepth], this.at);
-    this.spans.set(spanKey(path), key === undefined ? { value: this.at } : { value: this.at, key });
+  /** Reads a field's value or a list item. `key` is the offset of the field name. */
+  private child(name: string | number, key?: number): unknown {
+    const place = this.places.open(this.at, name, key);
+    this.path.push(name);
+    const value = this.value();
+    this.path.pop();
+    this.places.close(place);
+    return value;
+  }
+
+  private value(): unknown {
+    if (this.path.length > maxDepth) throw new JsonSyntaxError(["deepJson", maxDepth], this.at);
     const start = this.text[this.at];
-    if (start === "{") return this.object(path);
-    if (start === "[") return this.array(path);
+    if (start === "{") return this.object();
+    if (start === "[") return this.array();
     if (start === '"') return this.string();
     const word = this.match(wordToken);
     if (word !== undefined) return JSON.parse(word) as unknown;
     const offset = this.at;
     const digits = this.match(numberToken);
-    return digits === undefined ? this.fail(["value"]) : this.number(digits, path, offset);
+    return digits === undefined ? this.fail(["value"]) : this.number(digits, offset);
   }
 
-  private object(path: Path): Record<string, unknown> {
-    const object = Object.create(null) as Record<string, unknown>;
+  private object(): Record<string, unknown> {
+    // Object.create(null) would make a hash table, which takes several times the memory.
+    const object = Object.setPrototypeOf({}, null) as Record<string, unknown>;
     this.items("}", () => {
       const offset = this.at;
       const key = this.text[this.at] === '"' ? this.string() : this.fail(["fieldName"]);
-      if (Object.hasOwn(object, key)) this.repeated.push({ path, key, offset });
+      if (Object.hasOwn(object, key)) this.repeated.push({ path: [...this.path], key, offset });
       this.match(blank);
       this.expect(":");
       this.match(blank);
-      object[key] = this.value([...path, key], offset);
+      object[key] = this.child(key, offset);
     });
     return object;
   }
 
-  private array(path: Path): unknown[] {
+  private array(): unknown[] {
     const array: unknown[] = [];
-    this.items("]", () => array.push(this.value([...path, array.length], undefined)));
-    return array;
+    this.items("]", () => array.push(this.child(array.length)));
+    // The copy has no spare capacity.
+    return array.slice();
   }
 
   /** What stands between an opening bracket, where it is, and `close`, separated by commas. */
@@ -163,14 +203,14 @@ class Reader {
     const offset = this.at;
     const token = this.match(stringToken);
     if (token === undefined) throw new JsonSyntaxError(["badJsonText"], offset);
-    return JSON.parse(token) as string;
+    return token.includes("\\") ? (JSON.parse(token) as string) : token.slice(1, -1);
   }
 
-  private number(digits: string, path: Path, offset: number): number | bigint {
+  private number(digits: string, offset: number): number | bigint {
     const number = Number(digits);
     if (Number.isSafeInteger(number) || !/^-?\d+$/.test(digits)) return number === 0 ? 0 : number;
     const value = BigInt(digits);
-    this.bigints.push({ path, value, offset });
+    this.bigints.push({ path: [...this.path], value, offset });
     return value;
   }
 
@@ -180,10 +220,11 @@ class Reader {
   }
 
   private match(token: RegExp): string | undefined {
-    token.lastIndex = this.at;
-    const found = token.exec(this.text)?.[0];
-    if (found !== undefined) this.at += found.length;
-    return found;
+    const from = this.at;
+    token.lastIndex = from;
+    if (!token.test(this.text)) return undefined;
+    this.at = token.lastIndex;
+    return this.text.slice(from, this.at);
   }
 
   private fail(expected: MessagePart): never {

@@ -3,11 +3,13 @@
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { pathToLocation } from "../../errors/path.ts";
+import { blankLongList } from "../../parsers/long-yaml-list.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { readYaml } from "../../parsers/yaml.ts";
 import { findPunctuationTypo } from "../../parsers/yaml-errors.ts";
 import { positionAt } from "../../text/lines.ts";
 import type { Description } from "../model/description.ts";
+import { maxSteps } from "../model/limits.ts";
 import { chineseFieldNames } from "./aliases/chinese-fields.ts";
 import { isSentence } from "./prose/is-sentence.ts";
 import { readProseOnly } from "./prose/prose-only.ts";
@@ -31,9 +33,11 @@ function isQuestion(data: unknown, text: string): boolean {
 
 /** Parses YAML into a description. Input that turns out to be plain sentences goes to the sentence parser. */
 export async function readYamlScenario(text: string, file: string): Promise<Description> {
-  const typo = findPunctuationTypo(text, knownFields);
+  const longList = blankLongList(text, "steps", maxSteps);
+  const parsed = longList?.text ?? text;
+  const typo = findPunctuationTypo(parsed, knownFields);
   const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
-  const { data, errors, isBroken, offset } = typo ? broken : await readYaml(text);
+  const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
   // YAML syntax errors help only a user who meant to write YAML.
   if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
@@ -42,7 +46,8 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   // YAML parses a sentence as a string.
   if (typeof data === "string" || isQuestion(data, text)) return readProseOnly(text, file);
   return {
-    data,
+    // Only the number of steps matters: they will be refused, or replaced by flags.
+    data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),
   };

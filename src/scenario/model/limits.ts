@@ -19,3 +19,8 @@ export const maxCount = 2 ** 31 - 1;
 
 /** Maximum length of a scenario file, in UTF-16 units. Two thousand servers with all their fields take a twentieth of it. */
 export const maxLength = 5_000_000;
+
+/** Returns whether an unvalidated scenario lists more than `maxSteps` steps. */
+export function hasTooManySteps<T extends object>(data: T): data is T & { readonly steps: readonly unknown[] } {
+  return "steps" in data && Array.isArray(data.steps) && data.steps.length > maxSteps;
+}

@@ -5,6 +5,7 @@ import { formatPath } from "../../errors/path.ts";
 import { describeValue, quote } from "../../errors/quote.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import type { ValidationIssue } from "../model/description.ts";
+import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { errorCodeOfIssue } from "./builders.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
@@ -21,6 +22,13 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
   if (!isMapping(data)) {
     const fault = ["expected", ["clusterDescription"], describeValue(data)] as const;
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
+  }
+  if (hasTooManySteps(data)) {
+    // The schema would check every step before it counts them.
+    const { steps, ...others } = data;
+    const rest = checkShape(others, parts);
+    const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };
+    return { data: rest.data, broken: new Set([...rest.broken, "steps"]), findings: [...rest.findings, tooMany] };
   }
   const result = v.safeParse(buildClusterSchema(parts).cluster, data, { abortPipeEarly: true });
   if (result.success) return { data: result.output, broken: new Set(), findings: [] };

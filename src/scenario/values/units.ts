@@ -40,8 +40,12 @@ function plainNumber(text: string): number | string {
   return /^\d{1,15}(?:\.\d+)?$/.test(text.trim()) ? Number(text) : text;
 }
 
+const kindsByField: ReadonlyMap<string, Kind> = new Map(
+  (Object.keys(fields) as Kind[]).flatMap((kind) => fields[kind].split(" ").map((field) => [field, kind] as const)),
+);
+
 function kindOf(field: string): Kind | undefined {
-  return (Object.keys(fields) as Kind[]).find((kind) => fields[kind].split(" ").includes(field));
+  return kindsByField.get(field);
 }
 
 /** The number that a text stands for in a field of that name: `30s`, `10%`, `S3`; any other text as it is. */

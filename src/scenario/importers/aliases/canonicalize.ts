@@ -3,6 +3,7 @@
 import type { Path } from "../../../errors/path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Description } from "../../model/description.ts";
+import { hasTooManySteps } from "../../model/limits.ts";
 import { mergeNotices } from "../../model/notice.ts";
 import { findEquivalentRelease } from "../../model/release.ts";
 import { parseCellValue } from "../../values/field-names.ts";
@@ -19,6 +20,13 @@ type Data = Record<string, unknown>;
  * stays as it is, for the schema to turn away.
  */
 export function canonicalize(as: Description): Description {
+  if (!isMapping(as.data) || !hasTooManySteps(as.data)) return canonicalizeAll(as);
+  // The steps will be refused, or replaced by flags, so converting them would only take time.
+  const others = canonicalizeAll({ ...as, data: { ...as.data, steps: [] } });
+  return { ...others, data: { ...(others.data as Data), steps: as.data["steps"] } };
+}
+
+function canonicalizeAll(as: Description): Description {
   const description = translateChineseFields(as);
   const { data: written } = description;
   const isBare = Array.isArray(written) && written.some(looksLikeServer);

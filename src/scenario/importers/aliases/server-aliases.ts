@@ -40,6 +40,7 @@ export function canonicalizeServers(data: Data): Servers {
   const named = listed.servers.map((server) => (isMapping(server) ? usual(server, data) : undefined));
   const told = named.flatMap((one) => (one ? [one.told] : []));
   const { servers, ...others } = serversToDescription(told, typeof sidOf(data["leader"]) === "number");
+  const described = new Map(told.map((one, at) => [one, servers[at]]));
   const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
   const names = [
     ...(Array.isArray(written) ? written : Object.keys(written as Data)),
@@ -48,7 +49,7 @@ export function canonicalizeServers(data: Data): Servers {
   return {
     ...others,
     notices: [...unreadFieldNotices(unread), ...renamedServerNotices(findLetteredServers(names))],
-    servers: listed.servers.map((server, at) => (named[at] ? servers[told.indexOf(named[at].told)] : server)),
+    servers: listed.servers.map((server, at) => (named[at] ? described.get(named[at].told) : server)),
     pathOf: (index, [field, ...rest]) => {
       const name = named[index]?.names.get(String(field)) ?? field;
       return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
