@@ -44,7 +44,9 @@ const openingQuote = /\\?["']|“/y;
 
 const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
-const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
+const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
+/** Between braces, as in `{ password: a, sid: 1 }`, a comma ends an unquoted value. Elsewhere it can be part of the value. */
+const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
   // A quote that more text follows directly does not end the value: 'it''s', "a"b.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
@@ -95,10 +97,13 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   const inXml = /<(?:name>)?$/.test(before) ? after(xmlValue) : undefined;
   if (inXml !== undefined) return { from: inXml, to: search(/[<\r\n]/g, text, inXml) };
 
+  const isInBraces = /\{[^{}\r\n]*$/.test(before);
   const paired = after(pairedValue);
   if (paired !== undefined) {
     const indent = /\n([ \t]*)\S+[ \t]*$/.exec(text.slice(end, paired))?.[1];
-    return indent === undefined ? inlineValue(text, paired, nextSetting) : blockValue(text, paired, indent.length);
+    return indent === undefined
+      ? inlineValue(text, paired, isInBraces ? nextField : nextSetting)
+      : blockValue(text, paired, indent.length);
   }
 
   const isOption = key.startsWith("-");
@@ -115,7 +120,8 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   // In -e "KEY=two words", the quote before the key encloses the value too.
   const enclosing = /^\\?["']/.test(sign) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
   const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
-  return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : nextSetting));
+  const unquotedEnd = isInBraces && sign.includes(":") ? nextField : nextSetting;
+  return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : unquotedEnd));
 }
 
 /** Returns a value within a line: the text between its quotes, or up to `terminator` if it has none. */

@@ -44,7 +44,7 @@ const inputs: readonly (readonly [string, string, (secret: string) => string])[]
 const formats: Readonly<Record<string, readonly string[]>> = {
   diagnose: ["", "--lang zh-CN", "-f markdown", "--json", "-f github"],
   simulate: ["", "--json", "-f csv"],
-  trace: ["--all"],
+  trace: ["--all", "--list -f csv", "--all -f csv"],
 };
 
 /** Each word of a secret starts with this, so that a part of a shortened or split secret is noticed too. */
@@ -79,4 +79,18 @@ test.each(inputs)("a password planted in %s appears in no output of %s (%#)", as
     expect(outputs.join("\n")).toContain("***");
   });
   await fc.assert(property, { numRuns: 3, endOnFailure: true });
+});
+
+test("a password in the details of a trace from an earlier version appears in no output", async () => {
+  const [, , logWith] = inputs.at(-1) ?? [];
+  const { out } = await run(["trace", "zk1.log", "--all"], { files: { "zk1.log": logWith?.("x") ?? "" } });
+  const files = { "old.ndjson": out.replaceAll("***", marker) };
+  expect(files["old.ndjson"]).toContain(marker);
+  let printed = "";
+  for (const command of ["table", "table --messages", "table -f csv", "explain", "explain --json", "explain -f html"]) {
+    const { out, err } = await run([...command.split(" "), "old.ndjson"], { files });
+    printed += out + err;
+  }
+  expect(printed).not.toContain(marker);
+  expect(printed).toContain("token=***");
 });

@@ -4,6 +4,7 @@ import type { MessagePart } from "../../errors/message-parts.ts";
 import { describeValue } from "../../errors/quote.ts";
 import { TraceError } from "../../errors/trace-error.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/json-depth.ts";
+import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { TraceLine } from "../format/events.ts";
 import type { LineSchema } from "../format/schema.ts";
 import type { FastValidator } from "./fast-validator.ts";
@@ -37,10 +38,17 @@ export class LineParser {
     const schema = this.#schemas.get(type);
     if (!schema) return undefined;
     const check = this.#checks.get(type);
-    if (!check) return validated(schema, value, piece.line);
+    if (!check) return maskDetail(validated(schema, value, piece.line));
     // The check may have changed a value that it leaves.
-    return (check(value) as TraceLine | undefined) ?? validated(schema, JSON.parse(piece.text), piece.line);
+    return maskDetail((check(value) as TraceLine | undefined) ?? validated(schema, JSON.parse(piece.text), piece.line));
   }
+}
+
+/** Masks the log text that an event quotes. Earlier versions wrote it into traces with its secrets. */
+function maskDetail(line: TraceLine): TraceLine {
+  return line.type === "state" && typeof line.detail === "string"
+    ? { ...line, detail: maskSecrets(line.detail) }
+    : line;
 }
 
 function parseJson({ text, line }: JsonFragment, mayBeCut: boolean): unknown {
