@@ -18,10 +18,13 @@ export function listZenEvents(
   { from, to }: Range = { from: 0, to: trace.events.length },
 ): Occurrence<Own>[] {
   const view = viewOf(trace);
-  return trace.events.slice(from, to).flatMap((event, at) => {
-    if (event.type === "step" || event.type === "message" || event.type === "settled") return [];
-    return [{ ...view.occurrence(from + at), event: event as Own }];
-  });
+  const own: Occurrence<Own>[] = [];
+  for (let index = from; index < to; index++) {
+    const type = trace.events[index]?.type;
+    if (type !== "step" && type !== "message" && type !== "settled")
+      own.push(view.occurrence(index) as Occurrence<Own>);
+  }
+  return own;
 }
 
 /** What happened from one event up to another, each fact where it began; alike ones are told together. */

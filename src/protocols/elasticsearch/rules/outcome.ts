@@ -30,9 +30,8 @@ export function outcome({ states, running, reachable }: ClusterView<Node>): Outc
     .sort((a, b) => nodes(b).length - nodes(a).length || a - b);
   const wouldBe = (node: Node): boolean => {
     const side = up.filter((other) => isEligible(other) && reachable(node.sid, other.sid));
-    const taken = side.some(({ sid }) => leading.includes(sid));
-    const [first] = rankCandidates(side, node.options.order);
-    return !taken && side.length >= node.options.minimumMasterNodes && first?.sid === node.sid;
+    if (side.length < node.options.minimumMasterNodes || side.some(({ sid }) => leading.includes(sid))) return false;
+    return rankCandidates(side, node.options.order)[0]?.sid === node.sid;
   };
   const eligible = up.filter((node) => leading.includes(node.sid) || (isEligible(node) && wouldBe(node)));
   return { leader: leading[0] ?? null, eligible: eligible.map(({ sid }) => sid), masters };

@@ -1,6 +1,6 @@
 /** A node without a master asks everybody whom they see: UnicastZenPing, ZenDiscovery.pingAndWait. */
 import { answersBySid, type Heard } from "./answers.ts";
-import { chainSteps, idle, isRedundant, masterOf, type Node, type ZenEffect, type ZenStep } from "./state.ts";
+import { chainSteps, idle, isRedundant, masterOf, type Node, withRole, type ZenEffect, type ZenStep } from "./state.ts";
 
 /** A round of pings begins: three times within pingTimeout it asks whoever has not answered yet. */
 export function startPingRound(node: Node): ZenStep {
@@ -48,5 +48,5 @@ export function answerPing(node: Node, from: number, asked: { round: number; vai
 /** Somebody answers; to an earlier round it comes too late. */
 export function onPingResponse(node: Node, what: Heard, round: number): ZenStep {
   if (node.role.kind !== "pinging" || round !== node.round) return idle(node);
-  return idle({ ...node, role: { kind: "pinging", answers: { newest: what, earlier: node.role.answers } } });
+  return idle(withRole(node, { kind: "pinging", answers: { newest: what, earlier: node.role.answers } }));
 }

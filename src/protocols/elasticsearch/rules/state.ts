@@ -92,6 +92,12 @@ export function crash({ sid, options, peers, eligible, round }: Node): Node {
   return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, last };
 }
 
+/** Returns the node with another role. This runs once per ping, and listing the fields is much faster than a spread. */
+export function withRole(node: Node, role: Role): Node {
+  const { sid, options, peers, eligible, round, version, nodes, joins, publication, pending, last } = node;
+  return { sid, options, peers, eligible, role, round, version, nodes, joins, publication, pending, last };
+}
+
 export function isEligible(node: Node, sid = node.sid): boolean {
   return node.eligible.has(sid);
 }

@@ -23,6 +23,7 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
     if (event.type === "state") return { looks: words.pings };
     return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
   });
+  const sidesByIndex = new Map<number, ReturnType<typeof sidesAt>>();
   return renderProtocolBoard(trace, options, {
     leaderTitle: "master",
     above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
@@ -30,7 +31,8 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
     cell(sid, { state }, index) {
       if (state === "LEADING") return { text: words.master, tone: "leads" };
       if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? words.pings };
-      const sides = sidesAt(trace, index);
+      const sides = sidesByIndex.get(index) ?? sidesAt(trace, index);
+      sidesByIndex.set(index, sides);
       const own = sides.find(({ nodes }) => nodes.includes(sid));
       return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
     },
