@@ -210,6 +210,7 @@ export type ErrorCode = Readonly<
   /** A sentence, or a part of one, that is not understood. */
   | ["unclearSentence", found: string]
   | ["unsettled", events: number, ms: number]
+  | ["electionTooLarge", servers: number, maxEvents: number]
   | ["waitTooLong", step: number, ms: number, maxEvents: number]
   | ["waitTraceTooLong", step: number, ms: number, maxLines: number]
 
@@ -248,6 +249,7 @@ export type ErrorCode = Readonly<
   /** Of an archive that was split; with the command that puts it together. */
   | ["archivePart", command: string]
   /** Than logs do, and perhaps than there is room for. */
+  | ["newestFirstTooLarge", maxMiB: number]
   | ["unpacksToMore", command: string]
   /** An archive that comes through a pipe, and has to be held. */
   | ["longPipe", megabytes: number]

@@ -197,6 +197,8 @@ export const en: ErrorMessages = {
   leaderDown: (sid) => `server ${sid} is down after the last step and cannot lead`,
   unsettled: (events, ms) =>
     `the cluster has not settled after ${events} events, ${ms} ms into the scenario; \`for\` can end a step early`,
+  electionTooLarge: (servers, maxEvents) =>
+    `an election among ${servers} servers would take the simulation past its limit of ${maxEvents} events; use fewer servers`,
   waitTooLong: (step, ms, maxEvents) =>
     `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; shorten its \`wait\` or \`for\``,
   waitTraceTooLong: (step, ms, maxLines) =>
@@ -233,6 +235,8 @@ export const en: ErrorMessages = {
   innerArchive: (command) => `is packed within an archive; unpack the outer one first: ${command}`,
   encrypted: (command) => `is encrypted; unpack it first, with its password: ${command}`,
   archivePart: (command) => `is a part of an archive that was split; put it together first: ${command}`,
+  newestFirstTooLarge: (maxMiB) =>
+    `has the newest line first and is larger than ${maxMiB} MiB, too large to reverse in memory; export it with the oldest line first, or export a shorter period`,
   unpacksToMore: (command) =>
     `unpacks to more than 250 times its size, as logs do not; where that is right, unpack it yourself: ${command}`,
   longPipe: (megabytes) => `is an archive of more than ${megabytes} MB; save it to a file, and name that one`,

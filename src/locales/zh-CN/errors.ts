@@ -190,6 +190,8 @@ export const zhCN: ErrorMessages = {
   leaderUnsaid: "没有说明谁是 Leader；请补充，例如：S3 是 Leader。",
   leaderDown: (sid) => `服务器 ${sid} 在最后一个步骤之后没有运行，不能当 Leader`,
   unsettled: (events, ms) => `集群经过 ${events} 个事件仍未稳定（场景的第 ${ms} ms）；可用 \`for\` 提前结束步骤`,
+  electionTooLarge: (servers, maxEvents) =>
+    `${servers} 台服务器的选举将超过模拟的 ${maxEvents} 个事件上限；请减少服务器数量`,
   waitTooLong: (step, ms, maxEvents) =>
     `第 ${step} 步持续 ${ms} ms，模拟将超过 ${maxEvents} 个事件的上限；请缩短这一步的 \`wait\` 或 \`for\``,
   waitTraceTooLong: (step, ms, maxLines) =>
@@ -224,6 +226,8 @@ export const zhCN: ErrorMessages = {
   innerArchive: (command) => `是压缩包里的压缩包；请先解压外层：${command}`,
   encrypted: (command) => `已加密；请先用密码解压：${command}`,
   archivePart: (command) => `是分卷压缩包的一部分；请先合并：${command}`,
+  newestFirstTooLarge: (maxMiB) =>
+    `日志按时间倒序排列且超过 ${maxMiB} MiB，无法在内存中反转；请按时间正序导出，或缩短导出的时间范围`,
   unpacksToMore: (command) => `解压后超过原大小的 250 倍，日志不会这样；如果确实没有问题，请自行解压：${command}`,
   longPipe: (megabytes) => `是超过 ${megabytes} MB 的压缩包；请先存成文件，再指定该文件`,
   noLogFiles: "其中没有日志：没有文件以日志命名（*.log、*.out，也可以是 .gz），也没有文件开头像日志",

@@ -60,7 +60,11 @@ const maxEarly = 50;
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
   const parser = lineParserFor(options.patterns);
   const says = (line: string) => parser.lines.says(sanitizeLine(line));
-  const { pieces, numberOf, isExcerpt } = await repairLog(stripMarkup(toSearchableUtf8(source.chunks)), says);
+  const { pieces, numberOf, isExcerpt } = await repairLog(
+    stripMarkup(toSearchableUtf8(source.chunks)),
+    says,
+    source.file,
+  );
   if (isExcerpt) options.warn({ file: source.file, kind: "excerpt", args: [] });
   const log = new LogReader(source.file, options, parser, numberOf);
   for await (const piece of pieces) {

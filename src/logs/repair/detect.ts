@@ -1,5 +1,6 @@
 /** Lines that do not stand as most servers write them: broken at the width of a terminal, the newest first, or two for an entry. */
 
+import { InputError } from "../../errors/input-error.ts";
 import { parsePromptCommand } from "../../text/shell-prompt.ts";
 import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
 import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/json-document.ts";
@@ -34,31 +35,37 @@ export interface RepairedLog {
 
 /**
  * @param pieces each is used before the next is asked for
+ * @param file the name for messages
+ * @throws InputError if the log has the newest line first and is too large to reverse
  */
-export async function repairLog(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter): Promise<RepairedLog> {
+export async function repairLog(
+  pieces: AsyncIterable<Uint8Array>,
+  says: LineInterpreter,
+  file: string,
+): Promise<RepairedLog> {
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
-  if (first.done) return linesIn(all, says);
+  if (first.done) return linesIn(all, says, file);
   const head = latin1(first.value);
   const separator = detectSeparator(head);
-  if (separator !== undefined) return records(all, says, (text) => csvToJsonLines(text, separator));
-  if (isYamlExport(head)) return records(all, says, parseYamlExport);
-  return isJsonDocument(head) ? records(all, says, parseJsonDocument) : linesIn(all, says);
+  if (separator !== undefined) return records(all, says, file, (text) => csvToJsonLines(text, separator));
+  if (isYamlExport(head)) return records(all, says, file, parseYamlExport);
+  return isJsonDocument(head) ? records(all, says, file, parseJsonDocument) : linesIn(all, says, file);
 }
 
 /** The same of what has a record in each line. */
-async function linesIn(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter): Promise<RepairedLog> {
+async function linesIn(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter, file: string): Promise<RepairedLog> {
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
   const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
-  if (isGrepExcerpt(head)) return { ...(await linesIn(normalizeGrepPrefixes(all), says)), isExcerpt: true };
+  if (isGrepExcerpt(head)) return { ...(await linesIn(normalizeGrepPrefixes(all), says, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
-  if (cutDates.size > 0) return linesIn(restoreTruncatedDates(all, cutDates), says);
+  if (cutDates.size > 0) return linesIn(restoreTruncatedDates(all, cutDates), says, file);
   const doubled = detectDuplication(head, isBegin);
-  if (doubled) return linesIn(removeDuplicatedLines(all, doubled, isBegin), says);
-  if (isNewestFirst(head)) return reversed(all);
+  if (doubled) return linesIn(removeDuplicatedLines(all, doubled, isBegin), says, file);
+  if (isNewestFirst(head)) return reversed(all, file);
   if (isJavaUtilLogging(head)) return { pieces: joinTwoLineEntries(all), numberOf: (line) => line };
   const whole = wholeLines(all, head, says);
   return { pieces: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
@@ -84,13 +91,14 @@ function wholeLines(
 async function records(
   pieces: AsyncIterable<Uint8Array>,
   says: LineInterpreter,
+  file: string,
   read: (text: string) => ExportedRecords | undefined,
 ): Promise<RepairedLog> {
   const { held, isWhole: isAll, rest } = await readWholeText(pieces);
   const found = isAll ? read(held.toString("utf8")) : undefined;
-  if (!found) return linesIn(joined(held, rest), says);
+  if (!found) return linesIn(joined(held, rest), says, file);
   const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
-  const { pieces: arrangedLines, numberOf } = await linesIn(inBuffers(lines), says);
+  const { pieces: arrangedLines, numberOf } = await linesIn(inBuffers(lines), says, file);
   return { pieces: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
 }
 
@@ -190,13 +198,13 @@ function isNewestFirst(lines: readonly string[]): boolean {
   return back >= fewestBack && forth * 10 <= back;
 }
 
-async function reversed(pieces: AsyncIterable<Uint8Array>): Promise<RepairedLog> {
+async function reversed(pieces: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
   const held: Buffer[] = [];
   let length = 0;
   for await (const piece of pieces) {
     held.push(Buffer.from(piece));
     length += piece.length;
-    if (length > maxReversed) break;
+    if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
   }
   const lines = linesOf(`${Buffer.concat(held).toString("latin1")}`);
   const order = orderOf(lines);

@@ -123,6 +123,11 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   takesWrites?(state: S): boolean;
   /** After how many ms in which nothing new happens nothing more will. */
   quietMs(ensemble: Ensemble<O>): number;
+  /**
+   * Returns a lower bound on the inputs of an election among this many servers that reach each other and have just started, or
+   * just seen their leader crash. A run is refused in advance if the bound exceeds the limit, so it must never be too high.
+   */
+  minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
    * Whether nothing new can come before something else happens to the cluster, while no counted message is on its way.

@@ -1,6 +1,8 @@
+import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
-import { ActorSimulation } from "./actor-simulation.ts";
+import { ActorSimulation, maxInputs } from "./actor-simulation.ts";
+import { countFirstElectors } from "./first-election.ts";
 import { createInitialState, type InitialState } from "./initial-state.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
 import type { Emit } from "./reporter.ts";
@@ -25,6 +27,10 @@ export function runProtocol<S, M extends Message, E extends UntimedEvent, O>(
   observer?: RunListener,
   opening: InitialState<S, M, E, O> = createInitialState(protocol, cluster, options),
 ): ProtocolResult {
+  const electors = countFirstElectors(cluster, opening.up);
+  if ((protocol.minElectionInputs?.(electors) ?? 0) > maxInputs) {
+    throw new InputError([{ fault: ["electionTooLarge", electors, maxInputs] }]);
+  }
   const actors = new ActorSimulation(protocol, cluster, opening, emit, observer);
   cluster.steps.forEach((step, index) => {
     actors.run(step, index);

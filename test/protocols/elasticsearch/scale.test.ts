@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { onPingResponse } from "../../../src/protocols/elasticsearch/rules/pinging.ts";
+import { zen } from "../../../src/protocols/elasticsearch/rules/protocol.ts";
 import type { Node } from "../../../src/protocols/elasticsearch/rules/state.ts";
-import { run } from "../../cli/fake-io.ts";
+import { problems, run } from "../../cli/fake-io.ts";
+import { told } from "./run.ts";
 
 test("a node records an answer to its ping without reading the earlier answers", () => {
   let reads = 0;
@@ -26,4 +28,25 @@ test("301 nodes elect the lowest id after their master fails", { timeout: 60_000
   const { code, out } = await run(argv);
   expect(code).toBe(0);
   expect(out).toMatch(/^S1 /);
+});
+
+test.each([
+  ["--servers 2000", 2000],
+  ["--servers 2000 --leader 2000 --fail 2000", 1999],
+])("%s is refused before the election is simulated", async (flags, electors) => {
+  expect(await problems(`simulate ${flags} --protocol elasticsearch`.split(" "))).toEqual([
+    expect.stringContaining(`an election among ${electors} servers would take the simulation past its limit`),
+  ]);
+});
+
+test.each([
+  {},
+  { latency: [1, 9000] },
+  { loss: 0.3 },
+])("an election delivers at least the messages that the refusal counts on, with network %j", async (network) => {
+  for (const scenario of [{ servers: 7 }, { servers: 8, leader: 8, steps: [{ fail: [8] }] }]) {
+    const { events } = await told({ ...scenario, network });
+    const pings = events.filter((event) => event.type === "message" && event.kind.startsWith("ping"));
+    expect(pings.length).toBeGreaterThanOrEqual(zen.minElectionInputs?.(7) ?? Number.NaN);
+  }
 });

@@ -17,5 +17,7 @@ export const zen: Protocol<Node, ZenMessage, ZenEvent, ZenOptions> = {
   crash,
   status,
   quietMs,
+  // Every node pings every other node, which answers.
+  minElectionInputs: (nodes) => 2 * nodes * (nodes - 1),
   outcome,
 };
