@@ -1,17 +1,25 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import { defineConfig } from "vitest/config";
 import { vitePlugin as builtinsPlugin } from "../src/build/builtins.mjs";
 import { vitePlugin as pagePlugin } from "../src/build/page.mjs";
 import { vitePlugin as schemasPlugin } from "../src/build/schemas.mjs";
 import { vitePlugin as traditionalPlugin } from "../src/build/traditional.mjs";
+import { bindImportsPlugin } from "./bind-imports.ts";
+import { tableAsBuiltPlugin } from "./table-as-built.ts";
+
+// The workers inherit these V8 flags. They keep all modules loaded, so each garbage collection is expensive: start with
+// a large heap, and keep compiled code.
+setFlagsFromString("--min-semi-space-size=32 --max-semi-space-size=32 --initial-old-space-size=512");
+setFlagsFromString("--no-flush-bytecode");
 
 const root = join(import.meta.dirname, "..");
 const files = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".test.ts"))
   .map((file) => `test/${file.replaceAll("\\", "/")}`);
 const mocking = files.filter((file) => readFileSync(join(root, file), "utf8").includes("vi.mock("));
-const plugins = [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin];
+const plugins = [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin, tableAsBuiltPlugin];
 const common = { root, setupFiles: ["test/seed.ts"], testTimeout: 120_000, pool: "threads" as const };
 
 export default defineConfig({
@@ -23,7 +31,7 @@ export default defineConfig({
     projects: [
       // The files that a worker runs share its modules, which are then loaded once.
       {
-        plugins,
+        plugins: [...plugins, bindImportsPlugin],
         test: { ...common, name: "shared", include: ["test/**/*.test.ts"], exclude: mocking, isolate: false },
       },
       // Those that replace a module need modules of their own.

@@ -90,7 +90,7 @@ test("control characters of a scenario's title do not reach the terminal", async
   expect(title).toMatch(/^[\x20-\x7e]*red[\x20-\x7e]*title second line$/);
 });
 
-test("widths are those of string-width, which cli-table3 uses outside the built program", () => {
+test("widths are those of string-width, which the build replaces in cli-table3", () => {
   const texts = ["", "abc", "1,2 → 3 of 5 ✔ quorum", "服务器 1、2 启动", "統計選票", "┌─┐│└┘", "a…b", "é·ü"];
   for (const text of texts) expect(widthOf(text), text).toBe(stringWidth(text));
 });
