@@ -362,8 +362,10 @@ test("every text is that of a problem which the program can find", () => {
   const source = finders.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
   const keys = [...Object.keys(en), ...Object.keys(phrases).filter((key) => !/^E[A-Z]+$/.test(key))];
   // As the head of a fault or phrase, or where its name alone stands for it.
-  const unused = keys.filter(
-    (key) => !new RegExp(`\\["${key}"|refuse\\("${key}"|[:=] "${key}"[ ,)]|, "${key}"\\)`).test(source),
+  const uses = source.matchAll(
+    /(?<=\[|refuse\()"([^"\n]+)(?=")|(?<=[:=] )"([^"\n]+)(?="[ ,)])|(?<=, )"([^"\n]+)(?="\))/g,
   );
+  const used = new Set(Array.from(uses, (use) => use[1] ?? use[2] ?? use[3]));
+  const unused = keys.filter((key) => !used.has(key));
   expect(unused).toEqual([]);
 });

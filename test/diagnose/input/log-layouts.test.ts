@@ -34,12 +34,18 @@ function written(files: Record<string, string>, layout: Layout): Record<string, 
 /** Something is wrong in most of these, and each has lines that are easily taken for others. */
 const recordings = ["debug-staggered", "leader-port-blocked", "deposed-leader", "leader-crash", "port-taken"];
 
+/** The findings of each recording in its original layout, computed once. */
+const originalFindings = new Map<string, string[]>();
+
 test.each(Object.entries(exact).map(([name, layout], turn) => ({ name, layout, turn })))("$name", async ({
   layout,
   turn,
 }) => {
-  const files = filesOf(inTurn(recordings, turn));
-  expect(await told(written(files, layout))).toEqual(await told(files));
+  const recording = inTurn(recordings, turn);
+  const files = filesOf(recording);
+  const expected = originalFindings.get(recording) ?? (await told(files));
+  originalFindings.set(recording, expected);
+  expect(await told(written(files, layout))).toEqual(expected);
 });
 
 test.each(

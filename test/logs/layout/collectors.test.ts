@@ -5,7 +5,7 @@ import { dateOf, daysFromCivil } from "../../../src/logs/time/zone.ts";
 import { run } from "../../cli/fake-io.ts";
 import { coarse, exact, type Layout, names, timeless } from "../support/collectors.ts";
 import { interleaved, type Logged, logged } from "../support/layouts.ts";
-import { read, recordings } from "../support/recordings.ts";
+import { read, readOriginal, recordings } from "../support/recordings.ts";
 
 const logs = recordings.find(({ name }) => name === "leader-crash")?.logs ?? [];
 
@@ -57,7 +57,7 @@ test.each(
       { file },
     );
     const said = ({ sid, entry, cause }: (typeof records)[number]) => ({ sid, entry, cause });
-    expect(records.map(said)).toEqual((await read(text)).records.map(said));
+    expect(records.map(said)).toEqual((await readOriginal(text)).map(said));
   }
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { LogRecord } from "../../../src/logs/model/record.ts";
 import { inTurn, interleaved, type Logged, layouts, logged, prefixes, versions, written } from "../support/layouts.ts";
-import { read, recordings } from "../support/recordings.ts";
+import { read, readOriginal, recordings } from "../support/recordings.ts";
 
 /** All that must not depend on the layout, nor on the version. */
 function told({ sid, ms, entry, cause }: LogRecord) {
@@ -48,7 +48,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     for (const { text } of logs) {
       const log = written(logged(text).map(inTurn(versions, at + turn)), layoutOf(layout), () => "");
       const { records, warnings } = await read(log, { year: 2026 });
-      expect(records.map(told)).toEqual((await read(text)).records.map(told));
+      expect(records.map(told)).toEqual((await readOriginal(text)).map(told));
       expect(warnings).toEqual([]);
     }
   });
@@ -59,7 +59,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
       const sid = /\d+/.exec(file)?.[0] as string;
       const log = written(logged(text), layoutOf(inTurn(prefixed, at + turn)), (line) => prefix(line, sid));
       const { records, warnings } = await read(log, { year: 2026 });
-      expect(records.map(told)).toEqual((await read(text)).records.map(told));
+      expect(records.map(told)).toEqual((await readOriginal(text)).map(told));
       expect(warnings).toEqual([]);
     }
   });
@@ -68,7 +68,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     const prefix = prefixes[name] as (line: Logged, sid: string) => string;
     const named = /compose|prefix|syslog|journald/.test(name);
     const all = logs.map(({ file, text }) => ({ sid: /\d+/.exec(file)?.[0] as string, lines: logged(text) }));
-    const expected = await Promise.all(logs.map(async ({ text }) => (await read(text)).records.map(told)));
+    const expected = await Promise.all(logs.map(async ({ text }) => (await readOriginal(text)).map(told)));
     // Without a name before each line only the id in it tells whose it is.
     if (!named && new Set(expected.flat().map(({ sid }) => sid)).size < logs.length) return;
     const log = interleaved(all, layoutOf(named ? inTurn(prefixed, at + turn) : "Apache's"), prefix);

@@ -13,8 +13,16 @@ export interface Logged {
 
 const recorded = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) \[myid:(\d*)\] - ([A-Z]+) +\[(.*):([\w$]+@\d+)\] - (.*)$/;
 
-/** Takes a recorded log apart. */
+const parsedLogs = new Map<string, readonly Logged[]>();
+
+/** Takes a recorded log apart. Each text is parsed only once. */
 export function logged(text: string): Logged[] {
+  const lines = parsedLogs.get(text) ?? parseLog(text);
+  parsedLogs.set(text, lines);
+  return [...lines];
+}
+
+function parseLog(text: string): Logged[] {
   const all: (Logged & { below: string[] })[] = [];
   for (const line of text.split("\n").slice(0, -1)) {
     const match = recorded.exec(line);

@@ -65,3 +65,12 @@ export async function said(message: string, thread = "main"): Promise<LogRecord[
   const { records } = await read(`2026-11-22 09:42:08,070 [myid:1] - INFO  [${thread}:Some@1] - ${message}\n`);
   return records.map((record) => record.entry);
 }
+
+const originals = new Map<string, Promise<readonly LogRecord[]>>();
+
+/** Returns the records of an unchanged log, which many tests compare with. Each text is read only once. */
+export function readOriginal(text: string): Promise<readonly LogRecord[]> {
+  const records = originals.get(text) ?? read(text).then((result) => result.records);
+  originals.set(text, records);
+  return records;
+}
