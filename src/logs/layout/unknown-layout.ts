@@ -168,7 +168,7 @@ const onlyClass = new RegExp(`^${classes.source}:?$`);
 
 /** Whether a text ends as that does which layouts put before a message, and not as a sentence. */
 function isFront(before: string): boolean {
-  const [, said = "", last = ""] = /(\S*)\s*?(\S*)\s*$/.exec(before.slice(-maxName)) ?? [];
+  const [said = "", last = ""] = before.slice(-maxName).trimEnd().split(/\s+/).slice(-2);
   if (
     last === "" ||
     /[\])|>"'»›\-–—}]:?$|\b(?:msg|message|log|text)=$|\[myid=\d+\]\S*$/i.test(last) ||
@@ -215,8 +215,8 @@ function blanked(text: string, stamps: readonly { readonly from: number; readonl
 function threadIn(text: string): string | undefined {
   const bracketed = [...groupsIn(text)].filter((group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group));
   const thread = bracketed.find((group) => /myid=/.test(group)) ?? bracketed.at(-1);
-  const bare = /[^\s"'=]*\[myid=\d+\][^\s"']*/.exec(text)?.[0];
-  const found = thread ?? bare ?? classes.exec(text)?.[0];
+  const findBare = () => (text.includes("[myid=") ? /[^\s"'=]*\[myid=\d+\][^\s"']*/.exec(text)?.[0] : undefined);
+  const found = thread ?? findBare() ?? classes.exec(text)?.[0];
   return found?.trim().replace(/:[\w.$]+[@:][\d?]+$/, "");
 }
 

@@ -65,7 +65,8 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
   // Most lines have one time, which one of the first forms fits.
   const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
-    for (const match of text.matchAll(form)) add(match, written(match));
+    // `matchAll` would copy the pattern for every line, which takes longer than the search.
+    for (let match = form.exec(text); match; match = form.exec(text)) add(match, written(match));
     if (clocks > 0 && found.length >= clocks) break;
   }
   if (found.length === 0) {

@@ -159,11 +159,16 @@ function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
 /** @throws {InputError} for rows of numbers whose columns have no names */
 function checkNames(lines: readonly string[], file: string): void {
   for (const separator of separators) {
-    const rows = lines.map((line, at) => parseRow(line, at + 1, separator)).filter(({ cells }) => cells.length > 0);
-    const [first, second] = rows;
     const isNumbers = ({ cells }: Row) =>
       cells.length > 1 && cells.every(({ text }) => /^(?:s?\d+|0x[\da-f]+)$/i.test(text));
-    if (!first || !second || !isNumbers(first) || !rows.every(isNumbers)) continue;
+    const rows: Row[] = [];
+    const hasOnlyNumbers = lines.every((line, at) => {
+      const row = parseRow(line, at + 1, separator);
+      if (row.cells.length > 0) rows.push(row);
+      return row.cells.length === 0 || isNumbers(row);
+    });
+    const [first, second] = rows;
+    if (!hasOnlyNumbers || !first || !second) continue;
     const found = lines[first.line - 1]?.trim() ?? "";
     const fault: ErrorCode = ["expected", ["columnNames", "sid,zxid"], ["written", quote(found)]];
     throw new InputError([{ file, line: first.line, column: 1, fault }]);

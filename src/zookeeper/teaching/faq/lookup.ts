@@ -22,13 +22,16 @@ import {
   prependQuorumAnswers,
 } from "./pages.ts";
 import { parseQuorumQuestion } from "./quorum-questions.ts";
-import { buildDictionary, type Token, tokenize } from "./tokenize.ts";
+import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
 /** A question that is copied from a list comes with its number. */
 const numbered = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
 /** A call, or a member of a class. */
 const code = /\w[(.#]\w|\w\(\)/;
+
+/** Building a dictionary takes longer than answering a question, so each one is kept. */
+const dictionaries = new Map<Language, Dictionary>();
 
 /**
  * The page for a term by any of its names, or for a question.
@@ -41,7 +44,9 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   const { called, found } = namesOfAll(language);
   const question = phrase.replace(numbered, "");
   const systems = findOtherSystems(question);
-  const words = tokenize(question, buildDictionary([...called, ...askingWords()], found));
+  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...askingWords()], found);
+  dictionaries.set(language, dictionary);
+  const words = tokenize(question, dictionary);
   if (systems.length > 0) {
     const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...askingWords()]);
     const page = about && buildPageForEntry(about, language);
