@@ -74,19 +74,17 @@ const table: Record<string, string> = {
   // Only types: every JSON document that is printed.
   "app/json-documents.ts": `app protocols/actors protocols/api protocols/*/explain zookeeper/service zookeeper/views
     zookeeper/teaching diagnose render`,
-  library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives diagnose scenario scenario/importers render locales
-    logs trace`,
+  library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives scenario scenario/importers
+    render locales logs trace`,
   "index.ts":
     "app app/protocols/run-event.ts library zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
-  cli: `app app/json-documents.ts archives simulation diagnose scenario scenario/importers compare render locales logs trace
-    ../package.json chalk commander`,
+  cli: "app cli/node scenario scenario/importers render locales logs trace ../package.json chalk commander",
+  // The Node.js adapter, which implements the Io interface of app/.
+  "cli/node": "app archives",
   page: `zookeeper/locales zookeeper/views zookeeper/simulation locales render simulation scenario trace
     preact preact/hooks`,
   build: "esbuild opencc-js/cn2t typescript yaml ../bin/load.cjs ../bin/zk-elect.cjs",
 };
-
-/** Imports that still point the wrong way, as prefixes of the two paths. The checks below skip them. */
-const wrongWay = [["app/", "cli/"]] as const;
 
 const statement = /^(?:import|export)\b(?:[^"'`;=()]*\bfrom)?\s*"([^"]+)"|\bimport\(\s*"([^"]+)"/gm;
 
@@ -94,9 +92,7 @@ const statement = /^(?:import|export)\b(?:[^"'`;=()]*\bfrom)?\s*"([^"]+)"|\bimpo
 function importsOf(file: string, text: string): string[] {
   const named = [...text.matchAll(statement)].map(([, declared, loaded = ""]) => declared ?? loaded);
   const wanted = named.filter((name) => !name.startsWith("node:"));
-  return wanted
-    .map((name) => (name.startsWith(".") ? normalize(join(dirname(file), name)) : name))
-    .filter((path) => !wrongWay.some(([from, to]) => file.startsWith(from) && path.startsWith(to)));
+  return wanted.map((name) => (name.startsWith(".") ? normalize(join(dirname(file), name)) : name));
 }
 
 const protocolOf = (path: string) => /^protocols\/([^/]+)\//.exec(path)?.[1] ?? "";

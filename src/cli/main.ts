@@ -1,20 +1,23 @@
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
-import type { Io, Platform, Sink } from "../app/files/io.ts";
+import type { Platform, Sink } from "../app/files/io.ts";
+import type { Language } from "../locales/languages.ts";
+import type { CommandDefinition } from "./commands/command.ts";
 import { completionCommand } from "./commands/completion.ts";
 import { helpCommand } from "./commands/help.ts";
 import { inferFormatFromFileName } from "./options/format.ts";
 import { languageFromArgv } from "./options/language.ts";
+import { createContext } from "./terminal/context.ts";
 import { protectInputs } from "./terminal/protect-inputs.ts";
 import { createHelpConfiguration } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
 import { reportError } from "./usage/report-error.ts";
 import { addCommandSuggestion } from "./usage/suggest-command.ts";
 
-type MakeCommand = (io: Io, done: (code: number) => void) => Command;
+type AnyCommand = CommandDefinition<unknown, object>;
 
-/** The commands in the order of the help; of each, no more is loaded than its name, until it is needed. */
-const commands: Record<string, () => Promise<MakeCommand>> = {
+/** The commands, in the order of the help. Each is loaded only when it is needed. */
+const commands: Record<string, () => Promise<AnyCommand>> = {
   simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
   table: async () => (await import("./commands/table.ts")).tableCommand,
@@ -29,7 +32,7 @@ const commands: Record<string, () => Promise<MakeCommand>> = {
 };
 
 /** The command that the arguments begin with; all of them when they begin with something else, such as `help`. */
-function commandsOf([name = ""]: readonly string[]): (() => Promise<MakeCommand>)[] {
+function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
   return asked ? [asked] : Object.values(commands);
 }
@@ -46,15 +49,18 @@ export async function main(words: readonly string[], world: Platform): Promise<n
   const { argv, isQuiet, env } = moveCommandFirst(words);
   const io = protectInputs({ ...world, env: { ...world.env, ...env }, notes: isQuiet ? nowhere : world.stderr });
   let code = 0;
-  const done = (result: number) => {
-    code = result;
-  };
   const program = new Command("zk-elect")
     .version(manifest.version, "-V, --version")
     .option("-q, --quiet")
     .helpCommand(false);
   program.hook("preAction", (_, command) => inferFormatFromFileName(command));
-  for (const load of commandsOf(argv)) program.addCommand((await load())(io, done));
+  for (const load of commandsOf(argv)) {
+    const { define, run } = await load();
+    const command = define().action(async (argument: unknown, options: { lang?: Language }) => {
+      code = await run(argument, options, createContext(io, options.lang), command);
+    });
+    program.addCommand(command);
+  }
   program.addCommand(helpCommand(program, io));
   program.addCommand(completionCommand(program, io));
   for (const command of [program, ...program.commands]) {
@@ -62,7 +68,7 @@ export async function main(words: readonly string[], world: Platform): Promise<n
     command.exitOverride().configureOutput({
       writeOut: (text) => io.stdout.write(text),
       writeErr: (text) => io.stderr.write(text),
-      // Errors are told in the program's own form, once they have been thrown.
+      // `reportError` prints the error after Commander has thrown it.
       outputError: () => {},
       getOutHelpWidth: () => io.stdout.columns ?? 80,
     });

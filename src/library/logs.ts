@@ -1,7 +1,6 @@
-import { diagnose as diagnoseFiles } from "../app/diagnose/diagnose.ts";
-import { traceElections } from "../app/logs/elections.ts";
+import { diagnose as diagnoseFiles, formatDiagnosis } from "../app/diagnose/diagnose.ts";
+import { checkElectionsFound, createElectionFilter, traceElections } from "../app/logs/elections.ts";
 import { openLogs } from "../app/logs/open-logs.ts";
-import { formatDiagnosis } from "../diagnose/report/format.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Zone } from "../logs/time/zone.ts";
 import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
@@ -34,15 +33,11 @@ export async function traceLogs(files: Files, { all, election, zone = 0 }: Trace
     throw new InputError(logs.known.files.map((file) => ({ file, fault: ["notServerLog"] })));
   }
   const lines: TraceLine[] = [];
-  const wanted = election === undefined ? null : ({ number }: { readonly number: number }) => number === election;
   await traceElections(
     logs,
-    all ? "all" : wanted,
+    all ? "all" : createElectionFilter({ election }, zone),
     (line) => lines.push(line),
-    (shown, elections) => {
-      if (shown > 0 || election === undefined) return;
-      throw new InputError([{ path: "election", fault: ["noElection", election, elections] }]);
-    },
+    (found, total) => checkElectionsFound(found, total, { election }),
   );
   const [header, ...events] = lines;
   const result = events.pop();

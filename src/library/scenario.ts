@@ -1,9 +1,8 @@
 /** What a program can name a cluster by. */
-import { applySettings, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
+import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
 import { InputError } from "../errors/input-error.ts";
 import { pathToLocation } from "../errors/path.ts";
 import { isMapping } from "../parsers/plain-data.ts";
-import { applyProtocol } from "../scenario/flags/set-option.ts";
 import { canonicalize } from "../scenario/importers/aliases/canonicalize.ts";
 import { builtinDescription } from "../scenario/importers/builtins.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
@@ -90,7 +89,7 @@ export function resolveCluster(scenario: Scenario, { protocol, set = [] }: Scena
   const isChanged = protocol !== undefined || settings.length > 0;
   if (isCluster(scenario) && !isChanged) return scenario;
   const base = typeof scenario === "string" ? described(scenario) : plain(scenario);
-  return normalize(applySettings(protocol === undefined ? base : applyProtocol(base, protocol), settings));
+  return normalize(applyProtocolOptions(base, { ...(protocol !== undefined && { protocol }), set: settings }));
 }
 
 function described(name: string): Description {

@@ -21,6 +21,8 @@ import { ReplayTally } from "../../zookeeper/replay/tally.ts";
 import { readElections } from "../logs/elections.ts";
 import { openEnsembles } from "../logs/open-logs.ts";
 
+export { formatDiagnosis } from "../../diagnose/report/format.ts";
+
 /** A diagnosis, and the files that had nothing to do with it. */
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;

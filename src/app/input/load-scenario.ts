@@ -1,71 +1,67 @@
 import { rejectUnreadableFormats } from "../../archives/sniff.ts";
-import { resolveLanguage } from "../../cli/options/language.ts";
-import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
-import { printAssumptionNotices, printIgnoredFieldNotices } from "../../cli/terminal/notices.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { applyProtocol } from "../../scenario/flags/set-option.ts";
 import { builtinDescription } from "../../scenario/importers/builtins.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
+import { findScenarioNotices } from "../../scenario/warnings/index.ts";
 import { decodeStream } from "../../text/encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { fileError } from "../files/file-errors.ts";
 import type { Io } from "../files/io.ts";
 import { urlErrorCode } from "../files/reject-url.ts";
-import { applySettings, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
+import type { ProtocolOptions } from "../protocols/scenarios.ts";
+import { applyProtocolOptions, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
+import type { Context, Notify } from "./context.ts";
+import { findIgnoredFieldNotices } from "./ignored-fields.ts";
 
 /** What `simulate` runs when nothing is named. */
 export const defaultScenario = "five-server-restart";
 
-/** The cluster that a scenario argument and flags describe: a file, `-`, a built-in name, or flags alone. */
+/** Loads the cluster that a file, `-` or a built-in name describes, changed by the flags. Without a name, the flags describe it. */
 export async function loadCluster(
   scenario: string | undefined,
   flags: ScenarioFlags,
-  io: Io,
+  { io, notify }: Context,
   options: ProtocolOptions = {},
 ): Promise<Cluster> {
-  return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, io);
+  return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, notify);
 }
 
-/** Whether flags say anything of a cluster, beyond how its network is. */
+/** Returns whether any flag other than the network flags was given. */
 export function describesCluster({ seed, latency, loss, ...others }: ScenarioFlags): boolean {
   return Object.values(others).some((value) => value !== undefined);
 }
 
-/** How long a pipe is waited for that nobody has asked to be read, in ms. */
+/** How long to wait for data on standard input if the user did not pass `-`, in ms. */
 const pipeMs = 2000;
 
 /**
- * What is read: what is named, else what comes through a pipe, else an example; undefined where flags say it all.
+ * Chooses the input: the named one, else a pipe, else the default example. Returns undefined if the flags describe the cluster.
  *
- * @param needsPipe an empty pipe is not taken for none: whoever wrote it has failed
+ * @param needsPipe read a pipe even if it is empty, so that a failure of the previous command is reported
  */
 export async function resolveInputName(
   scenario: string | undefined,
   flags: ScenarioFlags,
-  { lang }: Pick<ProtocolOptions, "lang">,
-  io: Io,
+  { io, notify }: Context,
   needsPipe = false,
 ): Promise<string | undefined> {
   if (scenario !== undefined) return scenario;
   if (flags.servers !== undefined) return undefined;
   const begins = io.stdinIsPiped ? await io.stdinBegins(pipeMs) : "silent";
   if (begins === "text" || (begins === "end" && needsPipe)) return "-";
-  if (begins === "silent" && io.stdinIsPiped) {
-    io.notes.write(`zk-elect: ${noticeMessagesOf(resolveLanguage(lang, io.env)).silentPipe(pipeMs / 1000)}\n`);
-  }
+  if (begins === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeMs / 1000 });
   return describesCluster(flags) ? undefined : defaultScenario;
 }
 
-/** What they describe, before it is checked. */
+/** Loads a scenario and applies the flags, without validating the result. */
 export async function loadDescriptionWithFlags(
   name: string | undefined,
   flags: ScenarioFlags,
@@ -75,18 +71,17 @@ export async function loadDescriptionWithFlags(
   return applyFlags(base, flags);
 }
 
-/** The cluster that a description means under the protocol and with the options that are asked for. */
-export function buildCluster(base: Description, options: ProtocolOptions, io: Io): Cluster {
-  const { protocol, set = [] } = options;
-  const described = protocol === undefined ? base : applyProtocol(base, protocol);
-  const description = applySettings(described, set);
+/** Validates a description under the chosen protocol and settings, and reports the notices about it. */
+export function buildCluster(base: Description, options: ProtocolOptions, notify: Notify): Cluster {
+  const description = applyProtocolOptions(base, options);
   const cluster = normalize(description);
-  printAssumptionNotices(description, cluster, options, io);
-  printIgnoredFieldNotices(description, [cluster.protocol ?? "zookeeper"], options, io);
+  for (const notice of findScenarioNotices(description, cluster)) notify(notice);
+  for (const notice of findIgnoredFieldNotices(description, [cluster.protocol ?? "zookeeper"], options.set))
+    notify(notice);
   return cluster;
 }
 
-/** What a file, `-` or a built-in name describes, before it is checked. */
+/** Loads the unvalidated description from a file, `-` or a built-in name. */
 export async function loadDescription(name: string, io: Io): Promise<Description> {
   return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
 }

@@ -1,6 +1,5 @@
 /** Builds the command-line arguments that run a scenario again. */
 
-import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
@@ -9,6 +8,7 @@ import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
+import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 
 /** Returns a built-in name or flags that give the same cluster. If neither does, returns the scenario as JSON. */

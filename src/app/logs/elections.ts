@@ -1,7 +1,12 @@
 /** The elections in logs that are open: as a trace, and as a list. */
+
+import { InputError } from "../../errors/input-error.ts";
 import { logMessagesOf, tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { TimeArgument } from "../../logs/time/time-argument.ts";
+import { isBefore } from "../../logs/time/time-argument.ts";
+import type { Zone } from "../../logs/time/zone.ts";
 import type { TimedRecord } from "../../logs/timeline/timed.ts";
 import {
   electionsToCsv,
@@ -153,4 +158,41 @@ export function formatDivergences(
   return format
     ? renderReplayJson(replayed, format === "document")
     : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
+}
+
+/** The options that select elections. */
+export interface ElectionSelection {
+  readonly election?: number | undefined;
+  readonly since?: TimeArgument | undefined;
+  readonly until?: TimeArgument | undefined;
+  readonly all?: boolean | undefined;
+}
+
+/** Returns a filter for the selected elections, or null if nothing was selected, which means the last ones. */
+export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
+  if (election === undefined && !since && !until) return all ? () => true : null;
+  return ({ number, start, end }) => {
+    if (election !== undefined && number !== election) return false;
+    if (since && end && isBefore(end.ms, since, zone)) return false;
+    return !until || isBefore(start.ms, until, zone);
+  };
+}
+
+/**
+ * Checks that the selection matched an election.
+ *
+ * @param prefix put before the option name in the error: `--` on the command line
+ * @throws InputError if elections were selected and none of the `total` matched
+ */
+export function checkElectionsFound(
+  found: number,
+  total: number,
+  { election, since, until }: ElectionSelection,
+  prefix = "",
+): void {
+  if (found > 0) return;
+  if (election !== undefined)
+    throw new InputError([{ path: `${prefix}election`, fault: ["noElection", election, total] }]);
+  if (since || until)
+    throw new InputError([{ path: `${prefix}${since ? "since" : "until"}`, fault: ["noElectionThen", total] }]);
 }

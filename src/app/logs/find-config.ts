@@ -4,18 +4,19 @@ import {
   readConfigFile,
   selectActiveConfigs,
 } from "../../diagnose/evidence/config/zoo-cfg.ts";
-import type { LogMessages } from "../../locales/en/logs.ts";
 import type { ConfiguredMember } from "../../logs/membership/ensemble.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { findFilesRecursively, isSampleName } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
+import type { Context } from "../input/context.ts";
 import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
+import type { LogNotice } from "./log-listener.ts";
 import type { KnownEnsemble } from "./open-logs.ts";
 
 /** What a command line says of an ensemble beside the logs that it names. */
 interface Ensemble extends KnownEnsemble {
-  /** Where that is from. */
-  readonly note?: string;
+  /** Which configuration was used, or why none was. */
+  readonly notice?: LogNotice;
   /** The configurations that are named among the logs. */
   readonly configs: readonly string[];
 }
@@ -29,25 +30,24 @@ interface Ensemble extends KnownEnsemble {
 export async function findEnsembleConfig(
   args: readonly string[],
   { config, tz: zone = 0 }: { readonly config?: string; readonly tz?: Zone },
-  words: LogMessages,
-  io: Io,
+  context: Context,
 ): Promise<Ensemble> {
+  const { io } = context;
   const among = await configsIn(
     args.filter((arg) => isConfigFile(arg) && io.find(arg) === "file"),
     io,
   );
   const configs = among.map(({ file }) => file);
-  if (config !== undefined) return { ...(await named(config, zone, io)), configs };
-  return { ...(await agreed(args, among, zone, words, io)), configs };
+  if (config !== undefined) return { ...(await loadNamedConfig(config, zone, context)), configs };
+  return { ...(await findCommonConfig(args, among, zone, io)), configs };
 }
 
 type Configs = Awaited<ReturnType<typeof configsIn>>;
 
-async function agreed(
+async function findCommonConfig(
   args: readonly string[],
   among: Configs,
   zone: Zone,
-  words: LogMessages,
   io: Io,
 ): Promise<Omit<Ensemble, "configs">> {
   const folders = args.filter((arg) => (arg !== "-" || io.archive?.(arg) === "open") && io.find(arg) === "directory");
@@ -56,22 +56,22 @@ async function agreed(
     const found = all.filter(({ members }) => members.length > 0);
     const [first] = found;
     if (!first) continue;
-    if (found.every(({ members }) => written(members) === written(first.members))) {
-      return { members: first.members, timing: {}, zone, note: words.configured(first.file) };
+    if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
+      return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
     // Where only earlier versions of a dynamic configuration differ, members have changed: the logs are of all of them, and the
     // latest says who is left.
     const [latest, ...others] = selectActiveConfigs(found);
-    if (!others.every(({ members }) => written(members) === written(latest?.members ?? []))) {
-      return { members: [], timing: {}, zone, note: words.differ(folder) };
+    if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
+      return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };
     }
     return { members: [], latest: latest?.members ?? [], timing: {}, zone };
   }
   return { members: [], timing: {}, zone };
 }
 
-async function named(config: string, zone: Zone, io: Io): Promise<KnownEnsemble> {
-  const { servers, timing } = await loadCluster(config, {}, io);
+async function loadNamedConfig(config: string, zone: Zone, context: Context): Promise<KnownEnsemble> {
+  const { servers, timing } = await loadCluster(config, {}, context);
   const { tickTime, initLimit, syncLimit } = timing;
   const members = servers.map(({ sid, role, weight, group }): ConfiguredMember => {
     return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
@@ -107,6 +107,6 @@ async function configsIn(
   return found;
 }
 
-function written(members: readonly ConfiguredMember[]): string {
+function membersKey(members: readonly ConfiguredMember[]): string {
   return JSON.stringify(members.map(({ sid, role, weight, group }) => [sid, role, weight, group]));
 }

@@ -1,12 +1,7 @@
 /** The logs that a command line names, opened as those of one ensemble. */
 
-import { resolveLanguage } from "../../cli/options/language.ts";
-import { LogNotices } from "../../cli/terminal/log-notices.ts";
-import { formatProblem, InputError, type LocatedError } from "../../errors/input-error.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize.ts";
-import { formatErrorCode } from "../../locales/format-error.ts";
-import { errorMessagesOf, logMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/zone.ts";
@@ -14,99 +9,100 @@ import { sidsOf } from "../../trace/cluster/sids.ts";
 import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
 import { mountArchives } from "../files/mount-archives.ts";
+import type { Context } from "../input/context.ts";
 import { findEnsembleConfig } from "./find-config.ts";
+import type { LogContext, LogListener } from "./log-listener.ts";
 import { type OpenLogs, openLogs } from "./open-logs.ts";
 
-/** Of logs of stand-alone servers: which these are, and the line that says so. */
-export function formatStandaloneNotice({ alone }: OpenLogs, { words }: LogNotices): string {
-  const [first] = alone;
-  return words.alone(sidsOf(alone.filter(({ sid }) => sid >= 0)), `${first?.file}:${first?.line}`);
-}
-
-/** The files of a command that reads logs, with what is in archives among them; says on standard error which of these are damaged. */
-export function mountLogArchives(
+/** Makes the archives among the logs, and the one that holds the configuration, readable as directories. */
+export async function mountLogArchives(
   names: readonly string[],
-  { lang, config }: { readonly config?: string; readonly lang?: Language },
-  io: Io,
+  config: string | undefined,
+  context: LogContext,
 ): Promise<Io> {
-  const notes = new LogNotices(logMessagesOf(resolveLanguage(lang, io.env)), io);
-  return mountArchives(config === undefined ? names : [...names, config], io, (warning) => notes.warn(warning));
+  const listener = context.createLogListener();
+  return mountArchives(config === undefined ? names : [...names, config], context.io, (warning) =>
+    listener.warn(warning),
+  );
 }
 
-interface NamedLogs {
+interface OpenLogFiles {
   readonly logs: OpenLogs;
-  readonly notes: LogNotices;
-  /** Whether some could not be read; the others are told all the same. */
+  /** Whether some files could not be read. The others are still used. */
   readonly isRefused: boolean;
 }
 
+interface OpenLogOptions {
+  /** The running command. An error message suggests how to run it for each ensemble. */
+  readonly command: "trace" | "explain";
+  readonly config?: string;
+  readonly tz?: Zone;
+  /** The bytes of the first log, if the caller has already started to read it. */
+  readonly begun?: LogSource["chunks"] | undefined;
+}
+
 /**
- * Opens logs, and says on standard error what there is to say of them.
+ * Finds and opens the logs that the arguments name, and reports the notices about them.
  *
- * @param args as the user named them
- * @param command that is run, for the line that names another
- * @param begun the bytes of the first, where its beginning has been read
- * @throws InputError where there is no server's log among them, or they are of several ensembles
+ * @throws InputError if there is no server log among them, or if they belong to several ensembles
  */
 export async function openLogFiles(
   args: readonly string[],
-  options: { readonly config?: string; readonly tz?: Zone; readonly lang?: Language },
-  command: "trace" | "explain",
-  io: Io,
-  begun?: LogSource["chunks"],
-): Promise<NamedLogs> {
-  const language = resolveLanguage(options.lang, io.env);
-  const notes = new LogNotices(logMessagesOf(language), io);
-  const texts = errorMessagesOf(language);
-  const told = await findEnsembleConfig(args, options, notes.words, io);
+  options: OpenLogOptions,
+  context: Context,
+  listener: LogListener,
+): Promise<OpenLogFiles> {
+  const { command, begun } = options;
+  const { io } = context;
+  const ensemble = await findEnsembleConfig(args, options, context);
   const { files: found, faults } = findLogsCollectingErrors(args, io);
   if (found.length === 0) throw new InputError(faults);
-  const logFiles = found.filter((file) => !told.configs.includes(file));
+  const logFiles = found.filter((file) => !ensemble.configs.includes(file));
   const files = logFiles.length > 0 ? logFiles : found;
   const refused = new Set<string | undefined>();
-  const refuse = ({ fault, ...place }: LocatedError) => {
-    refused.add(place.file);
-    notes.refuse(formatProblem({ ...place, message: formatErrorCode(fault, texts) }));
+  const refuse = (error: LocatedError) => {
+    refused.add(error.file);
+    listener.refuse(error);
   };
-  // Of logs without elections it is said why, and no more.
+  // Warnings are held back until the logs are open: if they have no elections, only the reason is reported.
   let early: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (refused.has(warning.file)) return;
     if (early) early.push(warning);
-    else notes.warn(warning);
+    else listener.warn(warning);
   };
   const sources = files.map((file, at) => {
     const source = begun && at === 0 ? { file, chunks: begun } : openLog(file, io, warn);
-    return readable(notes.watching(source), refuse);
+    return catchReadErrors(listener.watch(source), refuse);
   });
   for (const fault of summarizeErrors(faults)) refuse(fault);
   for (const { file } of faults) refused.add(file);
-  const logs = await openLogs(sources, told, { warn }, command);
+  const logs = await openLogs(sources, ensemble, { warn }, command);
   const { known, logged, alone } = logs;
   const isRefused = refused.size > 0;
-  if (alone.length > 0) return { logs, notes, isRefused };
-  if (told.note !== undefined) notes.note(told.note);
+  if (alone.length > 0) return { logs, isRefused };
+  if (ensemble.notice) listener.notify(ensemble.notice);
   const silent = files.filter((file) => !refused.has(file));
   const isNothing = silent.length > 0 && logged.size === 0;
-  // Where no log has anything, that is the error.
+  // If every log is empty, the error below says so.
   const said = early.filter(({ file, kind }) => !refused.has(file) && !(isNothing && kind === "nothing"));
-  for (const warning of said) notes.warn(warning);
+  for (const warning of said) listener.warn(warning);
   early = undefined;
   if (isNothing) {
     throw new InputError(silent.map((file) => ({ file, fault: ["notServerLog"] })));
   }
-  const first = Math.min(...logged);
-  for (const [sid, ms] of logs.timeline.clocksApart) notes.note(notes.words.skew(sid, ms, first));
+  const reference = Math.min(...logged);
+  for (const [sid, ms] of logs.timeline.clocksApart) listener.notify({ kind: "clock-skew", sid, ms, reference });
   const weightless = known.members.filter(({ weight, group }) => weight === 0 && group === undefined);
-  if (weightless.length > 0) notes.note(notes.words.weightless(sidsOf(weightless)));
+  if (weightless.length > 0) listener.notify({ kind: "zero-weight", sids: sidsOf(weightless) });
   if (known.members.some(({ inferred }) => inferred)) {
-    notes.note(notes.words.inferred(known.members.map(({ sid }) => sid)));
+    listener.notify({ kind: "members-inferred", sids: known.members.map(({ sid }) => sid) });
   }
-  return { logs, notes, isRefused };
+  return { logs, isRefused };
 }
 
-/** A log as far as it can be read: one that is refused does not keep the others from being told. */
-function readable({ file, chunks }: LogSource, refuse: (fault: LocatedError) => void): LogSource {
+/** Wraps a log so that a read error is reported and ends only this log. */
+function catchReadErrors({ file, chunks }: LogSource, refuse: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {
       yield* chunks;

@@ -7,6 +7,7 @@ import * as settings from "../../scenario/flags/set-option.ts";
 import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtins.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { Description } from "../../scenario/model/description.ts";
 import type { ProtocolExtensions } from "../../scenario/model/protocol-extension.ts";
 import * as normalizing from "../../scenario/normalize/normalize.ts";
 import * as protocol from "../../scenario/normalize/protocol-options.ts";
@@ -76,3 +77,14 @@ export const applySettings = known(settings.applySettings);
 export const findProtocolSettings = known(settings.findProtocolSettings);
 export const findIgnoredFields = known(ignored.findIgnoredFields);
 export const resolveProtocolOptions = known(protocol.resolveProtocolOptions);
+
+/** The values of `--protocol` and `--set`. */
+export interface ProtocolOptions {
+  readonly protocol?: string;
+  readonly set?: readonly string[];
+}
+
+/** Returns the description with the chosen protocol and settings applied. */
+export function applyProtocolOptions(base: Description, { protocol, set = [] }: ProtocolOptions): Description {
+  return applySettings(protocol === undefined ? base : settings.applyProtocol(base, protocol), set);
+}

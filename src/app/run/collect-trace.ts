@@ -1,10 +1,10 @@
-import { traceHeader } from "../../simulation/header.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyEvent, type AnyLine, type AnyResult, isHeader, isResult } from "../../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
 import type { WholeTrace } from "../../trace/view/trace-view.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain.ts";
+import { simulateTrace } from "./simulate.ts";
 
 /** All lines of a trace, or of that of a cluster, which is simulated for it. */
 export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
@@ -15,8 +15,7 @@ export async function collectTrace(source: Source): Promise<readonly NumberedTra
   }
   const { cluster } = source;
   const add = (line: AnyLine) => placed.push({ line, place: placed.length + 1 });
-  add(traceHeader(cluster));
-  add((await loadProtocol(cluster.protocol)).simulate(cluster, add, { keepsEvents: true }));
+  simulateTrace(await loadProtocol(cluster.protocol), cluster, add, true);
   return placed;
 }
 

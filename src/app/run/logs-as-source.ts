@@ -1,6 +1,7 @@
 /** Logs of real servers as `explain` takes them: by way of the trace that `zk-elect trace` makes of them. */
+
 import { readFileHead } from "../../diagnose/input/file-head.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
@@ -8,7 +9,8 @@ import type { Io } from "../files/io.ts";
 import { headLength, isLogName } from "../files/recognize-logs.ts";
 import { startsLikeTrace } from "../input/open-trace.ts";
 import { traceElections } from "../logs/elections.ts";
-import { formatStandaloneNotice, openLogFiles } from "../logs/open-log-files.ts";
+import type { LogContext } from "../logs/log-listener.ts";
+import { openLogFiles } from "../logs/open-log-files.ts";
 import type { Source } from "./explain.ts";
 
 /** Whether a name can be one of logs alone: a directory or a pattern. */
@@ -39,26 +41,29 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
 /** What every description has. */
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
-/** What logs hold for `explain`: their last election, or why there is none. */
-export type LogSourceResult =
-  | { readonly source: Source }
-  /** All are of stand-alone servers; undefined where none could be read, which has been said. */
-  | { readonly alone: string | undefined };
+/** Logs that have no election to explain. */
+export interface NoElection {
+  /** The lines in which servers say that they run standalone. Empty if no log could be read, which has been reported. */
+  readonly standalone: readonly LogRecord[];
+}
 
-/** @param begun the bytes of the first, where its beginning has been read */
+/**
+ * Returns the last election in the logs as a trace.
+ *
+ * @param begun the bytes of the first log, if the caller has already started to read it
+ */
 export async function openLogsAsSource(
   names: readonly string[],
-  options: { readonly lang?: Language },
-  io: Io,
+  context: LogContext,
   begun?: LogSource["chunks"],
-): Promise<LogSourceResult> {
-  const { logs, notes } = await openLogFiles(names, options, "explain", io, begun);
-  if (logs.alone.length > 0) return { alone: formatStandaloneNotice(logs, notes) };
-  if (logs.logged.size === 0) return { alone: undefined };
+): Promise<{ readonly source: Source } | NoElection> {
+  const listener = context.createLogListener();
+  const { logs } = await openLogFiles(names, { command: "explain", begun }, context, listener);
+  if (logs.alone.length > 0 || logs.logged.size === 0) return { standalone: logs.alone };
   const lines: AnyLine[] = [];
   const { shown, elections } = await traceElections(logs, null, (line) => lines.push(line));
-  notes.end();
-  if (shown < elections) notes.note(notes.words.last(elections));
+  listener.end();
+  if (shown < elections) listener.notify({ kind: "last-election-only", elections });
   const name = names.join(" ");
   return { source: { kind: "trace", name, protocol: "zookeeper", lines: placed(lines) } };
 }

@@ -1,19 +1,18 @@
-import type { ProtocolOptions } from "../../cli/options/protocol-options.ts";
-import { printMissingLinesNotice } from "../../cli/terminal/notices.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { Language } from "../../locales/languages.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { builtinDescription } from "../../scenario/importers/builtins.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
-import type { Io } from "../files/io.ts";
 import { looksLikeLog } from "../files/recognize-logs.ts";
 import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
 import { detectTrace, openTrace } from "../input/open-trace.ts";
 import { buildRerunArguments, isPipe, toInputArgument } from "../input/rerun-arguments.ts";
+import type { LogContext } from "../logs/log-listener.ts";
+import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import type { Source } from "./explain.ts";
+import type { NoElection } from "./logs-as-source.ts";
 
 /** What is to be explained, and how it was named. */
 export interface ResolvedSource {
@@ -23,7 +22,7 @@ export interface ResolvedSource {
 }
 
 /**
- * What a name stands for: a trace, logs, a cluster description, `-` for any of them on standard input, or a built-in scenario.
+ * Opens the input of `explain` or `quiz`: a trace, logs, a scenario file or a built-in scenario. `-` is standard input.
  *
  * @param name without one the flags describe the cluster
  * @param others names of more logs
@@ -33,25 +32,28 @@ export async function resolveSource(
   name: string | undefined,
   others: readonly string[],
   flags: ScenarioFlags,
-  options: ProtocolOptions & { brief?: true; lang?: Language },
-  given: Io,
-): Promise<ResolvedSource | { readonly alone: string | undefined }> {
+  options: ProtocolOptions & { brief?: true },
+  context: LogContext,
+): Promise<ResolvedSource | NoElection> {
+  const { notify } = context;
   const cluster = (base: Description | undefined): ResolvedSource => ({
-    source: { kind: "cluster", cluster: buildCluster(applyFlags(base, flags), options, given) },
+    source: { kind: "cluster", cluster: buildCluster(applyFlags(base, flags), options, notify) },
     arguments: buildRerunArguments(name, flags, options),
   });
   if (name === undefined) return cluster(undefined);
   // A built-in scenario needs none of the log readers, which take long to load.
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;
-  if (builtin && given.find(name) === undefined) return cluster(builtin);
+  if (builtin && context.io.find(name) === undefined) return cluster(builtin);
   const { mountLogArchives } = await import("../logs/open-log-files.ts");
   const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-as-source.ts");
-  const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], options, given));
+  const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], undefined, context));
   const inLogs = async (begun?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);
     const all = [name, ...others];
-    const found = await openLogsAsSource(all, options, io, begun);
-    return "alone" in found ? found : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(toInputArgument) };
+    const found = await openLogsAsSource(all, { ...context, io }, begun);
+    return "standalone" in found
+      ? found
+      : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(toInputArgument) };
   };
   if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return inLogs();
   const known = await resolveBuiltin(name, io);
@@ -59,9 +61,7 @@ export async function resolveSource(
   const { isTrace, text: pieces } = await detectTrace(readInputChunks(name, io));
   if (isTrace) {
     checkFlags(flags, options);
-    const source = await openTrace(name, pieces, options.brief === true, (gap) =>
-      printMissingLinesNotice(gap, options, io),
-    );
+    const source = await openTrace(name, pieces, options.brief === true, (gap) => notify({ kind: "trace-gap", gap }));
     return { source, arguments: isPipe(name) ? undefined : toInputArgument(name) };
   }
   const rest = pieces[Symbol.asyncIterator]();
@@ -78,7 +78,7 @@ async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenera
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield encoder.encode(next.value);
 }
 
-/** What changes a scenario means nothing to a trace. */
+/** Rejects flags that change a scenario, because the input is a trace or a log. */
 function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
   const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
   if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));

@@ -1,12 +1,11 @@
-import type { Io } from "../../app/files/io.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { collectTrace } from "../../app/run/collect-trace.ts";
 import type { ExplainOptions } from "../../app/run/explain.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain.ts";
 import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { Language } from "../../locales/languages.ts";
 import { languages } from "../../locales/languages.ts";
+import type { CommandContext } from "../terminal/context.ts";
 import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
@@ -21,9 +20,9 @@ const noWidth = 10_000;
  */
 export async function renderExplanationPage(
   source: Source,
-  options: Omit<ExplainOptions, "format"> & { readonly lang?: Language },
+  options: Omit<ExplainOptions, "format">,
   tools: Omit<Tools, "style">,
-  io: Io,
+  context: CommandContext,
 ): Promise<ExplainResult> {
   if (options.whatIf !== undefined) {
     throw new InputError([{ path: "--what-if", fault: ["goesNotWith", "--format html"] }]);
@@ -46,13 +45,7 @@ export async function renderExplanationPage(
     met &&= own.met;
   }
   let text = "";
-  const printer = await createPagePrinter(
-    system,
-    options.lang ? { lang: options.lang } : {},
-    { write: (html) => (text += html) },
-    io,
-    { why },
-  );
+  const printer = await createPagePrinter(system, {}, { write: (html) => (text += html) }, context, { why });
   for (const { line } of placed) printer.line(line);
   return { text, met };
 }

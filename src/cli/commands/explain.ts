@@ -1,13 +1,11 @@
 import { Command, Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
+import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
 import { explain } from "../../app/run/explain.ts";
 import { resolveSource } from "../../app/run/resolve-source.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { resolveLanguage } from "../options/language.ts";
 import {
   addTextOptions,
   optionValueError,
@@ -17,11 +15,14 @@ import {
   roundsParser,
   type TextOptions,
 } from "../options/output-options.ts";
-import { addProtocolOptions, type ProtocolOptions } from "../options/protocol-options.ts";
+import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import type { CommandContext } from "../terminal/context.ts";
+import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/next-commands.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
+import type { CommandDefinition } from "./command.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
 
@@ -60,41 +61,38 @@ function parseSid(option: string): (text: string) => number {
   };
 }
 
-/** `zk-elect explain [input]`: why it ended this way, in words. */
-export function explainCommand(io: Io, done: (code: number) => void): Command {
-  const command = new Command("explain").argument("[input...]");
-  return addExplainOptions(command).action(async (inputs: string[], options: ExplainOptions) => {
-    done(await run(inputs, options, io));
-  });
-}
+/** `zk-elect explain [input]`: explains why an election ended as it did. */
+export const explainCommand: CommandDefinition<readonly string[], ExplainOptions> = {
+  define: () => addExplainOptions(new Command("explain").argument("[input...]")),
+  run,
+};
 
-async function run(inputs: readonly string[], options: ExplainOptions, io: Io): Promise<number> {
+async function run(inputs: readonly string[], options: ExplainOptions, context: CommandContext): Promise<number> {
+  const { io, language, notify } = context;
   const flags = toScenarioFlags(options);
-  const name = await resolveInputName(inputs[0], flags, options, io, true);
-  const named = await resolveSource(name, inputs.slice(1), flags, options, io);
-  if ("alone" in named) {
-    const { alone } = named;
-    if (alone === undefined) return exitCode.badInput;
-    await writeOutput(io, options.output, (to) => to.write(`${alone}\n`));
+  const name = await resolveInputName(inputs[0], flags, context, true);
+  const named = await resolveSource(name, inputs.slice(1), flags, options, withLogNotices(context));
+  if ("standalone" in named) {
+    if (named.standalone.length === 0) return exitCode.badInput;
+    await writeOutput(io, options.output, (to) => to.write(`${formatStandaloneNotice(named.standalone, language)}\n`));
     return exitCode.negative;
   }
   const { source, arguments: words } = named;
   const { format, brief, whyNot, whatIf, lang, output } = options;
   const tools = {
-    style: () => resolveStyle(options, io),
+    style: () => resolveStyle(options, context),
     argumentsFor: (cluster: Cluster) => words ?? clusterToArguments(cluster),
-    runsAgain: (line: number) =>
-      io.notes.write(`zk-elect: ${noticeMessagesOf(resolveLanguage(lang, io.env)).runAgain(line)}\n`),
+    runsAgain: (line: number) => notify({ kind: "truncated-trace-rerun", line }),
   };
   const { text, met, outcome } =
     format === "html"
-      ? await (await import("./explain-page.ts")).renderExplanationPage(source, options, tools, io)
+      ? await (await import("./explain-page.ts")).renderExplanationPage(source, options, tools, context)
       : await explain(source, { ...options, format }, tools);
   await writeOutput(io, options.output, (to) => to.write(text));
   if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {
     const picture = source.kind === "trace" ? "table" : "simulate";
     const ending = source.kind === "cluster" && outcome ? summarizeEnding(source.cluster.servers, outcome) : undefined;
-    printExplainHints({ words, lang, output }, ending, { picture, full: options.full }, io);
+    printExplainHints({ words, lang, output }, ending, { picture, full: options.full }, context);
   }
   return met ? exitCode.done : exitCode.negative;
 }

@@ -1,5 +1,4 @@
 import { Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
 import type { LessonDocument, LessonsDocument } from "../../app/teaching/lessons.ts";
 import {
   buildLesson,
@@ -14,8 +13,8 @@ import { quote } from "../../errors/quote.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
-import { resolveLanguage } from "../options/language.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/context.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import {
   askQuestions,
@@ -27,6 +26,7 @@ import {
 } from "../terminal/prompt.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
+import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "markdown", "json", "html"] as const;
 
@@ -35,41 +35,44 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   save: boolean;
 }
 
-/** `zk-elect learn [n]`: the lessons, or one of them with its questions. */
-export function learnCommand(io: Io, done: (code: number) => void): Command {
-  const command = new Command("learn").argument("[n]").option("--no-save");
-  return addTextOptions(command, formats).action(async (n: string | undefined, options: Options) => {
-    await run(n === undefined ? undefined : numberIn(n), options, io);
-    done(exitCode.done);
-  });
-}
+/** `zk-elect learn [n]`: lists the lessons, or shows one with its questions. */
+export const learnCommand: CommandDefinition<string | undefined, Options> = {
+  define: () => addTextOptions(new Command("learn").argument("[n]").option("--no-save"), formats),
+  run,
+};
 
 /** @throws InputError for what is no lesson */
-function numberIn(text: string): number {
+function parseLessonNumber(text: string): number {
   const number = /^\d{1,3}$/.test(text) ? Number(text) : 0;
   if (number >= 1 && number <= lessonIds.length) return number;
   const expected = ["integer", 1, lessonIds.length] as const;
   throw new InputError([{ path: "learn", fault: ["expected", expected, ["written", quote(text)]] }]);
 }
 
-async function run(number: number | undefined, options: Options, io: Io): Promise<void> {
-  const isTaught = io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
-  if (isTaught) return teach(number, options, io);
-  const text = await textOf(number, options, io);
-  await writeOutput(io, options.output, (output) => output.write(text));
+async function run(n: string | undefined, options: Options, context: CommandContext): Promise<number> {
+  const { io } = context;
+  const number = n === undefined ? undefined : parseLessonNumber(n);
+  const isInteractive =
+    io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
+  if (isInteractive) await teach(number, options, context);
+  else {
+    const text = await formatLessons(number, options, context);
+    await writeOutput(io, options.output, (output) => output.write(text));
+  }
+  return exitCode.done;
 }
 
-async function textOf(number: number | undefined, options: Options, io: Io): Promise<string> {
+async function formatLessons(number: number | undefined, options: Options, context: CommandContext): Promise<string> {
   if (options.format === "html") {
     const { renderPlayground } = await import("../../app/teaching/playground.ts");
-    return renderPlayground(resolveLanguage(options.lang, io.env), number ?? 1);
+    return renderPlayground(context.language, number ?? 1);
   }
-  return number === undefined ? overview(options, io) : sheet(number, options, io);
+  return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);
 }
 
 /** All lessons. Whoever reads them in a pipe has no progress. */
-function overview(options: Options, io: Io): string {
-  const language = resolveLanguage(options.lang, io.env);
+function formatOverview(options: Options, context: CommandContext): string {
+  const { language } = context;
   const { title, headings, lessons, next } = loadLessonMessages(language);
   if (options.format === "json") {
     const data = lessonIds.map((id, at) => ({ number: at + 1, id, ...lessons[id] }));
@@ -81,7 +84,7 @@ function overview(options: Options, io: Io): string {
     ...headings.map((_, at) => listed(at, language)),
     { kind: "line", text: next("zk-elect learn 1") },
   ];
-  return renderBlocks(blocks, options.format, resolveStyle(options, io));
+  return renderBlocks(blocks, options.format, resolveStyle(options, context));
 }
 
 function listed(at: number, language: Language, note = ""): Block {
@@ -91,8 +94,8 @@ function listed(at: number, language: Language, note = ""): Block {
 }
 
 /** A lesson to be read, its answers at the end. */
-async function sheet(number: number, options: Options, io: Io): Promise<string> {
-  const style = resolveStyle(options, io);
+async function formatSheet(number: number, options: Options, context: CommandContext): Promise<string> {
+  const style = resolveStyle(options, context);
   const { language } = style.messages;
   const { format } = options;
   const found = await buildLesson(number, format === "markdown" ? "markdown" : "table", style);
@@ -123,27 +126,27 @@ function endBlocks({ number, more }: Lesson, language: Language): Block[] {
 }
 
 /** Lesson by lesson, for as long as somebody goes on. */
-async function teach(first: number | undefined, options: Options, io: Io): Promise<void> {
-  const style = resolveStyle(options, io);
-  const { language } = style.messages;
-  const classroom: PromptSession = { io, style, texts: new QuizFormatter(language), typed: readTypedLines(io.stdin()) };
+async function teach(first: number | undefined, options: Options, context: CommandContext): Promise<void> {
+  const style = resolveStyle(options, context);
+  const { io, language } = context;
+  const session: PromptSession = { io, style, texts: new QuizFormatter(language), typed: readTypedLines(io.stdin()) };
   let progress = loadProgress(io);
   const save = (now: LessonProgress) => {
     progress = now;
     if (options.save && !saveProgress(now, io)) io.notes.write(`zk-elect: ${loadLessonMessages(language).notSaved}\n`);
   };
-  if (first === undefined) printBlocks(classroom, listBlocks(progress, language));
-  let number = first ?? (await chosen(nextAfter(progress), classroom));
+  if (first === undefined) printBlocks(session, listBlocks(progress, language));
+  let number = first ?? (await askForLesson(nextAfter(progress), session));
   while (number !== undefined) {
     const taught = await buildLesson(number, "table", style);
     save({ ...progress, at: number });
-    printBlocks(classroom, buildLessonBlocks(taught, language));
+    printBlocks(session, buildLessonBlocks(taught, language));
     io.stdout.write(`\n${taught.board}\n`);
-    const { right, asked, stopped } = await askQuestions(taught.questions, taught.questions.length, classroom);
+    const { right, asked, stopped } = await askQuestions(taught.questions, taught.questions.length, session);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
-    printBlocks(classroom, endBlocks(taught, language));
-    number = number < lessonIds.length ? await chosen(number + 1, classroom) : undefined;
+    printBlocks(session, endBlocks(taught, language));
+    number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
   }
 }
 
@@ -165,12 +168,12 @@ function listBlocks(progress: LessonProgress, language: Language): Block[] {
 }
 
 /** Which lesson somebody wants; undefined: none. */
-async function chosen(next: number, classroom: PromptSession): Promise<number | undefined> {
-  const { io, texts } = classroom;
+async function askForLesson(next: number, session: PromptSession): Promise<number | undefined> {
+  const { io, texts } = session;
   const { prompt, unknown } = loadLessonMessages(texts.language);
   io.stdout.write(`\n${prompt(next)}`);
   for (;;) {
-    const line = await readInputLine(classroom);
+    const line = await readInputLine(session);
     if (isQuitInput(line)) return undefined;
     const number = line === "" ? next : Number(line);
     if (lessonIds[number - 1] !== undefined) return number;

@@ -1,7 +1,7 @@
 import { Command, Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
+import type { NoElection } from "../../app/run/logs-as-source.ts";
 import { resolveSource } from "../../app/run/resolve-source.ts";
 import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../app/teaching/quiz.ts";
 import { QuizFormatter } from "../../app/teaching/quiz-format.ts";
@@ -11,9 +11,10 @@ import { quote } from "../../errors/quote.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { resolveLanguage } from "../options/language.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import type { CommandContext } from "../terminal/context.ts";
+import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
 import {
   askQuestions,
   isQuitInput,
@@ -24,6 +25,7 @@ import {
 } from "../terminal/prompt.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode, reportError } from "../usage/report-error.ts";
+import type { CommandDefinition } from "./command.ts";
 
 /** Questions about one election, and about many on a sheet. */
 const mostOfOne = 6;
@@ -56,13 +58,11 @@ function parseQuestions(text: string): number {
   throw optionValueError("questions", ["integer", 1, mostQuestions], text);
 }
 
-/** `zk-elect quiz [scenario]`: questions about an election, one by one on a terminal, on a sheet elsewhere. */
-export function quizCommand(io: Io, done: (code: number) => void): Command {
-  const command = new Command("quiz").argument("[scenario]");
-  return addQuizOptions(command).action(async (scenario: string | undefined, options: QuizOptions) => {
-    done(await run(scenario, options, io));
-  });
-}
+/** `zk-elect quiz [scenario]`: asks questions about an election on a terminal, or prints them as a sheet. */
+export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
+  define: () => addQuizOptions(new Command("quiz").argument("[scenario]")),
+  run,
+};
 
 /** What is asked: `of` is undefined where it never ends. */
 interface Asked {
@@ -72,21 +72,23 @@ interface Asked {
   readonly open: WhatIfQuestion | undefined;
 }
 
-async function run(scenario: string | undefined, options: QuizOptions, io: Io): Promise<number> {
-  const texts = new QuizFormatter(resolveLanguage(options.lang, io.env));
-  const style = resolveStyle(options, io);
+async function run(scenario: string | undefined, options: QuizOptions, context: CommandContext): Promise<number> {
+  const { io, language } = context;
+  const texts = new QuizFormatter(language);
+  const style = resolveStyle(options, context);
   const isAsked = io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
-  const asked = await (options.random ? manyElections : oneElection)(scenario, options, io);
-  if ("alone" in asked) {
-    await writeOutput(io, options.output, (output) => output.write(`${asked.alone ?? ""}\n`));
+  const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(scenario, options, context);
+  if ("standalone" in asked) {
+    const reason = asked.standalone.length > 0 ? formatStandaloneNotice(asked.standalone, language) : "";
+    await writeOutput(io, options.output, (output) => output.write(`${reason}\n`));
     return exitCode.negative;
   }
   if (isAsked && options.answers === undefined) {
-    await session(asked, { io, style, texts, typed: readTypedLines(io.stdin()) });
+    await runSession(asked, { io, style, texts, typed: readTypedLines(io.stdin()) });
     return exitCode.done;
   }
   const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? onSheet);
-  const given = options.answers === undefined ? undefined : givenIn(options.answers, questions);
+  const given = options.answers === undefined ? undefined : parseAnswers(options.answers, questions);
   const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.open));
   const { format } = options;
   const text = format === "json" ? texts.json(questions, asked.open, given) : renderBlocks(blocks(), format, style);
@@ -95,21 +97,21 @@ async function run(scenario: string | undefined, options: QuizOptions, io: Io): 
   return isRight ? exitCode.done : exitCode.negative;
 }
 
-/** Servers that each run alone have elected nobody: `alone` says so. */
-async function oneElection(
+/** Builds the questions about one election. Logs of standalone servers have none. */
+async function quizOnOneElection(
   scenario: string | undefined,
   options: QuizOptions,
-  io: Io,
-): Promise<Asked | { readonly alone: string | undefined }> {
+  context: CommandContext,
+): Promise<Asked | NoElection> {
   const flags = toScenarioFlags(options);
-  const name = await resolveInputName(scenario, flags, options, io);
-  const named = await resolveSource(name, [], flags, options, io);
-  if ("alone" in named) return named;
+  const name = await resolveInputName(scenario, flags, context);
+  const named = await resolveSource(name, [], flags, {}, withLogNotices(context));
+  if ("standalone" in named) return named;
   const { source, arguments: words } = named;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
   // A trace shows its election itself.
   const again = cluster && (words ?? clusterToArguments(cluster));
-  const style = resolveStyle(options, io);
+  const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };
   const most = options.questions ?? mostOfOne;
   const { questions, leader } = await createQuiz(source, most, look, typeof again === "string" ? undefined : again);
@@ -117,18 +119,22 @@ async function oneElection(
   return { questions, of: questions.length, cluster, open };
 }
 
-async function manyElections(scenario: string | undefined, options: QuizOptions, io: Io): Promise<Asked> {
+async function quizOnRandomElections(
+  scenario: string | undefined,
+  options: QuizOptions,
+  context: CommandContext,
+): Promise<Asked> {
   const { seed, ...others } = toScenarioFlags(options);
   const given = [...(scenario === undefined ? [] : [scenario]), ...flagsToArgv(others, {})];
   const [first] = given;
   if (first !== undefined) throw new InputError([{ path: first, fault: ["goesNotWith", "--random"] }]);
-  const style = resolveStyle(options, io);
+  const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };
-  const questions = generateRandomQuiz(seed === undefined ? io.seed() : seedIn(seed), look);
+  const questions = generateRandomQuiz(seed === undefined ? context.io.seed() : parseSeed(seed), look);
   return { questions, of: options.questions, cluster: undefined, open: undefined };
 }
 
-function seedIn(text: string): number {
+function parseSeed(text: string): number {
   if (/^\d{1,10}$/.test(text) && Number(text) < 2 ** 32) return Number(text);
   throw new InputError([
     { path: "--seed", fault: ["expected", ["integer", 0, 2 ** 32 - 1], ["written", quote(text)]] },
@@ -149,7 +155,7 @@ async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, most: 
  *
  * @throws InputError for more answers than questions, and for what is no choice
  */
-function givenIn(text: string, questions: readonly QuizQuestion[]): (string | undefined)[] {
+function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string | undefined)[] {
   const answers =
     text === ""
       ? []
@@ -171,32 +177,32 @@ function givenIn(text: string, questions: readonly QuizQuestion[]): (string | un
 }
 
 /** Question by question, and at last one whose answer is tried out. */
-async function session({ questions, of, cluster, open }: Asked, classroom: PromptSession): Promise<void> {
-  const { texts } = classroom;
-  const { right, asked, stopped } = await askQuestions(questions, of, classroom);
-  if (asked > 0) printBlocks(classroom, [{ kind: "line", text: texts.words.score(right, asked), tone: "strong" }]);
-  else if (!stopped) printBlocks(classroom, [{ kind: "line", text: texts.words.nothing }]);
+async function runSession({ questions, of, cluster, open }: Asked, session: PromptSession): Promise<void> {
+  const { texts } = session;
+  const { right, asked, stopped } = await askQuestions(questions, of, session);
+  if (asked > 0) printBlocks(session, [{ kind: "line", text: texts.words.score(right, asked), tone: "strong" }]);
+  else if (!stopped) printBlocks(session, [{ kind: "line", text: texts.words.nothing }]);
   if (stopped || !cluster) return;
-  if (open) await askOpen(cluster, open, classroom);
-  printBlocks(classroom, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
+  if (open) await askOpen(cluster, open, session);
+  printBlocks(session, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
 }
 
-async function askOpen(cluster: Cluster, open: WhatIfQuestion, classroom: PromptSession): Promise<void> {
-  const { io, style, texts } = classroom;
+async function askOpen(cluster: Cluster, open: WhatIfQuestion, session: PromptSession): Promise<void> {
+  const { io, style, texts } = session;
   const { words } = texts;
-  printBlocks(classroom, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
+  printBlocks(session, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
   for (;;) {
     io.stdout.write(words.openPrompt);
-    const typed = await readInputLine(classroom);
+    const typed = await readInputLine(session);
     if (isQuitInput(typed)) return;
     if (typed === "") {
-      printBlocks(classroom, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
+      printBlocks(session, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
       return;
     }
     try {
       const { isRight, leader, changes } = await tryChange(cluster, open, typed, { style: () => style });
       const wrong = changes > 1 ? words.openSeveral(changes) : words.openWrong(typed, leader);
-      printBlocks(classroom, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
+      printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
       if (isRight) return;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

@@ -1,10 +1,11 @@
 import { Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
 import { formatRules, type RulesSubject } from "../../app/teaching/rules.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { resolveLanguage } from "../options/language.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/context.ts";
 import { writeOutput } from "../terminal/write-output.ts";
+import { exitCode } from "../usage/report-error.ts";
+import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "markdown", "json", "document"] as const;
 
@@ -13,16 +14,18 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   source?: true;
 }
 
-/** `zk-elect rules [term]`: the rules of the election on a page, or what belongs to one term. */
-export function rulesCommand(io: Io, done: (code: number) => void): Command {
-  const command = new Command("rules").argument("[term]").option("--myths").option("--source");
-  return addTextOptions(command, formats).action(async (term: string | undefined, options: Options) => {
-    const text = formatRules(subjectOf(term, options), options.format, resolveLanguage(options.lang, io.env), () =>
-      resolveStyle(options, io),
-    );
-    await writeOutput(io, options.output, (output) => output.write(text));
-    done(0);
-  });
+/** `zk-elect rules [term]`: prints the rules of the election, or the entry for one term. */
+export const rulesCommand: CommandDefinition<string | undefined, Options> = {
+  define: () => addTextOptions(new Command("rules").argument("[term]").option("--myths").option("--source"), formats),
+  run,
+};
+
+async function run(term: string | undefined, options: Options, context: CommandContext): Promise<number> {
+  const text = formatRules(subjectOf(term, options), options.format, context.language, () =>
+    resolveStyle(options, context),
+  );
+  await writeOutput(context.io, options.output, (output) => output.write(text));
+  return exitCode.done;
 }
 
 /** @throws InputError where two things are asked for */

@@ -1,5 +1,4 @@
 import { Command, Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
 import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts";
 import type { ScenariosDocument } from "../../app/protocols/scenarios-document.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
@@ -10,34 +9,39 @@ import type { Language } from "../../locales/languages.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtins.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
-import { langOption, resolveLanguage } from "../options/language.ts";
+import { langOption } from "../options/language.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/context.ts";
 import { writeOutput } from "../terminal/write-output.ts";
+import { exitCode } from "../usage/report-error.ts";
+import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "json", "document", "html"] as const;
 
 interface Options {
   format: (typeof formats)[number];
-  lang?: Language;
   output?: string;
 }
 
-/** `zk-elect scenarios [name]`: the built-in scenarios, or one of them as YAML to copy and change. */
-export function scenariosCommand(io: Io, done: (code: number) => void): Command {
-  const command = new Command("scenarios");
-  return command
-    .argument("[name]")
-    .option("--json")
-    .on("option:json", () => command.setOptionValue("format", "json"))
-    .addOption(new Option("-f, --format <format>").choices(formats).argParser(formatParser(formats)).default("text"))
-    .addOption(outputOption())
-    .addOption(langOption())
-    .action(async (name: string | undefined, options: Options) => {
-      const language = resolveLanguage(options.lang, io.env);
-      const text = await print(name, options, language);
-      await writeOutput(io, options.output, (output) => output.write(text));
-      done(0);
-    });
+/** `zk-elect scenarios [name]`: lists the built-in scenarios, or prints one as YAML to copy and change. */
+export const scenariosCommand: CommandDefinition<string | undefined, Options> = {
+  define: () => {
+    const command = new Command("scenarios");
+    return command
+      .argument("[name]")
+      .option("--json")
+      .on("option:json", () => command.setOptionValue("format", "json"))
+      .addOption(new Option("-f, --format <format>").choices(formats).argParser(formatParser(formats)).default("text"))
+      .addOption(outputOption())
+      .addOption(langOption());
+  },
+  run,
+};
+
+async function run(name: string | undefined, options: Options, { io, language }: CommandContext): Promise<number> {
+  const text = await print(name, options, language);
+  await writeOutput(io, options.output, (output) => output.write(text));
+  return exitCode.done;
 }
 
 async function print(name: string | undefined, options: Options, language: Language): Promise<string> {

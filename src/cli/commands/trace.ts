@@ -1,64 +1,119 @@
 import { Command, Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
-import type { ElectionFilter } from "../../app/logs/elections.ts";
-import { formatStandaloneNotice, mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
+import type { ElectionFilter, ElectionSelection } from "../../app/logs/elections.ts";
+import {
+  checkElectionsFound,
+  createElectionFilter,
+  formatDivergences,
+  formatElectionRow,
+  formatElections,
+  type ReplayTally,
+  tallyElections,
+  traceElections,
+} from "../../app/logs/elections.ts";
+import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
+import type { OpenLogs } from "../../app/logs/open-logs.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
-import { isBefore } from "../../logs/time/time-argument.ts";
-import { resolveLanguage } from "../options/language.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
+import type { CommandContext } from "../terminal/context.ts";
+import { createContext } from "../terminal/context.ts";
+import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/log-notices.ts";
+import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
 import { exitCode } from "../usage/report-error.ts";
-import { printElectionList, printElectionTrace, printReplay, type TraceOptions } from "./trace-logs.ts";
+import type { CommandDefinition } from "./command.ts";
 
-/** `zk-elect trace LOG…`: a trace of the elections in logs of real servers. */
-export function traceCommand(io: Io, done: (code: number) => void): Command {
-  const command = new Command("trace")
-    .argument("[logs...]")
-    .option("--list")
-    .addOption(new Option("--election <number>").argParser(parseNumber))
-    .option("--since <time>")
-    .option("--until <time>")
-    .option("--all")
-    .option("--replay")
-    .option("--config <file>")
-    .addOption(zoneOption());
-  return addTraceOutputOptions(command, "ndjson", "ndjson", [...traceOutputFormats, "document"]).action(
-    async (args: string[], options: TraceOptions) => {
-      if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
-      const asked = command.getOptionValueSource("format") !== "default";
-      // Who looks at files wants to see the election; what comes in a pipe may not end.
-      const isShown = !asked && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
-      const format = isShown ? "table" : options.format;
-      done(await run(args.length === 0 ? ["-"] : args, { ...options, format, asked }, io));
-    },
-  );
+/** Options of `zk-elect trace`. */
+interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
+  /** `document`: of a list, the same as JSON to which something can be added. */
+  format: Format | "document";
+  /** Whether a format was asked for. */
+  asked: boolean;
+  list?: true;
+  all?: true;
+  replay?: true;
+  election?: number;
+  since?: string;
+  until?: string;
+  config?: string;
+  tz?: Zone;
 }
 
-async function run(args: readonly string[], options: TraceOptions, given: Io): Promise<number> {
-  const wanted = wantedOf(options);
-  checkTogether(options);
-  const io = await mountLogArchives(args, options, given);
-  const { logs, notes, isRefused } = await openLogFiles(args, options, "trace", io);
+/** `zk-elect trace LOG…`: converts the elections in logs of real servers to a trace. */
+export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = {
+  define: () => {
+    const command = new Command("trace")
+      .argument("[logs...]")
+      .option("--list")
+      .addOption(new Option("--election <number>").argParser(parseNumber))
+      .option("--since <time>")
+      .option("--until <time>")
+      .option("--all")
+      .option("--replay")
+      .option("--config <file>")
+      .addOption(zoneOption());
+    return addTraceOutputOptions(command, "ndjson", "ndjson", [...traceOutputFormats, "document"]);
+  },
+  run,
+};
+
+async function run(
+  args: readonly string[],
+  options: TraceOptions,
+  context: CommandContext,
+  command: Command,
+): Promise<number> {
+  const { io } = context;
+  if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
+  const asked = command.getOptionValueSource("format") !== "default";
+  // On a terminal, files are shown as a board. A pipe is not, because it may never end.
+  const showsBoard = !asked && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
+  const format = showsBoard ? "table" : options.format;
+  return traceLogs(args.length === 0 ? ["-"] : args, { ...options, format, asked }, context);
+}
+
+async function traceLogs(args: readonly string[], options: TraceOptions, context: CommandContext): Promise<number> {
+  const { election, all, tz = 0 } = options;
+  const selection = {
+    election,
+    all,
+    since: parseTimeOption("since", options.since, tz),
+    until: parseTimeOption("until", options.until, tz),
+  };
+  checkConflicts(options);
+  const io = await mountLogArchives(args, options.config, withLogNotices(context));
+  const notices = new LogNotices(context);
+  // Notices about the `--config` file are printed in the language of the environment, whatever `--lang` says.
+  const { logs, isRefused } = await openLogFiles(
+    args,
+    { ...options, command: "trace" },
+    createContext(io, undefined),
+    notices,
+  );
   if (logs.alone.length > 0) {
-    notes.refuse(formatStandaloneNotice(logs, notes));
+    notices.printError(formatStandaloneNotice(logs.alone, context.language));
     return isRefused ? exitCode.badInput : exitCode.negative;
   }
   if (logs.logged.size === 0) return exitCode.badInput;
-  const read = (output: Output) => {
-    const reading = { logs, wanted, options, output, notes, io };
-    if (options.replay) return printReplay(reading);
-    return options.list ? printElectionList(reading) : printElectionTrace(reading);
-  };
-  const code = await writeOutput(io, options.output, read, () => notes.progress.end());
+  const print = options.replay ? printReplay : options.list ? printElectionList : printElectionTrace;
+  const wanted = createElectionFilter(selection, tz);
+  const code = await writeOutput(
+    io,
+    options.output,
+    (output) => print({ logs, selection, wanted, options, output, notices }, context),
+    () => notices.progress.end(),
+  );
   const isBare = io.stdout.isTTY && isStdout(options.output) && !options.asked && !options.list && !options.replay;
-  if (isBare) io.notes.write(noticeMessagesOf(resolveLanguage(options.lang, io.env)).afterTrace);
+  if (isBare) io.notes.write(noticeMessagesOf(context.language).afterTrace);
   return isRefused ? exitCode.badInput : code;
 }
 
-/** Of options that each ask for something else, one would have to be passed over. */
-function checkTogether({
+/** Rejects options that cannot be combined. */
+function checkConflicts({
   list: isList,
   replay: isReplay,
   all,
@@ -85,19 +140,85 @@ function checkTogether({
   if (faults.length > 0) throw new InputError(faults);
 }
 
-/** Which elections the options ask for; null for the last ones. */
-function wantedOf({ election, since, until, all, tz = 0 }: TraceOptions): ElectionFilter {
-  const from = parseTimeOption("since", since, tz);
-  const to = parseTimeOption("until", until, tz);
-  if (election === undefined && !from && !to) return all ? () => true : null;
-  return ({ number, start, end }) => {
-    if (election !== undefined && number !== election) return false;
-    if (from && end && isBefore(end.ms, from, tz)) return false;
-    return !to || isBefore(start.ms, to, tz);
-  };
-}
-
 function parseNumber(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   throw optionValueError("election", ["electionNumber"], text);
+}
+
+/** The open logs, which of their elections to print, and where. */
+interface PrintJob {
+  readonly logs: OpenLogs;
+  readonly wanted: ElectionFilter;
+  readonly options: TraceOptions;
+  readonly output: Output;
+  readonly notices: LogNotices;
+  readonly selection: ElectionSelection;
+}
+
+/** Prints the selected elections as a trace, or as a board or tables. */
+async function printElectionTrace(
+  { logs, selection, wanted, options, output, notices }: PrintJob,
+  context: CommandContext,
+): Promise<number> {
+  const { messages } = notices;
+  const { format } = options;
+  if (format === "document") throw new Error("a trace is no document");
+  const printer = await createTracePrinter(await loadProtocol(), { ...options, format }, output, context);
+  const { shown, elections, divergences } = await traceElections(
+    logs,
+    options.all ? "all" : wanted,
+    (line) => printer.line(line),
+    (found, all) => checkElectionsFound(found, all, selection, "--"),
+    // Only NDJSON can be streamed. A picture or a table needs every line first.
+    format === "ndjson" ? () => output.flush() : undefined,
+  );
+  if (elections === 0) notices.note(messages.noElection);
+  else if (shown < elections && wanted === null) notices.note(messages.picked(shown, elections));
+  notices.end();
+  if (divergences > 0) notices.note(messages.diverged(divergences));
+  return exitCode.done;
+}
+
+/** Lists the selected elections, one per line. */
+async function printElectionList(job: PrintJob, { io, language }: CommandContext): Promise<number> {
+  const { options, output, notices } = job;
+  const format = options.format === "markdown" || options.format === "csv" ? options.format : dataFormat(options);
+  // Into a file or a pipe each election is one line, however long.
+  const width = isStdout(options.output) && io.stdout.isTTY ? io.stdout.columns : undefined;
+  let printed = 0;
+  const tally = await tallySelected(job, (election) => {
+    if (format) return;
+    output.write(formatElectionRow(election, printed++ === 0, language, width));
+    output.flush();
+  });
+  const isNone = tally.elections.length === 0;
+  // A heading without rows would mislead a script that counts lines.
+  if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
+  notices.end();
+  if (isNone) notices.note(notices.messages.noElection);
+  return exitCode.done;
+}
+
+/** Checks the logged votes against the election algorithm. */
+async function printReplay(job: PrintJob, { language }: CommandContext): Promise<number> {
+  const { options, output, notices } = job;
+  const tally = await tallySelected(job);
+  notices.end();
+  output.write(formatDivergences(tally, language, dataFormat(options)));
+  return tally.divergences.length === 0 ? exitCode.done : exitCode.negative;
+}
+
+/** Returns the JSON format that was asked for, or undefined for text. */
+function dataFormat({ asked, format }: TraceOptions): "json" | "document" | undefined {
+  if (!asked || format === "table") return undefined;
+  return format === "document" ? format : "json";
+}
+
+async function tallySelected(
+  { logs, selection, wanted }: PrintJob,
+  onElection?: Parameters<typeof tallyElections>[2],
+): Promise<ReplayTally> {
+  const tally = await tallyElections(logs, wanted, onElection);
+  checkElectionsFound(tally.elections.length, tally.all, selection, "--");
+  return tally;
 }

@@ -11,7 +11,7 @@ import { pictureFormats } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
 import { resolveFormatName } from "./format.ts";
-import { langOption, resolveLanguage } from "./language.ts";
+import { langOption } from "./language.ts";
 
 export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
 export type Format = (typeof traceOutputFormats)[number];
@@ -143,12 +143,15 @@ export function parseSids(text: string): number[] {
 
 const pipeWidth = 80;
 
-/** How output is to look: on a terminal as the terminal allows, elsewhere always the same. */
-export function resolveStyle(options: Pick<TraceOutputOptions, "ascii" | "color" | "lang" | "output">, io: Io): Style {
+/** Returns the output style. It adapts to a terminal, and is fixed for a pipe or a file. */
+export function resolveStyle(
+  options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,
+  { io, language }: { readonly io: Io; readonly language: Language },
+): Style {
   const stdout = isStdout(options.output);
   const terminal = io.stdout.isTTY && stdout;
   return {
-    messages: tableMessagesOf(resolveLanguage(options.lang, io.env)),
+    messages: tableMessagesOf(language),
     width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
     ascii: options.ascii === true || (terminal && !speaksUnicode(io.env)),
     chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),

@@ -1,37 +1,58 @@
 import type { Io } from "../../app/files/io.ts";
+import type { LogContext, LogListener, LogNotice } from "../../app/logs/log-listener.ts";
+import type { NoElection } from "../../app/run/logs-as-source.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import type { LogMessages } from "../../locales/en/logs.ts";
+import { logMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import type { CommandContext } from "./context.ts";
+import { formatLocatedError } from "./notices.ts";
 import { ProgressLine } from "./progress.ts";
 
-const mostAlike = 10;
+/** How many files are named for the same warning. The rest are counted. */
+const maxFilesPerWarning = 10;
 
-/** Says on standard error what there is to say of logs, one line each, and how far their reading is. */
-export class LogNotices {
-  readonly words: LogMessages;
+/** Extends a command's context for use cases that read logs. */
+export function withLogNotices(context: CommandContext): CommandContext & LogContext {
+  return { ...context, createLogListener: () => new LogNotices(context) };
+}
+
+/** Returns the message for logs of standalone servers, given the lines in which they say so. */
+export function formatStandaloneNotice(records: NoElection["standalone"], language: Language): string {
+  const [first] = records;
+  return logMessagesOf(language).alone(sidsOf(records.filter(({ sid }) => sid >= 0)), `${first?.file}:${first?.line}`);
+}
+
+/** Prints notices about logs on standard error, one per line, and shows the progress of reading. */
+export class LogNotices implements LogListener {
+  readonly messages: LogMessages;
   readonly progress: ProgressLine;
   readonly #io: Io;
+  readonly #language: Language;
   #bytes = 0;
-  /** By what was said of them. */
+  /** The files that each warning message was about. */
   readonly #files = new Map<string, Set<string>>();
 
-  constructor(words: LogMessages, io: Io) {
-    this.words = words;
+  constructor({ io, language }: CommandContext) {
+    this.messages = logMessagesOf(language);
     this.progress = new ProgressLine(io);
     this.#io = io;
+    this.#language = language;
   }
 
-  /** The same log; says how much has been read. */
-  watching({ file, chunks }: LogSource): LogSource {
+  watch({ file, chunks }: LogSource): LogSource {
     return { file, chunks: this.#counted(chunks) };
   }
 
   async *#counted(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
       this.#bytes += chunk.length;
-      this.progress.tell(() => this.words.reading(Math.round(this.#bytes / 1e6)));
+      this.progress.tell(() => this.messages.reading(Math.round(this.#bytes / 1e6)));
       yield chunk;
     }
   }
@@ -41,29 +62,53 @@ export class LogNotices {
     this.#io.notes.write(`zk-elect: ${text}\n`);
   }
 
-  /** What was asked for and could not be done. */
-  refuse(text: string): void {
+  notify(notice: LogNotice): void {
+    this.note(formatLogNotice(notice, this.messages));
+  }
+
+  /** Prints an error. Unlike a note, it is not hidden by `--quiet`. */
+  printError(text: string): void {
     this.progress.clear();
     this.#io.stderr.write(`zk-elect: ${text}\n`);
   }
 
-  /** Of many files of which there is the same to say, only the first ones are told at once. */
+  refuse(error: LocatedError): void {
+    this.printError(formatLocatedError(error, this.#language));
+  }
+
   warn(warning: LogWarning): void {
     const { file, line, args } = warning;
     if (args[0] === "told") return;
-    const message = this.words.warning(maskSecretsIn(warning));
-    const told = this.#files.get(message) ?? new Set();
-    this.#files.set(message, told.add(file));
-    if (told.size > mostAlike) return;
+    const message = this.messages.warning(maskSecretsIn(warning));
+    const files = this.#files.get(message) ?? new Set();
+    this.#files.set(message, files.add(file));
+    if (files.size > maxFilesPerWarning) return;
     this.note(formatProblem({ file, ...(line !== undefined && { line }), message }));
   }
 
-  /** Nothing more comes: how many files have not been named. */
+  /** Prints how many more files had each repeated warning. */
   end(): void {
     this.progress.clear();
     for (const [message, { size }] of this.#files) {
-      if (size > mostAlike) this.note(this.words.moreFiles(size - mostAlike, message));
+      if (size > maxFilesPerWarning) this.note(this.messages.moreFiles(size - maxFilesPerWarning, message));
     }
     this.#files.clear();
+  }
+}
+
+function formatLogNotice(notice: LogNotice, messages: LogMessages): string {
+  switch (notice.kind) {
+    case "config-used":
+      return messages.configured(notice.file);
+    case "configs-differ":
+      return messages.differ(notice.folder);
+    case "clock-skew":
+      return messages.skew(notice.sid, notice.ms, notice.reference);
+    case "zero-weight":
+      return messages.weightless(notice.sids);
+    case "members-inferred":
+      return messages.inferred(notice.sids);
+    case "last-election-only":
+      return messages.last(notice.elections);
   }
 }

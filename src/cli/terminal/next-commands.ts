@@ -1,6 +1,5 @@
 /** What to type next, below an election on a terminal. Nobody reads it in a pipe or a file, where nothing is said. */
 
-import type { Io } from "../../app/files/io.ts";
 import type { Example } from "../../locales/en/help.ts";
 import type { NoticeMessages } from "../../locales/en/notices.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
@@ -10,9 +9,9 @@ import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/protocol-events.ts";
-import { resolveLanguage } from "../options/language.ts";
 import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
+import type { CommandContext } from "./context.ts";
 
 /** How an election ended, as far as a reader asks about it. */
 export interface ElectionEnding {
@@ -63,9 +62,9 @@ export function printSimulateHints(
   typed: Typed,
   { leader, rival }: ElectionEnding,
   { isZooKeeper, messages, fromFlags }: Shown,
-  io: Io,
+  context: CommandContext,
 ): void {
-  hint(typed, io, (words, texts) => {
+  hint(typed, context, (words, texts) => {
     const flags = fromFlags && flagsFromCluster(fromFlags);
     return [
       [["explain", ...words], texts.why(leader, isZooKeeper ? rival : undefined)],
@@ -83,10 +82,10 @@ export function printExplainHints(
   typed: Typed,
   ending: ElectionEnding | undefined,
   { picture, full = false }: { readonly picture: "simulate" | "table"; readonly full?: boolean | undefined },
-  io: Io,
+  context: CommandContext,
 ): void {
   const { rival, absent } = ending ?? {};
-  hint(typed, io, (words, texts) => [
+  hint(typed, context, (words, texts) => [
     rival !== undefined && [["explain", ...words, "--why-not", String(rival)], texts.whyNot(rival)],
     absent !== undefined && [["explain", ...words, "--what-if", `${absent}.up`], texts.whatIf(absent)],
     full ? [["rules", "recvset"], texts.term] : ending && [["explain", ...words, "--full"], texts.full],
@@ -101,12 +100,12 @@ const most = 3;
 
 function hint(
   { words, lang, output }: Typed,
-  io: Io,
+  { io, language }: CommandContext,
   suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {
   if (!words || !io.stdout.isTTY || !isStdout(output)) return;
   const spoken = lang === undefined ? [] : ["--lang", lang];
-  const examples = suggest(words, noticeMessagesOf(resolveLanguage(lang, io.env)).next)
+  const examples = suggest(words, noticeMessagesOf(language).next)
     .flatMap((one) => (one ? [one] : []))
     .slice(0, most)
     .map(

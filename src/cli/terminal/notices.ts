@@ -1,33 +1,21 @@
-import type { Io } from "../../app/files/io.ts";
-import { findIgnoredFields, findProtocolSettings } from "../../app/protocols/scenarios.ts";
+import type { Notice } from "../../app/input/context.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { formatProblem } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
-import type { NoticeMessages } from "../../locales/en/notices.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { Description } from "../../scenario/model/description.ts";
-import { findScenarioNotices, type ScenarioNotice } from "../../scenario/warnings/index.ts";
+import { formatErrorCode } from "../../locales/format-error.ts";
+import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { Gap } from "../../trace/read/missing-lines.ts";
 import { shortZxid } from "../../zxid.ts";
-import { resolveLanguage } from "../options/language.ts";
-import type { SetOptions } from "../options/protocol-options.ts";
 
-function notesOf(lang: SetOptions["lang"], io: Io) {
-  const words = noticeMessagesOf(resolveLanguage(lang, io.env));
-  return { words, note: (text: string) => io.notes.write(`zk-elect: ${text}\n`) };
+/** Formats an error as `place: message`. */
+export function formatLocatedError({ fault, ...place }: LocatedError, language: Language): string {
+  return formatProblem({ ...place, message: formatErrorCode(fault, errorMessagesOf(language)) });
 }
 
-/**
- * Says on standard error what is taken for granted where a description leaves it open, or can be read in two ways.
- *
- * @param description what the cluster was made from
- */
-export function printAssumptionNotices(description: Description, cluster: Cluster, { lang }: SetOptions, io: Io): void {
-  const { words, note } = notesOf(lang, io);
-  for (const notice of findScenarioNotices(description, cluster)) note(formatScenarioNotice(notice, words));
-}
-
-function formatScenarioNotice(notice: ScenarioNotice, messages: NoticeMessages): string {
+/** Returns the one-line text of a notice. */
+export function formatNotice(notice: Notice, language: Language): string {
+  const messages = noticeMessagesOf(language);
   switch (notice.kind) {
     case "read-as":
       return messages.toldAs(notice.args[0] === "simulate" ? formatShellCommand(notice.args) : notice.args.join(" "));
@@ -62,37 +50,21 @@ function formatScenarioNotice(notice: ScenarioNotice, messages: NoticeMessages):
       return messages.elsewhere(notice.sids, notice.local);
     case "sids-as-epochs":
       return messages.sidsAsEpochs(notice.first, notice.counters);
-  }
-}
-
-/** Says on standard error that lines are missing between others of a trace. */
-export function printMissingLinesNotice(gap: Gap, { lang }: Pick<SetOptions, "lang">, io: Io): void {
-  const { words, note } = notesOf(lang, io);
-  note("sid" in gap ? words.gap(gap.sid, gap.place) : words.votesMissing(gap.votes, gap.of));
-}
-
-/**
- * Says on standard error for what of a description, and of `--set`, the protocols that run it have no use: a line for
- * those to which the same is nothing.
- */
-export function printIgnoredFieldNotices(
-  { data, implied = [] }: Description,
-  protocols: readonly string[],
-  { set = [], lang }: SetOptions,
-  io: Io,
-): void {
-  const { words, note } = notesOf(lang, io);
-  const lines = new Map<string, { readonly names: string[]; readonly ignored: readonly string[] }>();
-  for (const protocol of protocols) {
-    const ignored = findIgnoredFields(data, protocol).filter((name) => !implied.includes(name));
-    const key = [...ignored].sort().join();
-    const line = lines.get(key) ?? { names: [], ignored };
-    line.names.push(protocol);
-    lines.set(key, line);
-  }
-  const others = findProtocolSettings(set).filter(({ protocol }) => !protocols.includes(protocol));
-  const nobodys = { names: protocols, ignored: [...new Set(others.map(({ name }) => name))] };
-  for (const { names, ignored } of [...lines.values(), nobodys]) {
-    if (ignored.length > 0) note(words.ignored(names, ignored));
+    case "ignored-fields":
+      return messages.ignored(notice.protocols, notice.fields);
+    case "protocol-skipped": {
+      const reasons = notice.errors.map((error) => formatLocatedError(error, language));
+      return compareMessagesOf(language).leftOut(notice.protocol, reasons.join("; "));
+    }
+    case "silent-pipe":
+      return messages.silentPipe(notice.seconds);
+    case "trace-gap": {
+      const { gap } = notice;
+      return "sid" in gap ? messages.gap(gap.sid, gap.place) : messages.votesMissing(gap.votes, gap.of);
+    }
+    case "truncated-trace-rerun":
+      return messages.runAgain(notice.line);
+    case "server-of-example":
+      return messages.serverOfExample(notice.sids);
   }
 }

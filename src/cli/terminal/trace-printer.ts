@@ -1,4 +1,3 @@
-import type { Io } from "../../app/files/io.ts";
 import { createTables, type ProtocolService } from "../../app/run/explain.ts";
 import { loadPageRenderer } from "../../app/run/html-page.ts";
 import { plainStyle } from "../../app/run/plain-style.ts";
@@ -8,9 +7,9 @@ import { isPicture } from "../../render/picture/picture.ts";
 import { encodeLine, toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
-import { resolveLanguage } from "../options/language.ts";
 import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
 import { exitCode } from "../usage/report-error.ts";
+import type { CommandContext } from "./context.ts";
 
 /** Where a printer writes. */
 interface Target {
@@ -27,7 +26,7 @@ export async function createTracePrinter(
   system: ProtocolService,
   options: TraceOutputOptions & { readonly command?: string },
   output: Target,
-  io: Io,
+  context: CommandContext,
 ): Promise<TracePrinter> {
   const { format } = options;
   if (format === "ndjson" || format === "json") {
@@ -36,9 +35,9 @@ export async function createTracePrinter(
     }
     return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
   }
-  if (format === "html") return createPagePrinter(system, options, output, io);
+  if (format === "html") return createPagePrinter(system, options, output, context);
   if (isPicture(format)) checkPicture(format, options);
-  const tables = await createTables(system, { ...options, format }, () => resolveStyle(options, io));
+  const tables = await createTables(system, { ...options, format }, () => resolveStyle(options, context));
   return {
     line: (line) => {
       const text = tables.add(line);
@@ -52,7 +51,7 @@ export async function createPagePrinter(
   system: ProtocolService,
   options: Omit<Partial<TraceOutputOptions>, "format">,
   output: Target,
-  io: Io,
+  context: CommandContext,
   more: Pick<PageData, "why"> = {},
 ): Promise<TracePrinter> {
   checkPicture("html", options);
@@ -66,7 +65,7 @@ export async function createPagePrinter(
       }
       const films = tables.add(line);
       if (films === undefined) return;
-      output.write(page(JSON.parse(films), resolveLanguage(options.lang, io.env), { description, ...more }));
+      output.write(page(JSON.parse(films), context.language, { description, ...more }));
     },
   };
 }

@@ -29,7 +29,7 @@ async function answering(words: readonly string[], io: Io): Promise<string[] | u
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];
   const { formatRules } = await import("../../app/teaching/rules.ts");
   const isAnswered = await succeeds(() =>
-    formatRules({ term: text }, "json", "en", () => resolveStyle({ color: false }, io)),
+    formatRules({ term: text }, "json", "en", () => resolveStyle({ color: false }, { io, language: "en" })),
   );
   return isAnswered ? ["rules", text] : undefined;
 }

@@ -1,0 +1,80 @@
+/** Diagnoses files, directories and archives that are named by their paths. */
+
+import { isMyidFile } from "../../diagnose/evidence/config/myid.ts";
+import { isDataFileName } from "../../diagnose/evidence/data-dir/data-files.ts";
+import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import { isCompanionByContent, mayBeTerminalOutput } from "../files/file-kinds.ts";
+import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
+import type { Io } from "../files/io.ts";
+import { mountArchives } from "../files/mount-archives.ts";
+import { isStatusResponseName } from "../files/recognize-logs.ts";
+import type { LogListener } from "../logs/log-listener.ts";
+import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
+import { diagnose } from "./diagnose.ts";
+
+export interface DiagnosisInputs {
+  readonly files: readonly string[];
+  /** Reads the files, including those inside archives. */
+  readonly io: Io;
+  readonly filter: Pick<DiagnosisFilter, "guessed" | "isCut" | "absent">;
+}
+
+/** Opens the archives among the paths and lists every file that may be useful for a diagnosis. */
+export async function findDiagnosisInputs(
+  paths: readonly string[],
+  given: Io,
+  listener: LogListener,
+): Promise<DiagnosisInputs> {
+  let isCut = false;
+  const io = await mountArchives(paths, given, (warning) => {
+    isCut ||= warning.kind === "broken-archive";
+    listener.warn(warning);
+  });
+  const { files, faults: absent } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const guessed = files.filter((file) => !paths.includes(file) && (isManifest(file) || mayBeTerminalOutput(file)));
+  return { files, io, filter: { guessed: new Set(guessed), isCut, absent } };
+}
+
+/**
+ * Diagnoses the files that `findDiagnosisInputs` found.
+ *
+ * @throws InputError if no file has anything to diagnose
+ */
+export function diagnoseInputs(
+  { files, io, filter }: DiagnosisInputs,
+  zone: Zone,
+  selection: Pick<DiagnosisFilter, "ignored" | "since" | "until">,
+  listener: LogListener,
+): Promise<DiagnosisResult> {
+  return diagnose(
+    files,
+    (file, warn) => listener.watch(openLog(file, io, warn)),
+    zone,
+    {
+      warn: (warning) => listener.warn(warning),
+      skew: (sid, ms, reference) => listener.notify({ kind: "clock-skew", sid, ms, reference }),
+    },
+    { ...selection, ...filter },
+  ).finally(() => listener.end());
+}
+
+/** Returns whether a file may be the manifest of another program that only mentions ZooKeeper, such as Kafka. */
+function isManifest(file: string): boolean {
+  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
+}
+
+/**
+ * Returns whether a file in a directory should be read although it is not a log: a configuration, myid, an epoch or data
+ * file, a Compose file, or saved output of srvr, stat or mntr.
+ */
+function isCompanionFile(name: string, beginning: () => string): boolean {
+  if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
+  // Saved output of kubectl, journalctl and dmesg.
+  if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
+  // The name that Kafka and NiFi use for zoo.cfg.
+  if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
+  if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
+  if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;
+  return isCompanionByContent(name, beginning);
+}

@@ -1,0 +1,29 @@
+/** What the use cases get from their caller. They report notices as data; the caller decides how to print them. */
+
+import type { LocatedError } from "../../errors/input-error.ts";
+import type { ScenarioNotice } from "../../scenario/warnings/index.ts";
+import type { Gap } from "../../trace/read/missing-lines.ts";
+import type { Io } from "../files/io.ts";
+
+/** Something that the user should know and that is not an error. */
+export type Notice =
+  | ScenarioNotice
+  /** These protocols ignore these scenario fields or `--set` options. */
+  | { readonly kind: "ignored-fields"; readonly protocols: readonly string[]; readonly fields: readonly string[] }
+  /** A protocol cannot run the scenario, so it is left out of a comparison. */
+  | { readonly kind: "protocol-skipped"; readonly protocol: string; readonly errors: readonly LocatedError[] }
+  /** Standard input is a pipe, but no data came in time. */
+  | { readonly kind: "silent-pipe"; readonly seconds: number }
+  /** Lines are missing from the middle of a trace. */
+  | { readonly kind: "trace-gap"; readonly gap: Gap }
+  /** A trace ends early, at this line, so the scenario in its header is run again. */
+  | { readonly kind: "truncated-trace-rerun"; readonly line: number }
+  /** `--server` was given without a scenario, so it applies to the default example. */
+  | { readonly kind: "server-of-example"; readonly sids: readonly number[] };
+
+export type Notify = (notice: Notice) => void;
+
+export interface Context {
+  readonly io: Io;
+  readonly notify: Notify;
+}

@@ -1,0 +1,78 @@
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote.ts";
+import { addFileToError } from "../../errors/trace-error.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
+import { builtinDescription } from "../../scenario/importers/builtins.ts";
+import { readDescription } from "../../scenario/importers/read-description.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
+import { isHeader, isResult } from "../../trace/format/protocol-events.ts";
+import type { Io } from "../files/io.ts";
+import { looksLikeLog } from "../files/recognize-logs.ts";
+import type { Context } from "../input/context.ts";
+import { readInputChunks, readInputText } from "../input/load-scenario.ts";
+import { eventSchemas } from "../protocols/event-schemas.ts";
+import { loadProtocol } from "../protocols/load-protocol.ts";
+import type { ProtocolService } from "./explain.ts";
+
+interface TraceConsumer {
+  line(line: AnyLine): void;
+}
+
+/** @throws InputError if the name is that of a built-in scenario and not of a file */
+export function rejectScenarioName(name: string, io: Io): void {
+  if (name === "-" || !builtinDescription(name) || io.find(name)) return;
+  throw new InputError([{ fault: ["scenarioAsTrace", quote(name), formatShellCommand(["simulate", name])] }]);
+}
+
+/**
+ * Streams a trace from a file or `-`, and returns its last line.
+ *
+ * @param createConsumer called with the protocol that the header names
+ */
+export async function readTraceFile(
+  file: string,
+  { io, notify }: Context,
+  createConsumer: (protocol: ProtocolService) => Promise<TraceConsumer>,
+): Promise<AnyResult> {
+  // Loaded on demand, because the trace schemas are slow to set up.
+  const [{ readTraceInBatches }, { watchForGaps }] = await Promise.all([
+    import("../../trace/read/read-trace.ts"),
+    import("../../trace/read/missing-lines.ts"),
+  ]);
+  const batches = readTraceInBatches(readInputChunks(file, io), undefined, eventSchemas);
+  let consumer: TraceConsumer | undefined;
+  let result: AnyResult | undefined;
+  try {
+    for await (const batch of watchForGaps(batches, (gap) => notify({ kind: "trace-gap", gap }))) {
+      for (const { line } of batch) {
+        if (isHeader(line)) consumer = await createConsumer(await loadProtocol(line.protocol));
+        consumer?.line(line);
+        if (isResult(line)) result = line;
+      }
+    }
+  } catch (error) {
+    throw (await suggestOtherCommand(file, addFileToError(file, error), io)) ?? addFileToError(file, error);
+  }
+  if (!result) throw new Error("a trace was read to its end without a result");
+  return result;
+}
+
+/** Returns an error that names the right command if the file is a log or a scenario instead of a trace. */
+async function suggestOtherCommand(file: string, error: unknown, io: Io): Promise<InputError | undefined> {
+  const isOther = error instanceof InputError && error.faults.some(({ fault: [kind] }) => kind === "notTrace");
+  if (!isOther || file === "-") return undefined;
+  const text = await readInputText(file, io);
+  const refusal = (kind: "description" | "log") =>
+    new InputError([
+      { file, fault: ["otherThanTrace", kind, formatShellCommand([kind === "log" ? "trace" : "simulate", file])] },
+    ]);
+  if (looksLikeLog(text)) return refusal("log");
+  try {
+    const { data } = await readDescription(text, file);
+    return isMapping(data) && data["servers"] !== undefined ? refusal("description") : undefined;
+  } catch (other) {
+    if (other instanceof InputError) return undefined;
+    throw other;
+  }
+}
