@@ -105,7 +105,8 @@ function unreadable(file: string, bytes: Uint8Array): ErrorCode | undefined {
 /** What a file is packed with that begins so, and what unpacks it; undefined for gzip, too. */
 export function detectCompression(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
   if (looksLikeTar(bytes)) return ["tar", "tar xf"];
-  const [, kind, command] = packed.find(([magic]) => hex(bytes).startsWith(magic)) ?? [];
+  const start = hex(bytes);
+  const [, kind, command] = packed.find(([magic]) => start.startsWith(magic)) ?? [];
   return kind === undefined || command === undefined ? undefined : [kind, command];
 }
 

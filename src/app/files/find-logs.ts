@@ -46,16 +46,17 @@ export function findLogsCollectingErrors(
   isBeside: CompanionFileFilter = () => false,
 ): { readonly files: readonly string[]; readonly faults: readonly LocatedError[] } {
   const faults: LocatedError[] = [];
-  const good = args.filter((arg) => {
+  const found = new Map<string, string[]>();
+  for (const arg of args) {
     try {
-      return findLogs([arg], io, isBeside).length > 0;
+      found.set(arg, findLogs([arg], io, isBeside));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
-      return false;
     }
-  });
-  return { files: findLogs(good, io, isBeside), faults };
+  }
+  // Only several arguments can name a file twice, so one directory need not be searched again.
+  return { files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isBeside), faults };
 }
 
 /** Whether a file is a server's log, by its name or by how it begins. */

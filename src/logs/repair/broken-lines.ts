@@ -26,7 +26,10 @@ export interface LineClassifier {
 
 /** Whether a line says something with what stands below it, and does not without. */
 export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier): boolean {
-  return [...lines.keys()].some((at) => breaksIn(lines.slice(at, at + maxBreaks + 2), kinds) > 0);
+  // Most lines are followed by the start of another entry, which rules out a break.
+  return lines.some(
+    (_, at) => !kinds.isOwn(lines[at + 1] ?? "") && breaksIn(lines.slice(at, at + maxBreaks + 2), kinds) > 0,
+  );
 }
 
 /** Those lines in one again where the message begins, with as many empty lines as they had breaks: so all keep their numbers. */

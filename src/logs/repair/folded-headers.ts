@@ -12,7 +12,7 @@ const goesOn = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5
 
 /** Whether lines were broken in that way. */
 export function hasFoldedHeaders(lines: readonly string[]): boolean {
-  return lines.some((line, at) => front.test(line) && goesOn.test(lines[at + 1] ?? ""));
+  return lines.some((line, at) => goesOn.test(lines[at + 1] ?? "") && front.test(line));
 }
 
 /**

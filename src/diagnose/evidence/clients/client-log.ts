@@ -84,7 +84,8 @@ export function keepClientLines(text: string): string {
   const lines = splitLines(text).map((line) => {
     // Below a message stands its exception, whoever wrote it.
     if (begins.test(line)) isServers = ofServer.test(line);
-    if (begins.test(line) || isOfClient(line)) isOwn = isOfClient(line) && !isServers && !ofServer.test(line);
+    if (isServers) isOwn = false;
+    else if (begins.test(line) || isOfClient(line)) isOwn = isOfClient(line) && !ofServer.test(line);
     return isOwn ? line : "";
   });
   return lines.join("\n");
