@@ -1,0 +1,116 @@
+import { configWith } from "../../support/case-inputs.ts";
+import { cfg } from "../../support/log-builder.ts";
+import { testRule } from "../../support/test-rule.ts";
+
+const onOneHost = (lastElectionPort: number) =>
+  cfg(
+    [],
+    "server.1=localhost:2881:3881",
+    "server.2=localhost:2882:3882",
+    `server.3=localhost:2883:${lastElectionPort}`,
+  );
+const dataFolders = (...folders: readonly string[]) =>
+  Object.fromEntries(
+    folders.map((folder, index) => [
+      `zoo${index + 1}.cfg`,
+      onOneHost(3883)
+        .replace("/data", folder)
+        .replace("2181", `218${index + 1}`),
+    ]),
+  );
+const observerLine = "server.4=zk4:2888:3888:observer";
+const fourthServer = (...lines: readonly string[]) => ({ "zk4/zoo.cfg": cfg([1, 2, 3], ...lines), "zk4/myid": "4\n" });
+const twoGroups = ["group.1=1:2", "group.2=3"];
+
+testRule("port-collision", {
+  valid: [{ name: "servers on one host use different ports", files: { "zoo.cfg": onOneHost(3883) } }],
+  invalid: [
+    {
+      name: "two servers on one host use the same port",
+      files: { "zoo.cfg": onOneHost(3881) },
+      finding: {
+        severity: "error",
+        port: 3881,
+        uses: [
+          { id: 1, what: "election" },
+          { id: 3, what: "election" },
+        ],
+      },
+    },
+  ],
+});
+
+testRule("shared-folder", {
+  valid: [
+    { name: "servers on one host use different folders", files: dataFolders("/tmp/zk1", "/tmp/zk2", "/tmp/zk3") },
+  ],
+  invalid: [
+    {
+      name: "servers on one host use the same folder",
+      files: dataFolders("/tmp/zk", "/tmp/zk", "/tmp/zk3"),
+      finding: { severity: "error", folder: "/tmp/zk" },
+    },
+  ],
+});
+
+testRule("tiny-ensemble", {
+  valid: [{ name: "three servers vote", files: configWith() }],
+  invalid: [
+    { name: "two servers vote", files: { "zoo.cfg": cfg([1, 2]) }, finding: { severity: "warning", participants: 2 } },
+  ],
+});
+
+testRule("even-ensemble", {
+  valid: [{ name: "the fourth server is an observer", files: configWith(observerLine) }],
+  invalid: [
+    {
+      name: "four servers vote",
+      files: { "zoo.cfg": cfg([1, 2, 3, 4]) },
+      finding: { severity: "warning", participants: 4 },
+    },
+  ],
+});
+
+testRule("observer-votes", {
+  valid: [
+    { name: "peerType and the server line both say observer", files: fourthServer(observerLine, "peerType=observer") },
+  ],
+  invalid: [
+    {
+      name: "only peerType says observer",
+      files: fourthServer("server.4=zk4:2888:3888", "server.5=zk5:2888:3888", "peerType=observer"),
+      finding: { severity: "error", sids: [4] },
+    },
+  ],
+});
+
+testRule("observer-untold", {
+  valid: [
+    { name: "peerType and the server line both say observer", files: fourthServer(observerLine, "peerType=observer") },
+  ],
+  invalid: [
+    {
+      name: "only the server line says observer",
+      files: fourthServer(observerLine),
+      finding: { severity: "note", sids: [4] },
+    },
+  ],
+});
+
+testRule("groupless", {
+  valid: [{ name: "every server is in a group", files: configWith(...twoGroups) }],
+  invalid: [
+    { name: "one server is in no group", files: configWith("group.1=1:2"), finding: { severity: "error", ids: [3] } },
+  ],
+});
+
+testRule("weightless-group", {
+  valid: [{ name: "another server of the group has a weight", files: configWith(...twoGroups, "weight.2=0") }],
+  invalid: [
+    {
+      name: "all servers of a group have the weight 0",
+      files: configWith(...twoGroups, "weight.3=0"),
+      finding: { severity: "warning", group: 2, ids: [3] },
+    },
+  ],
+});
