@@ -6,7 +6,7 @@ import { maxRuns } from "../src/app/run/compare.ts";
 import { deepest as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
-import { mostQuestions } from "../src/cli/commands/quiz.ts";
+import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxTasks } from "../src/deployment/compose.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
@@ -63,7 +63,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "events in one run, under the other protocols": [maxInputs],
   "trace lines that waits add, under the other protocols, except with `simulate --json`": [maxKeptWaitLines],
   "`--runs`": [maxRuns],
-  "`--questions`": [mostQuestions],
+  "`--questions`": [maxQuestions],
   "simulations tried for one server": [maxTrials],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],

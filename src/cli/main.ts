@@ -31,7 +31,7 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
   schema: async () => (await import("./commands/schema.ts")).schemaCommand,
 };
 
-/** The command that the arguments begin with; all of them when they begin with something else, such as `help`. */
+/** Returns the command that the arguments start with, or all commands if they start with something else, such as `help`. */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
   return asked ? [asked] : Object.values(commands);

@@ -86,16 +86,22 @@ export async function loadDescription(name: string, io: Io): Promise<Description
   return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
 }
 
-/** Of files with descriptions. */
+/** Extensions of scenario files, tried when a name does not exist. */
 const endings: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
-/** What is wrong with texts that say something of servers. */
-const almost: readonly ErrorCode[0][] = ["expected", "leaderUnsaid", "tooMuchSaid", "unclearSentence", "whichUnsaid"];
+/** Errors which show that an argument was meant as a scenario, so they are reported instead of "unknown scenario". */
+const scenarioErrors: readonly ErrorCode[0][] = [
+  "expected",
+  "leaderUnsaid",
+  "tooMuchSaid",
+  "unclearSentence",
+  "whichUnsaid",
+];
 
-/** What a name describes that is no name, but the servers themselves: `S1 (1, 8), S2 (2, 9)`, or `servers: 3`. */
-async function describedIn(name: string): Promise<Description | undefined> {
+/** Reads an argument that lists the servers itself, such as `S1 (1, 8), S2 (2, 9)`, or `servers: 3`. */
+async function readInlineScenario(name: string): Promise<Description | undefined> {
   if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
-  // In an argument nobody counts lines.
+  // Line and column numbers are useless for an argument.
   const inArgument = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
   try {
     const description = await readDescription(name, "");
@@ -106,7 +112,7 @@ async function describedIn(name: string): Promise<Description | undefined> {
       : undefined;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const isAlmost = error.faults.some(({ fault: [kind] }) => almost.includes(kind));
+    const isAlmost = error.faults.some(({ fault: [kind] }) => scenarioErrors.includes(kind));
     if (isAlmost) throw new InputError(error.faults.map(inArgument));
     return undefined;
   }
@@ -123,7 +129,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
   if (!known && !found) {
     const address = urlErrorCode(name);
     if (address) throw new InputError([{ file: name, fault: address }]);
-    // As curl, browsers, other programs and Windows name a file.
+    // Undo the ways in which curl, browsers and Windows write a file name.
     const plain = name
       .trim()
       .replace(/^(?:@|file:\/\/)/, "")
@@ -133,7 +139,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
       (other) => other !== name && find(other, io) === "file",
     );
     if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);
-    const described = await describedIn(name);
+    const described = await readInlineScenario(name);
     if (described) return described;
     const { isTerm } = await import("./term-names.ts");
     const fault: ErrorCode =
@@ -164,7 +170,7 @@ function find(name: string, io: Io): ReturnType<Io["find"]> {
   }
 }
 
-/** The whole text of a file, or of standard input for `-`; of one that is too long, enough to show that it is. */
+/** Reads a file, or standard input for `-`. Stops as soon as the text is longer than a scenario may be. */
 export async function readInputText(name: string, io: Io): Promise<string> {
   let text = "";
   for await (const chunk of readInputChunks(name, io)) {
@@ -174,7 +180,7 @@ export async function readInputText(name: string, io: Io): Promise<string> {
   return text;
 }
 
-/** The text of a file, or of standard input for `-`, in pieces; what cannot be read is a problem of the input. */
+/** Yields the text of a file, or of standard input for `-`, in chunks. A read error becomes an InputError. */
 export async function* readInputChunks(name: string, io: Io): AsyncGenerator<string> {
   try {
     yield* name === "-" ? io.stdin() : decodeStream(rejectUnreadableFormats(name, io.readBytes(name)));

@@ -13,7 +13,7 @@ import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
 import type { LogNotice } from "./log-listener.ts";
 import type { KnownEnsemble } from "./open-logs.ts";
 
-/** What a command line says of an ensemble beside the logs that it names. */
+/** What configuration files say about the ensemble. */
 interface Ensemble extends KnownEnsemble {
   /** Which configuration was used, or why none was. */
   readonly notice?: LogNotice;
@@ -79,10 +79,10 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
   return { members, timing: { tickTime, initLimit, syncLimit }, zone };
 }
 
-/** Longer files are something else. */
+/** A longer file is not a configuration. */
 const maxLength = 1 << 20;
 
-/** Whether it may be that of a server, and no example. */
+/** Returns whether a name is that of a configuration and not of a sample. */
 function isOwnConfig(name: string): boolean {
   return isConfigFile(name) && !isSampleName(name);
 }
@@ -91,7 +91,7 @@ function isConfigFile(name: string): boolean {
   return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
 }
 
-/** Of those files that are configurations: which members they have. */
+/** Returns the members that each configuration among the files lists. */
 async function configsIn(
   files: readonly string[],
   io: Io,

@@ -10,13 +10,13 @@ import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
 
-/** The page breaks lines itself. */
+/** Wide enough that nothing is wrapped: the browser wraps the lines. */
 const noWidth = 10_000;
 
 /**
- * The page that plays the election, with the explanation below it, in every language.
+ * Renders a page that plays the election and shows the explanation below it, in every language.
  *
- * @param tools `style` is not asked for
+ * @param tools without `style`, because the page has its own
  */
 export async function renderExplanationPage(
   source: Source,
@@ -34,7 +34,7 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // Of a cluster, questions are answered by running it again.
+    // A cluster can be run again, but a trace can be read only once.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(placed) };
     const own = await explain(
       from,

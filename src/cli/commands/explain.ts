@@ -33,7 +33,7 @@ interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(
   server?: number[];
   round?: { from: number; to: number };
   brief?: true;
-  /** Every comparison. */
+  /** Show every comparison of votes. */
   full?: true;
   step?: number;
   source?: true;

@@ -7,14 +7,15 @@ import type { Language } from "../../locales/languages.ts";
 import { langOption, resolveLanguage } from "../options/language.ts";
 
 /**
- * `zk-elect help [command]`: what `--help` prints, too, or a topic. Commander's own would answer a mistyped name with a page.
+ * `zk-elect help [command]`: prints the help of a command or a topic.
+ * It replaces Commander's help command, which would print the whole help for a mistyped name.
  */
 export function helpCommand(program: Command, io: Io): Command {
   return new Command("help")
     .argument("[command]")
     .addOption(langOption())
     .action((asked: string | undefined, { lang }: { lang?: Language }) => {
-      // As `schema` calls the same.
+      // `schema` calls the scenario format "cluster".
       const name = asked === "cluster" ? "scenario" : asked;
       const topics: Readonly<Record<string, string>> = helpTopicsOf(resolveLanguage(lang, io.env));
       const named = program.commands.find((command) => command.name() === name);

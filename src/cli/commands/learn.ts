@@ -31,7 +31,7 @@ import type { CommandDefinition } from "./command.ts";
 const formats = ["text", "markdown", "json", "html"] as const;
 
 interface Options extends TextOptions<(typeof formats)[number]> {
-  /** Whether to remember where somebody stopped. */
+  /** Whether to save the user's progress. */
   save: boolean;
 }
 
@@ -41,7 +41,7 @@ export const learnCommand: CommandDefinition<string | undefined, Options> = {
   run,
 };
 
-/** @throws InputError for what is no lesson */
+/** @throws InputError if the text is not the number of a lesson */
 function parseLessonNumber(text: string): number {
   const number = /^\d{1,3}$/.test(text) ? Number(text) : 0;
   if (number >= 1 && number <= lessonIds.length) return number;
@@ -70,7 +70,7 @@ async function formatLessons(number: number | undefined, options: Options, conte
   return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);
 }
 
-/** All lessons. Whoever reads them in a pipe has no progress. */
+/** Lists all lessons, without the user's progress. */
 function formatOverview(options: Options, context: CommandContext): string {
   const { language } = context;
   const { title, headings, lessons, next } = loadLessonMessages(language);
@@ -81,19 +81,19 @@ function formatOverview(options: Options, context: CommandContext): string {
   }
   const blocks: Block[] = [
     { kind: "title", text: title },
-    ...headings.map((_, at) => listed(at, language)),
+    ...headings.map((_, at) => lessonEntry(at, language)),
     { kind: "line", text: next("zk-elect learn 1") },
   ];
   return renderBlocks(blocks, options.format, resolveStyle(options, context));
 }
 
-function listed(at: number, language: Language, note = ""): Block {
+function lessonEntry(at: number, language: Language, note = ""): Block {
   const id = lessonIds[at];
   const title = id === undefined ? "" : loadLessonMessages(language).lessons[id].title;
   return { kind: "entry", label: String(at + 1), text: note === "" ? title : `${title} (${note})` };
 }
 
-/** A lesson to be read, its answers at the end. */
+/** Formats a lesson for reading, with the answers at the end. */
 async function formatSheet(number: number, options: Options, context: CommandContext): Promise<string> {
   const style = resolveStyle(options, context);
   const { language } = style.messages;
@@ -101,9 +101,9 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   const found = await buildLesson(number, format === "markdown" ? "markdown" : "table", style);
   const texts = new QuizFormatter(language);
   if (format === "json") {
-    const { board, questions, ...told } = found;
+    const { board, questions, ...lesson } = found;
     const asked = toQuestionDocuments(questions);
-    const document: LessonDocument = { type: "lesson", version: 1, language, ...told, questions: asked };
+    const document: LessonDocument = { type: "lesson", version: 1, language, ...lesson, questions: asked };
     return `${JSON.stringify(document, undefined, 2)}\n`;
   }
   const print = (blocks: Block[]) => renderBlocks(blocks, format, style);
@@ -125,7 +125,7 @@ function endBlocks({ number, more }: Lesson, language: Language): Block[] {
   ];
 }
 
-/** Lesson by lesson, for as long as somebody goes on. */
+/** Runs one lesson after another on the terminal, until the user stops. */
 async function teach(first: number | undefined, options: Options, context: CommandContext): Promise<void> {
   const style = resolveStyle(options, context);
   const { io, language } = context;
@@ -150,7 +150,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   }
 }
 
-/** The one that was begun and not ended, else the one behind it. */
+/** Returns the unfinished lesson, or else the one after the last finished lesson. */
 function nextAfter({ at, done }: LessonProgress): number {
   const next = done[at] === undefined ? at : at + 1;
   return Math.min(Math.max(next, 1), lessonIds.length);
@@ -164,10 +164,10 @@ function listBlocks(progress: LessonProgress, language: Language): Block[] {
     const notes = [...(score ? [texts.done(score.right, score.of)] : []), ...(here === at + 1 ? [texts.here] : [])];
     return texts.notes(notes);
   });
-  return [{ kind: "title", text: texts.title }, ...notes.map((note, at) => listed(at, language, note))];
+  return [{ kind: "title", text: texts.title }, ...notes.map((note, at) => lessonEntry(at, language, note))];
 }
 
-/** Which lesson somebody wants; undefined: none. */
+/** Asks which lesson to open. Returns undefined if the user quits. */
 async function askForLesson(next: number, session: PromptSession): Promise<number | undefined> {
   const { io, texts } = session;
   const { prompt, unknown } = loadLessonMessages(texts.language);

@@ -27,9 +27,9 @@ import { writeOutput } from "../terminal/write-output.ts";
 import { exitCode, reportError } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
-/** Questions about one election, and about many on a sheet. */
-const mostOfOne = 6;
-const onSheet = 10;
+/** Default numbers of questions: about one election, and on a sheet about random elections. */
+const questionsPerElection = 6;
+const questionsPerSheet = 10;
 
 const formats = ["text", "markdown", "json"] as const;
 
@@ -37,7 +37,7 @@ const formats = ["text", "markdown", "json"] as const;
 interface QuizOptions extends ScenarioOptions, TextOptions<(typeof formats)[number]> {
   random?: true;
   questions?: number;
-  /** As typed: keys between commas, and a change for the open question behind them. */
+  /** The keys of the answers, separated by commas. */
   answers?: string;
 }
 
@@ -50,12 +50,12 @@ function addQuizOptions(command: Command): Command {
 }
 
 /** Upper limit of `--questions`. */
-export const mostQuestions = 1000;
+export const maxQuestions = 1000;
 
 function parseQuestions(text: string): number {
   const count = /^\d{1,9}$/.test(text) ? Number(text) : 0;
-  if (count >= 1 && count <= mostQuestions) return count;
-  throw optionValueError("questions", ["integer", 1, mostQuestions], text);
+  if (count >= 1 && count <= maxQuestions) return count;
+  throw optionValueError("questions", ["integer", 1, maxQuestions], text);
 }
 
 /** `zk-elect quiz [scenario]`: asks questions about an election on a terminal, or prints them as a sheet. */
@@ -64,8 +64,8 @@ export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
   run,
 };
 
-/** What is asked: `of` is undefined where it never ends. */
-interface Asked {
+/** The questions of a quiz. `of` is their number, or undefined if they never end. */
+interface QuizPlan {
   readonly questions: AsyncIterable<QuizQuestion> | readonly QuizQuestion[];
   readonly of: number | undefined;
   readonly cluster: Cluster | undefined;
@@ -76,18 +76,19 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
   const { io, language } = context;
   const texts = new QuizFormatter(language);
   const style = resolveStyle(options, context);
-  const isAsked = io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
+  const isInteractive =
+    io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
   const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(scenario, options, context);
   if ("standalone" in asked) {
     const reason = asked.standalone.length > 0 ? formatStandaloneNotice(asked.standalone, language) : "";
     await writeOutput(io, options.output, (output) => output.write(`${reason}\n`));
     return exitCode.negative;
   }
-  if (isAsked && options.answers === undefined) {
+  if (isInteractive && options.answers === undefined) {
     await runSession(asked, { io, style, texts, typed: readTypedLines(io.stdin()) });
     return exitCode.done;
   }
-  const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? onSheet);
+  const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? questionsPerSheet);
   const given = options.answers === undefined ? undefined : parseAnswers(options.answers, questions);
   const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.open));
   const { format } = options;
@@ -102,7 +103,7 @@ async function quizOnOneElection(
   scenario: string | undefined,
   options: QuizOptions,
   context: CommandContext,
-): Promise<Asked | NoElection> {
+): Promise<QuizPlan | NoElection> {
   const flags = toScenarioFlags(options);
   const name = await resolveInputName(scenario, flags, context);
   const named = await resolveSource(name, [], flags, {}, withLogNotices(context));
@@ -113,7 +114,7 @@ async function quizOnOneElection(
   const again = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };
-  const most = options.questions ?? mostOfOne;
+  const most = options.questions ?? questionsPerElection;
   const { questions, leader } = await createQuiz(source, most, look, typeof again === "string" ? undefined : again);
   const open = cluster && (await createWhatIfQuestion(cluster, leader, { style: () => style }));
   return { questions, of: questions.length, cluster, open };
@@ -123,7 +124,7 @@ async function quizOnRandomElections(
   scenario: string | undefined,
   options: QuizOptions,
   context: CommandContext,
-): Promise<Asked> {
+): Promise<QuizPlan> {
   const { seed, ...others } = toScenarioFlags(options);
   const given = [...(scenario === undefined ? [] : [scenario]), ...flagsToArgv(others, {})];
   const [first] = given;
@@ -151,9 +152,9 @@ async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, most: 
 }
 
 /**
- * What `--answers` says of each question; `-` leaves one out.
+ * Parses `--answers` into one answer per question. `-` skips a question.
  *
- * @throws InputError for more answers than questions, and for what is no choice
+ * @throws InputError if there are more answers than questions, or an answer is not one of the choices
  */
 function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string | undefined)[] {
   const answers =
@@ -176,8 +177,8 @@ function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string
   return questions.map((_, at) => (answers[at] === "-" ? undefined : answers[at] || undefined));
 }
 
-/** Question by question, and at last one whose answer is tried out. */
-async function runSession({ questions, of, cluster, open }: Asked, session: PromptSession): Promise<void> {
+/** Asks each question, and then the what-if question, whose answer is checked by simulating it. */
+async function runSession({ questions, of, cluster, open }: QuizPlan, session: PromptSession): Promise<void> {
   const { texts } = session;
   const { right, asked, stopped } = await askQuestions(questions, of, session);
   if (asked > 0) printBlocks(session, [{ kind: "line", text: texts.words.score(right, asked), tone: "strong" }]);

@@ -28,7 +28,7 @@ async function run(term: string | undefined, options: Options, context: CommandC
   return exitCode.done;
 }
 
-/** @throws InputError where two things are asked for */
+/** @throws InputError if more than one subject was given */
 function subjectOf(term: string | undefined, { myths, source }: Options): RulesSubject {
   const given = [...(term === undefined ? [] : [term]), ...(myths ? ["--myths"] : []), ...(source ? ["--source"] : [])];
   const [first, second] = given;

@@ -45,14 +45,15 @@ async function run(name: string | undefined, options: Options, { io, language }:
 }
 
 async function print(name: string | undefined, options: Options, language: Language): Promise<string> {
-  if (options.format !== "html") return name === undefined ? list(options, language) : one(name, options, language);
+  if (options.format !== "html")
+    return name === undefined ? list(options, language) : formatScenario(name, options, language);
   if (name !== undefined) throw new InputError([{ path: "--format html", fault: ["goesNotWith", quote(name)] }]);
   return (await import("../../app/teaching/playground.ts")).renderPlayground(language);
 }
 
 type Entry = ScenariosDocument["scenarios"][number];
 
-/** Of `--json` the list alone, to which nothing can be added. */
+/** Formats the list as JSON: a bare array for `--json`, or an object for `--format document`. */
 function listJson(scenarios: readonly Entry[], { format }: Options, language: Language): string {
   const document: ScenariosDocument = { type: "scenarios", version: 1, language, scenarios };
   return json(format === "json" ? scenarios : document);
@@ -90,8 +91,8 @@ function json(value: unknown): string {
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
 
-/** The description of a scenario; of a part of several names, the list of them. */
-function one(part: string, options: Options, language: Language): string {
+/** Formats the scenario that a name matches. If it matches several, lists them instead. */
+function formatScenario(part: string, options: Options, language: Language): string {
   const names = findMatchingScenarios(part);
   if (names.length > 1) {
     const some = entriesIn(language).filter(({ name }) => names.includes(name));

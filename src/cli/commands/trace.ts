@@ -29,7 +29,7 @@ import type { CommandDefinition } from "./command.ts";
 
 /** Options of `zk-elect trace`. */
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
-  /** `document`: of a list, the same as JSON to which something can be added. */
+  /** `document` is JSON with a type and a version. It applies to `--list` and `--replay`. */
   format: Format | "document";
   /** Whether a format was asked for. */
   asked: boolean;
@@ -162,7 +162,7 @@ async function printElectionTrace(
 ): Promise<number> {
   const { messages } = notices;
   const { format } = options;
-  if (format === "document") throw new Error("a trace is no document");
+  if (format === "document") throw new Error("a trace cannot be printed as a document");
   const printer = await createTracePrinter(await loadProtocol(), { ...options, format }, output, context);
   const { shown, elections, divergences } = await traceElections(
     logs,

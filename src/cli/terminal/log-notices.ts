@@ -76,6 +76,7 @@ export class LogNotices implements LogListener {
     this.printError(formatLocatedError(error, this.#language));
   }
 
+  /** Prints a warning. If many files have the same one, only the first files are named. */
   warn(warning: LogWarning): void {
     const { file, line, args } = warning;
     if (args[0] === "told") return;

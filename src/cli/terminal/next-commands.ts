@@ -1,4 +1,4 @@
-/** What to type next, below an election on a terminal. Nobody reads it in a pipe or a file, where nothing is said. */
+/** Suggests commands to run next, below an election on a terminal. Prints nothing for a pipe or a file. */
 
 import type { Example } from "../../locales/en/help.ts";
 import type { NoticeMessages } from "../../locales/en/notices.ts";
@@ -13,12 +13,12 @@ import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
 import type { CommandContext } from "./context.ts";
 
-/** How an election ended, as far as a reader asks about it. */
+/** The parts of an election's result that the suggestions depend on. */
 export interface ElectionEnding {
   readonly leader: number | null;
-  /** Who lost although it was up and its sid is the largest, which many expect to win. */
+  /** The running voter with the highest sid, if it lost. Many users expect it to win. */
   readonly rival: number | undefined;
-  /** Who was not up: the largest sid of them that might have led. */
+  /** The highest sid among the voters that are down. */
   readonly absent: number | undefined;
 }
 
@@ -42,9 +42,9 @@ export function summarizeEnding(
   return { leader, rival, absent: largest(true) };
 }
 
-/** What the commands that are suggested have in common with the one that was typed. */
+/** The arguments that the suggested commands take over from the current one. */
 interface Typed {
-  /** The arguments that name the scenario; undefined where it came through a pipe. */
+  /** The arguments that name the scenario; undefined if it came through a pipe. */
   readonly words: readonly string[] | undefined;
   readonly lang: Language | undefined;
   readonly output: string | undefined;
@@ -52,9 +52,9 @@ interface Typed {
 
 interface Shown {
   readonly isZooKeeper: boolean;
-  /** Whether every message is there already. */
+  /** Whether the output already shows every message. */
   readonly messages: boolean;
-  /** The cluster, where it is the example that nobody has asked for. */
+  /** The cluster, if it is the default example. */
   readonly fromFlags: Cluster | undefined;
 }
 
@@ -75,8 +75,8 @@ export function printSimulateHints(
 }
 
 /**
- * @param ending undefined where no other outcome can be asked for
- * @param told the command that draws what was explained, and whether every comparison was told, with its terms
+ * @param ending undefined if the input cannot be simulated again
+ * @param shown the command that draws the election, and whether `--full` was given
  */
 export function printExplainHints(
   typed: Typed,
@@ -95,8 +95,7 @@ export function printExplainHints(
 
 type Suggestion = readonly [words: readonly string[], note: string] | false | undefined;
 
-/** More than three are not read. */
-const most = 3;
+const maxSuggestions = 3;
 
 function hint(
   { words, lang, output }: Typed,
@@ -107,7 +106,7 @@ function hint(
   const spoken = lang === undefined ? [] : ["--lang", lang];
   const examples = suggest(words, noticeMessagesOf(language).next)
     .flatMap((one) => (one ? [one] : []))
-    .slice(0, most)
+    .slice(0, maxSuggestions)
     .map(
       ([command, note]): Example => [
         formatShellCommand([...command, ...spoken]).replace(/^zk-elect/, () => io.program),

@@ -5,20 +5,20 @@ import type { Block } from "../../render/blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/text.ts";
 
-/** Where questions are asked and answers are typed. */
+/** The terminal on which a quiz or lesson is running. */
 export interface PromptSession {
   readonly io: Io;
   readonly style: Style;
   readonly texts: QuizFormatter;
-  /** What is typed, a line at a time. */
+  /** The lines that the user types. */
   readonly typed: AsyncIterator<string>;
 }
 
-/** How somebody did. */
+/** The user's result. */
 export interface Score {
   readonly right: number;
   readonly asked: number;
-  /** Before the last question. */
+  /** Whether the user quit before the last question. */
   readonly stopped: boolean;
 }
 
@@ -26,48 +26,48 @@ export function printBlocks({ io, style }: PromptSession, blocks: readonly Block
   io.stdout.write(blocksToText(blocks, style));
 }
 
-/** Whether somebody wants no more; the end of what is typed says so, too. */
+/** Returns whether the user typed a quit command or closed the input. */
 export function isQuitInput(line: string | undefined): line is undefined {
   return line === undefined || /^\s*(q|quit|exit)\s*$/i.test(line);
 }
 
-/** A line that was typed, without blanks around it; undefined at the end. */
+/** Reads and trims the next typed line. Returns undefined at the end of the input. */
 export async function readInputLine({ typed }: PromptSession): Promise<string | undefined> {
   const next = await typed.next();
   return next.done ? undefined : next.value.trim();
 }
 
 /**
- * Asks one question after another, and says after each answer what is right and why.
+ * Asks each question, and explains the right answer after each reply.
  *
- * @param of how many there are; undefined: they never end
+ * @param of the number of questions, or undefined if they never end
  */
 export async function askQuestions(
   questions: AsyncIterable<QuizQuestion> | Iterable<QuizQuestion>,
   of: number | undefined,
-  classroom: PromptSession,
+  session: PromptSession,
 ): Promise<Score> {
-  const { texts } = classroom;
+  const { texts } = session;
   let [right, asked] = [0, 0];
   for await (const question of questions) {
-    printBlocks(classroom, texts.question(question, asked + 1, of, right));
-    const key = await keyFor(question, classroom);
+    printBlocks(session, texts.question(question, asked + 1, of, right));
+    const key = await askForChoice(question, session);
     if (key === undefined) return { right, asked, stopped: true };
     asked++;
     if (key === question.answer) right++;
-    printBlocks(classroom, texts.feedback(question, key === "" ? undefined : key, of === undefined));
-    classroom.io.stdout.write("\n");
+    printBlocks(session, texts.feedback(question, key === "" ? undefined : key, of === undefined));
+    session.io.stdout.write("\n");
   }
   return { right, asked, stopped: false };
 }
 
-/** The key of a choice, empty for somebody who wants to see the answer, undefined for somebody who stops. */
-async function keyFor({ choices }: QuizQuestion, classroom: PromptSession): Promise<string | undefined> {
-  const { io, texts } = classroom;
+/** Returns the key that the user chose, "" to reveal the answer, or undefined to quit. */
+async function askForChoice({ choices }: QuizQuestion, session: PromptSession): Promise<string | undefined> {
+  const { io, texts } = session;
   const keys = choices.map(({ key }) => key);
   io.stdout.write(`\n${texts.words.prompt(keys)}`);
   for (;;) {
-    const line = await readInputLine(classroom);
+    const line = await readInputLine(session);
     if (isQuitInput(line)) return undefined;
     const typed = line.toLowerCase().replace(/[).:]$/, "");
     const chosen = choices.find(({ key, text }) => key === typed || text.toLowerCase() === typed);

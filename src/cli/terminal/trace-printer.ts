@@ -21,7 +21,7 @@ export interface TracePrinter {
   line(line: AnyLine): void;
 }
 
-/** The printer of a format. Traces are written as they come; tables when the last line has come. */
+/** Creates the printer for a format. JSON is written line by line; tables are written after the last line. */
 export async function createTracePrinter(
   system: ProtocolService,
   options: TraceOutputOptions & { readonly command?: string },
@@ -46,7 +46,7 @@ export async function createTracePrinter(
   };
 }
 
-/** A page that plays the trace; one of a simulated election can also run it again. */
+/** Creates a printer for the HTML page. The page of a simulated election can also run it again. */
 export async function createPagePrinter(
   system: ProtocolService,
   options: Omit<Partial<TraceOutputOptions>, "format">,
@@ -70,7 +70,7 @@ export async function createPagePrinter(
   };
 }
 
-/** @throws InputError for what only tables can show */
+/** @throws InputError if an option asks for something that only tables can show */
 function checkPicture(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
   const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
   const given = Object.entries(others).filter(([, value]) => value !== undefined);
@@ -88,7 +88,7 @@ function jsonPrinter(output: Target): TracePrinter {
   };
 }
 
-/** Whether the scenario's expectation, if it has one, held. */
+/** Returns exit code 1 if the scenario has an expectation that failed, otherwise 0. */
 export function expectationExitCode(result: AnyResult): number {
   return result.expect === "failed" ? exitCode.negative : exitCode.done;
 }

@@ -1,36 +1,34 @@
 import { systemErrorReason } from "../../app/files/file-errors.ts";
 import { ClosedPipeError, type Io } from "../../app/files/io.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { formatProblem, InputError, type LocatedError } from "../../errors/input-error.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFault } from "../../errors/mask-errors.ts";
 import { summarizeErrors } from "../../errors/summarize.ts";
-import { formatErrorCode } from "../../locales/format-error.ts";
-import { errorMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
+import { formatLocatedError } from "../terminal/notices.ts";
 import { translateCommanderError } from "./commander-errors.ts";
 
 /** Exit codes of the contract. */
 export const exitCode = { done: 0, negative: 1, badInput: 2, bug: 3, undecided: 4 } as const;
 
-/** Says what went wrong in a language, a line a problem, and gives the exit code. */
+/** Prints an error, one line per problem, and returns the exit code. */
 export function reportError(error: unknown, io: Io, language: Language): number {
   if (error instanceof ClosedPipeError) return exitCode.done;
-  const texts = errorMessagesOf(language);
-  const tell = ({ fault, ...place }: LocatedError) => {
-    io.stderr.write(`zk-elect: ${formatProblem({ ...place, message: formatErrorCode(maskFault(fault), texts) })}\n`);
+  const print = ({ fault, ...place }: LocatedError) => {
+    io.stderr.write(`zk-elect: ${formatLocatedError({ ...place, fault: maskFault(fault) }, language)}\n`);
   };
   const faults = faultsOf(error);
   if (faults) {
-    for (const fault of summarizeErrors(faults)) tell(fault);
+    for (const fault of summarizeErrors(faults)) print(fault);
     return faults.length > 0 ? exitCode.badInput : exitCode.done;
   }
   const text = error instanceof Error ? error.message : String(error);
-  tell({ fault: ["internalError", text.replace(/\s+/g, " ")] });
+  print({ fault: ["internalError", text.replace(/\s+/g, " ")] });
   if (io.env["ZK_ELECT_DEBUG"] === "1" && error instanceof Error) io.stderr.write(`${error.stack}\n`);
   return exitCode.bug;
 }
 
-/** What the user can mend; undefined for a bug. */
+/** Returns the problems that the user can fix, or undefined if the error is a bug. */
 function faultsOf(error: unknown): readonly LocatedError[] | undefined {
   if (error instanceof InputError) return error.faults;
   const reason = systemErrorReason(error);
