@@ -13,6 +13,10 @@ import { tableAsBuiltPlugin } from "./table-as-built.ts";
 // a large heap, and keep compiled code.
 setFlagsFromString("--min-semi-space-size=32 --max-semi-space-size=32 --initial-old-space-size=512");
 setFlagsFromString("--no-flush-bytecode");
+// Most code is hot for only one test file, so optimizing it eagerly costs more CPU time than it saves.
+setFlagsFromString("--no-turbo-inlining");
+// Four times the default. Later versions of Node do not have this flag.
+if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=270000");
 
 const root = join(import.meta.dirname, "..");
 const files = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" })
