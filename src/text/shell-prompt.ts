@@ -6,7 +6,7 @@
 /** `[root@zk1 bin]# ls`, `ops@zk1:~$ ls`, `zk1 $ ls`, `$ ls` */
 const prompt = /^(?:\[?[\w.-]+@[\w.-]+[^#$]{0,80}|[\w.~/-]{1,60} ?(?=\$ ))?[#$](?: |(?=\S)|$)(.*)$/;
 
-/** The command in a line, "" at a prompt where nothing is typed; undefined where there is no prompt. */
+/** Returns the command in a line: "" if nothing follows the prompt, and undefined if there is no prompt. */
 export function parsePromptCommand(line: string): string | undefined {
   return prompt.exec(line)?.[1]?.trim();
 }
@@ -26,11 +26,11 @@ export function containsTypedCommand(line: string): boolean {
   return /(?:[^\s#][#$%]|^\s*[$%]) \S/.test(line);
 }
 
-/** Commands that somebody looks at files with: what they may not read says nothing of a server. */
-const looks = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
+/** Commands that inspect files. A file that the user may not read says nothing about a server. */
+const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
-/** Whether a line is what the shell answers to somebody who looked at a file. */
+/** Returns whether a line is the error message of such a command in the line before. */
 export function isShellErrorReply(before: string | undefined, line: string): boolean {
-  const [, command] = looks.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
+  const [, command] = fileCommand.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);
 }

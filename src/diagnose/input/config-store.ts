@@ -1,4 +1,4 @@
-/** Configurations, myid files and whatever else tells how servers are set up, as it was given. */
+/** Stores the configurations, myid files and deployment files of one ensemble. */
 
 import type { ComposeServer } from "../../deployment/compose.ts";
 import type { KubernetesWorkloads } from "../../deployment/kubernetes-workloads.ts";
@@ -32,14 +32,14 @@ export class ConfigStore {
     this.configs.push(readConfigFile(file, text));
   }
 
-  /** One that stands in a longer text: its place tells it apart from others there. */
+  /** Adds a configuration from a longer text. Its label includes the line, to distinguish it from others in that text. */
   addShownConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const { host = "" } = shown ?? {};
     const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
     this.configs.push({ ...readConfigFile(file, text), file: label, shown });
   }
 
-  /** Drops the configurations of others, where there are several ensembles. */
+  /** Drops the configurations that belong to other ensembles. */
   keepConfigsOf(among: EnsembleRecords): void {
     this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, among));
   }
@@ -48,25 +48,35 @@ export class ConfigStore {
     this.myids.push(readMyidFile(file, text));
   }
 
-  /** One that was shown at a terminal: its host tells it apart from others in the same text. */
+  /** Adds a myid file that was printed at a terminal. Its label includes the host or the line. */
   addShownMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
     const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
     this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
   }
 
   /**
-   * The servers of a docker-compose file.
+   * Adds the servers of a Docker Compose file.
    *
-   * @param origin tells it apart from others in the same text, which may be of other machines
+   * @param origin distinguishes this file from others in the same text, which may be on other hosts
    */
   addContainers(file: string, text: string, servers: readonly ComposeServer[], origin = file): void {
     for (const server of servers) {
-      const { name, settings, myid, neighbours, published, forwarded, copies, version, ignored: unread } = server;
+      const {
+        name,
+        settings,
+        myid,
+        neighbours,
+        published,
+        forwarded,
+        copies,
+        version,
+        ignored: ignoredVariables,
+      } = server;
       this.containers.push(containerOf(server, file, text, origin));
       if (settings.length === 0) continue;
       const label = `${origin} (${name})`;
       const image = version && { version: version.text, evidence: lineOf(file, version.line, text) };
-      const ignored = unread.map((one) => ({ ...one, evidence: lineOf(file, one.line, text) }));
+      const ignored = ignoredVariables.map((one) => ({ ...one, evidence: lineOf(file, one.line, text) }));
       const network = { neighbours, published, forwarded, isOpen: server.isOpen === true };
       this.configs.push({ ...parseConfig(label, file, settings, text), origin, ...network, image, ignored });
       if (!myid) continue;
@@ -77,13 +87,13 @@ export class ConfigStore {
         scaled: server.scaled,
       };
       this.myids.push(own);
-      // Docker calls them so.
+      // Docker names the second replica NAME.2.
       const isEnsemble = settings.filter(({ key }) => key.startsWith("server.")).length > 1;
       if (copies > 1 && isEnsemble) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
 
-  /** Kubernetes objects; what they set is a configuration. */
+  /** Adds Kubernetes objects. The settings of a StatefulSet count as a configuration. */
   addObjects(file: string, text: string, objects: KubernetesWorkloads): void {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
     for (const { name, settings } of objects.sets) {
@@ -102,13 +112,13 @@ export class ConfigStore {
     this.dataFiles.push(data);
   }
 
-  /** The members by the configurations so far. */
+  /** The members according to the configurations added so far. */
   get configured(): Member[] {
     const list = findLatestMemberList(this.configs);
     return list ? membersOf(list) : [];
   }
 
-  /** Those of configurations that are no longer in force. */
+  /** The ids in configurations that are no longer active. */
   get formerMembers(): Set<number> {
     const current = new Set(selectActiveConfigs(this.configs));
     return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));

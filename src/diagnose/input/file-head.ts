@@ -11,26 +11,26 @@ export interface FileHead {
   readonly close: () => Promise<unknown>;
 }
 
-/** So many bytes of a file are looked at for what stands beside a log: what a file gives at once. A pipe may give a line. */
+/** Minimum size of the head in bytes. A file delivers this much at once, but a pipe may deliver single lines. */
 const headBytes = 1 << 16;
 
-/** How a text begins, and all of it from the beginning. */
+/** Reads and decodes the first chunks. The result still yields all bytes of the file. */
 export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
-  const pieces = chunks[Symbol.asyncIterator]();
+  const iterator = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   for (let bytes = 0; bytes < headBytes; ) {
-    const next = await pieces.next();
+    const next = await iterator.next();
     if (next.done) break;
     bytes += next.value.length;
-    // A piece is good only until the next is asked for.
+    // A chunk is valid only until the next one is requested, so copy it.
     first.push(bytes < headBytes ? new Uint8Array(next.value) : next.value);
   }
   const [begin] = first;
-  const close = async () => pieces.return?.();
-  if (!begin) return { head: "", rest: joined([], pieces), close };
+  const close = async () => iterator.return?.();
+  if (!begin) return { head: "", rest: concatChunks([], iterator), close };
   const decoder = decoderOf(begin);
   const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
-  return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: joined(first, pieces), close };
+  return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: concatChunks(first, iterator), close };
 }
 
 /** Maximum number of lines in the head of a file. Dozens of readers look at each line, even if it is empty. */
@@ -42,15 +42,18 @@ function firstLines(text: string): string {
   return text.slice(0, lineEnd.lastIndex);
 }
 
-async function* joined(first: readonly Uint8Array[], rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* concatChunks(
+  first: readonly Uint8Array[],
+  rest: AsyncIterator<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
   yield* first;
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/** Longest text of a configuration, in bytes: more is something else. */
+/** Maximum length of a configuration. A longer text is something else. */
 export const maxConfig = 1 << 20;
 
-/** For the encoding that a file begins with. A byte-order mark stays: the server reads it, too. */
+/** Returns a decoder for the encoding of a file. A byte order mark is kept, because the server reads it too. */
 function decoderOf(head: Uint8Array) {
   return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
 }

@@ -1,4 +1,4 @@
-/** Which configuration a server says it reads as it starts. */
+/** Reads the path of the configuration that a server loads at startup. */
 
 import { type ImageVariables, variablesOfImage } from "../../../deployment/images.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -6,19 +6,19 @@ import type { Document } from "../document/document.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;
-  /** Of the image whose entry point has written it; undefined where none has, or it is not known. */
+  /** The variables of the image whose entry point wrote the file, or undefined if no image is recognized. */
   readonly image: ImageVariables | undefined;
   readonly evidence: Evidence;
 }
 
-/** QuorumPeerConfig.parse */
-const reads = /Reading configuration from: (\S+)/;
+/** Logged by QuorumPeerConfig.parse. */
+const readingMessage = /Reading configuration from: (\S+)/;
 
-/** The last that a text names. */
+/** Returns the last path in a text. */
 export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
   const { lines } = document;
-  const at = lines.findLastIndex((line) => reads.test(line));
-  const path = reads.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
+  const at = lines.findLastIndex((line) => readingMessage.test(line));
+  const path = readingMessage.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
   return path === undefined ? [] : [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at) }];
 }
 

@@ -1,9 +1,9 @@
-/** When myid files were written, as a terminal shows it. */
+/** Reads the modification times of myid files. */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
-/** Rows of `ls -l` and answers of `stat` that tell when a myid file was written. */
+/** Returns the rows of `ls -l` and the lines of `stat` that show such a time. */
 export function readMyidTimes(document: Document): Evidence[] {
   let isOfMyid = false;
   return document.lines.flatMap((line, at): Evidence[] => {

@@ -1,62 +1,68 @@
-/** Commands that ask a server, as a terminal shows them before its answer. */
+/** Finds the host that a command, a prompt or a heading refers to. The output below such a line belongs to that host. */
 
 import { parsePromptHost } from "../../../text/shell-prompt.ts";
 import { isLocalTarget } from "../../parse/socket-address.ts";
 
-/** Where one was asked, "" where the command does not say; `isPod`: by the name of a Kubernetes pod. */
+/**
+ * `host` is "" if the line refers to the local machine without naming it. `isPod` is true for the name of a Kubernetes
+ * pod.
+ */
 export interface CommandTarget {
   readonly host: string;
   readonly isPod: boolean;
 }
 
 /** `echo srvr | nc -w 2 zk1 2181`, `java …client.FourLetterWordMain zk1 2181 srvr`, `curl http://zk1:8080/commands/stat` */
-const target =
+const networkCommand =
   /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*(\S+) \d+|\bFourLetterWordMain +(\S+) +\d+|\bcurl\b.*?https?:\/\/(?:[^@/\s]*@)?([^:/\s]+)/;
 /** `kubectl exec -n kafka zk-0 -- …`, `docker exec zoo1 …`, `ssh zk2 …` */
-const within = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z]*\d+)(?= |$)/i;
-/** `kubectl exec -n mw POD -c zk -- …`, whatever the pod is called: the first word that belongs to no option. */
-const pods =
+const remoteCommand = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z]*\d+)(?= |$)/i;
+/** Matches `kubectl exec -n mw POD -c zk -- …` for any pod name. The pod is the first word that belongs to no option. */
+const kubectlExec =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
-/** A heading, such as `--- zk1 ---`, or `== alpha` where marks go before a mere word; a port is no host. */
+/**
+ * Matches a heading such as `--- zk1 ---`. A plain word needs leading marks, as in `== alpha`. A port number is not a
+ * host.
+ */
 const heading = /^(?:\W*(?=[a-z]*[\d.-])|[=#*-]{2,} *)((?=[a-z\d])(?!\d{4,}(?![\w.-]))[\w.-]+)(?::\d+)?\W*$/i;
-/** `---------- zookeeper hadoop102 状态 ----------`: among other words the one that is a host. */
-const framed = /^\s*([=#*~-]{3,})(?=[^=#*~-])(.+?)[=#*~-]{3,}\s*$/;
+/** Matches a heading with several words, such as `---------- zookeeper hadoop102 状态 ----------`. */
+const framedHeading = /^\s*([=#*~-]{3,})(?=[^=#*~-])(.+?)[=#*~-]{3,}\s*$/;
 const hostWord = /(?<![\w.-])(?:[a-z][\w.-]*\d|\d{1,3}(?:\.\d{1,3}){3})(?![\w.-])/gi;
-/** `zk1 | CHANGED | rc=0 >>`, as Ansible has it above what a host said. */
-const played = /^(\S+) \| (?:CHANGED|SUCCESS|FAILED|UNREACHABLE)\b/;
-/** `ZK: zookeeper-0`, as a loop echoes it before each answer. */
-const echoed = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
-/** The port behind that host, or as nc repeats it. */
-const portAt = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
+/** Matches `zk1 | CHANGED | rc=0 >>`, which Ansible prints above the output of a host. */
+const ansibleHeading = /^(\S+) \| (?:CHANGED|SUCCESS|FAILED|UNREACHABLE)\b/;
+/** Matches `ZK: zookeeper-0`, which a loop may echo before each response. */
+const echoedHeading = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
+/** Matches the port in a command, or in an error message of nc. */
+const portPattern = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
 
-/** What machines are called to which nobody gave a name: all alike, or by the first number of their address. */
-const nobodys = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
+/** Matches what a prompt shows for a machine without a name: "localhost", or the first number of its address. */
+const genericHostName = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 
-/** Who is asked in a line; undefined where nobody is. */
+/** Returns the host that a line refers to, or undefined if it refers to none. */
 export function commandTarget(line: string): CommandTarget | undefined {
-  const [, ...hosts] = target.exec(line) ?? [];
+  const [, ...hosts] = networkCommand.exec(line) ?? [];
   const host = hosts.find(Boolean);
   if (host !== undefined && !isLocalTarget(host) && !host.startsWith("$")) return { host, isPod: false };
-  const pod = pods.exec(line)?.[1];
+  const pod = kubectlExec.exec(line)?.[1];
   if (pod !== undefined) return { host: pod, isPod: true };
-  const [, by, name] = within.exec(line) ?? [];
+  const [, by, name] = remoteCommand.exec(line) ?? [];
   if (name !== undefined) return { host: name, isPod: by === "kubectl" || by === "oc" };
   const named =
     parsePromptHost(line) ??
-    [heading, echoed, played].map((one) => one.exec(line)?.[1]).find(Boolean) ??
-    framedIn(line);
-  if (named !== undefined) return { host: nobodys.test(named) ? "" : named, isPod: false };
+    [heading, echoedHeading, ansibleHeading].map((one) => one.exec(line)?.[1]).find(Boolean) ??
+    parseFramedHost(line);
+  if (named !== undefined) return { host: genericHostName.test(named) ? "" : named, isPod: false };
   return host === undefined ? undefined : { host: "", isPod: false };
 }
 
-/** Which port is asked in a line, or did not answer there. */
+/** Returns the port that a command connects to, or that an error message names. */
 export function commandPort(line: string): number | undefined {
-  const [, ...ports] = portAt.exec(line) ?? [];
+  const [, ...ports] = portPattern.exec(line) ?? [];
   const port = ports.find(Boolean);
   return port === undefined ? undefined : Number(port);
 }
 
-function framedIn(line: string): string | undefined {
-  const hosts = framed.exec(line)?.[2]?.match(hostWord) ?? [];
+function parseFramedHost(line: string): string | undefined {
+  const hosts = framedHeading.exec(line)?.[2]?.match(hostWord) ?? [];
   return hosts.length === 1 ? hosts[0] : undefined;
 }

@@ -1,4 +1,4 @@
-/** Myid files as a terminal shows them: one, or those of several hosts by one command. */
+/** Reads myid files that were printed at a terminal, for one host or for several hosts by one command. */
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
 import { showsMissingMyid } from "../config/myid.ts";
@@ -9,73 +9,77 @@ import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
 export interface PrintedMyid {
   /** 1-based. */
   readonly line: number;
-  /** The id, or that there is none. */
+  /** The content of the file, or the error that says it is missing. */
   readonly text: string;
-  /** "" where nothing says. */
+  /** "" if the host is not named. */
   readonly host: string;
 }
 
-/** A command that shows such files, whatever it is wrapped in, and whatever is asked behind it. */
-const shows = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
-/** "zk1: 1", as pdsh, grep and the like have it. */
-const named = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
-/** What kubectl and ssh say before an answer. */
-const remark = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
+/** Matches a command that prints myid files, even inside another command or followed by one. */
+const printsMyid = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
+/** Matches "zk1: 1", as pdsh and grep print it. */
+const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
+/** Matches the notices that kubectl and ssh print before the output. */
+const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
 
-/** What was mended later on is not told. */
+/** Returns the printed files. Skips a missing file if the same host shows the file again later. */
 export function readPrintedMyids(document: Document): PrintedMyid[] {
   const { lines } = document;
   const shown = lines.flatMap((line, at): PrintedMyid[] => {
     const { host = "", path = "", from } = document.contextAt(at) ?? {};
-    if (!shows.test(line)) return from === at && /(?:^|[/\\])myid$/.test(path) ? ofTitle(lines, at + 1, host) : [];
+    if (!printsMyid.test(line))
+      return from === at && /(?:^|[/\\])myid$/.test(path) ? readBelowHeading(lines, at + 1, host) : [];
     const loop = parseShellLoop(lines, at);
-    if (loop) return ofLoop(lines, loop);
-    const below = [...lines.keys()].slice(at + 1).filter((next) => !remark.test(lines[next] ?? ""));
+    if (loop) return readLoopOutput(lines, loop);
+    const below = [...lines.keys()].slice(at + 1).filter((next) => !toolNotice.test(lines[next] ?? ""));
     const own =
-      idIn(lines[below[0] ?? -1]) ??
-      (one.test(parsePromptCommand(line) ?? "") ? wordsAt(lines, below[0] ?? -1) : undefined);
-    return own === undefined ? ofSeveral(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
+      parseId(lines[below[0] ?? -1]) ??
+      (one.test(parsePromptCommand(line) ?? "") ? parseNonNumericContent(lines, below[0] ?? -1) : undefined);
+    return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
-  const isMended = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
-  // What stands above an answer to one command may look like a heading.
+  const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
+  // A line in the output of a command may also look like a heading, so the same id can be found twice.
   const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
-  return once.filter((one) => !showsMissingMyid(one.text) || !isMended(one));
+  return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
 
-/** Below what names such a file, in a heading or with marks. */
-function ofTitle(lines: readonly string[], from: number, host: string): PrintedMyid[] {
+/** Reads the id below a heading that names a myid file. */
+function readBelowHeading(lines: readonly string[], from: number, host: string): PrintedMyid[] {
   const at = lines.findIndex((line, at) => at >= from && !/^\s*(?:```.*)?$/.test(line));
-  const text = at - from > mostBetween ? undefined : idIn(lines[at]);
+  const text = at - from > maxLinesBetween ? undefined : parseId(lines[at]);
   return text === undefined ? [] : [{ line: at + 1, text, host }];
 }
 
-/** Empty lines and the beginning of code. */
-const mostBetween = 2;
+/** Maximum number of empty lines and code fences between the heading and the id. */
+const maxLinesBetween = 2;
 
-/** What a line says of one file. */
-function idIn(line = ""): string | undefined {
-  const said = translateOsMessages(line.trim());
-  // Without a line break at its end the next prompt stands behind the id.
-  return /^\d{1,15}(?=$|\[[\w.-]+@)/.exec(said)?.[0] ?? (showsMissingMyid(said) ? said : undefined);
+/** Returns the id in a line, or the whole line if it says that the file is missing. */
+function parseId(line = ""): string | undefined {
+  const content = translateOsMessages(line.trim());
+  // If the file has no final line break, the next prompt follows the id on the same line.
+  return /^\d{1,15}(?=$|\[[\w.-]+@)/.exec(content)?.[0] ?? (showsMissingMyid(content) ? content : undefined);
 }
 
-/** What a file has in place of an id: a line between two prompts that is no answer of the shell. */
-function wordsAt(lines: readonly string[], at: number): string | undefined {
-  const said = lines[at]?.trim() ?? "";
+/** Returns content that is not an id: a single line between two prompts that is not a message of the shell. */
+function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
+  const content = lines[at]?.trim() ?? "";
   const next = lines[at + 1] ?? "";
   const isAlone = /^\s*(?:```.*)?$/.test(next) || parsePromptCommand(next) !== undefined;
   const isWords =
-    /^[\w'"<{$-]/.test(said) && parsePromptCommand(said) === undefined && !named.test(said) && !ofShell.test(said);
-  return isAlone && isWords ? said : undefined;
+    /^[\w'"<{$-]/.test(content) &&
+    parsePromptCommand(content) === undefined &&
+    !idWithHost.test(content) &&
+    !shellMessage.test(content);
+  return isAlone && isWords ? content : undefined;
 }
 
 const one = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
 /** `cat: …`, `-bash: …`, `Error from server …`, `Password:` */
-const ofShell = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
+const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
-/** The answers to a loop: of each turn the first, or in the order of the turns if there are as many. */
-function ofLoop(lines: readonly string[], { turns, printed, all }: ShellLoop): PrintedMyid[] {
-  const idAt = (at: number) => idIn(lines[at]) ?? /^[^=]*[:\s](\d{1,15})$/.exec(lines[at]?.trim() ?? "")?.[1];
+/** Reads the output of a loop: the first id below each heading, or the ids in order if there is one per iteration. */
+function readLoopOutput(lines: readonly string[], { turns, printed, all }: ShellLoop): PrintedMyid[] {
+  const idAt = (at: number) => parseId(lines[at]) ?? /^[^=]*[:\s](\d{1,15})$/.exec(lines[at]?.trim() ?? "")?.[1];
   const answers = all.filter((at) => idAt(at) !== undefined);
   if (!printed && answers.length !== turns.length) return [];
   return turns.flatMap(({ item, commands }, turn): PrintedMyid[] => {
@@ -85,18 +89,18 @@ function ofLoop(lines: readonly string[], { turns, printed, all }: ShellLoop): P
   });
 }
 
-/** Those of hosts that are named beside each, or above it. */
-function ofSeveral(lines: readonly string[], below: readonly number[]): PrintedMyid[] {
+/** Reads ids whose host is named on the same line or on the line above. */
+function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[]): PrintedMyid[] {
   const shown: PrintedMyid[] = [];
   for (let at = 0; at < below.length; at++) {
     const line = below[at] as number;
-    const said = lines[line]?.trim() ?? "";
-    const [, host, id] = named.exec(said) ?? [];
-    const next = idIn(lines[below[at + 1] ?? -1]);
-    const above = /^==> (?:.*\/)?([^/]+)\/myid <==$/.exec(said)?.[1] ?? commandTarget(said)?.host;
+    const content = lines[line]?.trim() ?? "";
+    const [, host, id] = idWithHost.exec(content) ?? [];
+    const next = parseId(lines[below[at + 1] ?? -1]);
+    const above = /^==> (?:.*\/)?([^/]+)\/myid <==$/.exec(content)?.[1] ?? commandTarget(content)?.host;
     if (host !== undefined && id !== undefined) shown.push({ line: line + 1, text: id, host });
     else if (above && next !== undefined) shown.push({ line: (below[++at] ?? 0) + 1, text: next, host: above });
-    else if (said !== "") break;
+    else if (content !== "") break;
   }
   return shown;
 }

@@ -1,4 +1,4 @@
-/** What a shell's loop asked, as `for h in zk1 zk2 zk3; do ssh $h zkServer.sh status | tail -1; done` does, and what it printed. */
+/** Parses a shell loop and its output, such as `for h in zk1 zk2 zk3; do ssh $h zkServer.sh status | tail -1; done`. */
 
 import { expandLoopItems } from "../../../parsers/shell.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
@@ -7,15 +7,15 @@ import { commandTarget } from "./command-target.ts";
 const loop = /\bfor (\w+) in ([^;]+?) *; *do\b(.*)$/;
 
 export interface ShellLoop {
-  /** For each turn the commands, with the item in place of the variable. */
+  /** The commands of each iteration, with the item substituted for the variable. */
   readonly turns: readonly { readonly item: string; readonly commands: string }[];
-  /** For each turn the places of the lines that it printed, and of the heading that it echoed above them, if there is one. */
+  /** The line indexes of each iteration's heading and output. Undefined if the loop echoes no headings. */
   readonly printed: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
-  /** The places of all lines that it printed. */
+  /** The indexes of all lines of output. */
   readonly all: readonly number[];
 }
 
-/** The loop that a line has; undefined where it has none, or one over what only the shell knows. */
+/** Parses the loop in a line. Returns undefined if there is none, or if only the shell could expand its items. */
 export function parseShellLoop(lines: readonly string[], at: number): ShellLoop | undefined {
   const line = lines[at] ?? "";
   const [, name = "", list = "", body = ""] = (line.includes("for ") && loop.exec(line)) || [];
@@ -23,23 +23,27 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
   if (items.length === 0) return undefined;
   const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
   const turns = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
-  // What is typed next ends what it printed.
+  // The next prompt ends the output.
   const end = lines.findIndex((one, next) => next > at && parsePromptCommand(one) !== undefined);
   const all = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
-  return { turns, printed: parted(lines, all, turns), all };
+  return { turns, printed: splitOutput(lines, all, turns), all };
 }
 
 const echo = /\becho +(?!-)(?:"([^"]*)"|'([^']*)'|([^;|&"']*))(?! *[|>])/;
 
-/** What each turn printed behind the heading that it echoes first. */
-function parted(lines: readonly string[], all: readonly number[], turns: ShellLoop["turns"]): ShellLoop["printed"] {
+/** Splits the output at the heading that each iteration echoes first. */
+function splitOutput(
+  lines: readonly string[],
+  all: readonly number[],
+  turns: ShellLoop["turns"],
+): ShellLoop["printed"] {
   const starts: number[] = [];
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // A number may be both, a heading and what is asked: then another line at least stands between two headings.
-    const least = /^\d+$/.test(heading ?? "") ? 2 : 1;
-    const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + least;
+    // A number may be a heading or a printed id, so expect at least one line between two numeric headings.
+    const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
+    const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;
     if (start < 0) return undefined;
     starts.push(start);
@@ -51,9 +55,8 @@ function parted(lines: readonly string[], all: readonly number[], turns: ShellLo
 }
 
 /**
- * The host of each line that answers in such a loop, by the places of the lines: those that show which it was only by their order,
- * and have no heading that names it.
- * None where there are more answers, or fewer, than servers were asked.
+ * Returns the host of each response by line index, for loops whose output shows the host only by its order. Skips a
+ * loop unless it has exactly one response per iteration.
  *
  * @param isAnswer whether a line is one
  */
@@ -63,20 +66,20 @@ export function assignLoopHosts(
 ): ReadonlyMap<number, string> {
   const hosts = new Map<number, string>();
   for (const at of lines.keys()) {
-    const asked = parseShellLoop(lines, at);
-    const answers = asked?.all.filter((place) => isAnswer(lines[place] as string)) ?? [];
-    const isNamed = asked?.printed?.every(({ heading }) => commandTarget(lines[heading] ?? "")?.host) ?? false;
-    if (!asked || isNamed || answers.length !== asked.turns.length) continue;
+    const parsed = parseShellLoop(lines, at);
+    const answers = parsed?.all.filter((place) => isAnswer(lines[place] as string)) ?? [];
+    const isNamed = parsed?.printed?.every(({ heading }) => commandTarget(lines[heading] ?? "")?.host) ?? false;
+    if (!parsed || isNamed || answers.length !== parsed.turns.length) continue;
     for (const [turn, place] of answers.entries()) {
-      const host = hostIn(asked.turns[turn] as ShellLoop["turns"][number]);
+      const host = hostOfIteration(parsed.turns[turn] as ShellLoop["turns"][number]);
       if (host !== undefined) hosts.set(place, host);
     }
   }
   return hosts;
 }
 
-/** The word of the commands in which the item stands; what is printed to tell the turns apart need not be the host. */
-function hostIn({ item, commands }: ShellLoop["turns"][number]): string | undefined {
-  const asking = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
-  return asking.split(/[^\w.-]+/).find((word) => word.includes(item));
+/** Returns the first word that contains the item. Ignores echoed text, which need not be a host name. */
+function hostOfIteration({ item, commands }: ShellLoop["turns"][number]): string | undefined {
+  const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
+  return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));
 }

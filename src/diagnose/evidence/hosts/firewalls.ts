@@ -1,4 +1,4 @@
-/** Firewalls of machines, as a terminal shows them: firewalld, ufw, iptables. */
+/** Reads the state and the rules of firewalld, ufw and iptables. */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { FirewallTool } from "../../model/findings/hosts.ts";
@@ -7,39 +7,39 @@ import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {
   readonly by: FirewallTool;
-  /** Where it was shown, "" where nothing says. */
+  /** "" if the host is not named. */
   readonly host: string;
   readonly isOn: boolean;
-  /** Whether somebody switched it off behind that, or before it was shown to be off: it may have done harm until then. */
+  /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly isStopped: boolean;
-  /** Present where nothing but that shows it: it may have been off already. */
+  /** Present if only the stop command shows the firewall. It may have been off already. */
   readonly isGuessed?: true;
-  /** Whether it lets other hosts connect to a port; undefined where that is not shown. */
+  /** Returns whether other hosts may connect to a port, or undefined if the text does not show this. */
   readonly admits: (port: number) => boolean | undefined;
   readonly evidence: Evidence;
 }
 
 type State = Omit<Firewall, "host">;
 
-/** What tells that there is one in a text. */
-const telling = /firewall|iptables|\bufw\b|Chain INPUT|-P INPUT/i;
+/** Matches text that mentions a firewall. */
+const mentionsFirewall = /firewall|iptables|\bufw\b|Chain INPUT|-P INPUT/i;
 
-const stops =
+const stopCommand =
   /\b(?:systemctl|service) +(?:(?:stop|disable)\b.*\b(?:firewalld|iptables|ufw)|(?:iptables|ufw) +stop)\b|\bufw +disable\b|\biptables +-F\b/;
 
 const unknown = () => undefined;
 const open = () => true;
 
-/** The last state of each host, and where nothing names them, each that is shown. */
+/** Returns the last state of each firewall on each host. */
 export function readFirewalls(document: Document): Firewall[] {
-  if (!telling.test(document.text)) return [];
+  if (!mentionsFirewall.test(document.text)) return [];
   const found: Firewall[] = [];
   let host = "";
   let isStopped = false;
   for (const [at, line] of document.lines.entries()) {
-    const asked = document.targetAt(at);
-    if (asked && asked.host !== host) [host, isStopped] = [asked.host, false];
-    if (stops.test(line)) {
+    const target = document.targetAt(at);
+    if (target && target.host !== host) [host, isStopped] = [target.host, false];
+    if (stopCommand.test(line)) {
       isStopped = true;
       for (const [index, one] of found.entries()) if (one.host === host) found[index] = { ...one, isStopped };
       if (!found.some((one) => one.host === host)) {
@@ -49,25 +49,25 @@ export function readFirewalls(document: Document): Firewall[] {
         found.push({ by, host, isOn: true, isStopped, isGuessed: true, admits: unknown, evidence });
       }
     }
-    const state = stateAt(document, at);
+    const state = parseState(document, at);
     if (state) found.push({ ...state, host, isStopped: isStopped || state.isStopped });
   }
-  return lastOf(found);
+  return keepLatest(found);
 }
 
-/** What is shown of one host in several ways belongs together: that it is on, and what it lets in. */
-function lastOf(found: readonly Firewall[]): Firewall[] {
+/** Drops each state that a later one replaces. A later state without rules does not replace one with rules. */
+function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // Of one that was switched off that it was on is what matters.
+    // If a firewall was switched off, what matters is that it was on before.
     if (!one.isOn && one.isStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
-    return !later.some(({ isOn, isStopped, admits: tells }) =>
-      isOn ? tells !== unknown || one.admits === unknown : !isStopped,
+    return !later.some(({ isOn, isStopped, admits: laterAdmits }) =>
+      isOn ? laterAdmits !== unknown || one.admits === unknown : !isStopped,
     );
   });
 }
 
-function stateAt(document: Document, at: number): State | undefined {
+function parseState(document: Document, at: number): State | undefined {
   const { lines } = document;
   const evidence = document.evidenceAt(at);
   const line = (lines[at] ?? "").normalize("NFKC");
@@ -88,21 +88,21 @@ function stateAt(document: Document, at: number): State | undefined {
   }
   const unit = /^\s*Active: (active \(running\)|inactive)(.*)$/.exec(line);
   if (unit && /\bfirewalld\.service\b/.test(lines.slice(Math.max(0, at - 6), at).join("\n")))
-    // It says since when only where it was on before.
+    // systemctl prints "since" only if the service was running before.
     return unit[1] === "inactive" ? { ...off("firewalld"), isStopped: / since /.test(unit[2] ?? "") } : on("firewalld");
   if (/firewall-cmd\b.* --list-ports/.test(line) && !/&&|\|/.test(line)) {
     const listed = /^\s*\d+(?:-\d+)?\/\w+/.test(next) ? next : "";
-    return on("firewalld", within(listed));
+    return on("firewalld", parsePortRanges(listed));
   }
-  if (/^\s+target: \S/.test(line)) return zoneAt(document, at, on);
+  if (/^\s+target: \S/.test(line)) return parseFirewalldZone(document, at, on);
   if (/^\s*(?:Status|状态) ?: ?(?:inactive|不活动|未激活)/.test(line)) return off("ufw");
-  if (/^\s*(?:Status|状态) ?: ?(?:active|激活|活动)/.test(line)) return on("ufw", tableBelow(lines, at));
-  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return chainsFrom(document, at, on, off);
+  if (/^\s*(?:Status|状态) ?: ?(?:active|激活|活动)/.test(line)) return on("ufw", parseUfwRules(lines, at));
+  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return parseIptablesChains(document, at, on, off);
   return undefined;
 }
 
-/** `2181/tcp 3888-3890/tcp` */
-function within(listed: string): Firewall["admits"] {
+/** Parses a list such as `2181/tcp 3888-3890/tcp`. */
+function parsePortRanges(listed: string): Firewall["admits"] {
   const ranges = Array.from(
     listed.matchAll(/(\d+)(?:[-:](\d+))?(?:\/(\w+))?/g),
     ([, from, to = from, protocol = "tcp"]) => (protocol === "tcp" ? [Number(from), Number(to)] : []),
@@ -110,8 +110,8 @@ function within(listed: string): Firewall["admits"] {
   return (port) => ranges.some(([from = 0, to = -1]) => from <= port && port <= to);
 }
 
-/** A zone as `firewall-cmd --list-all` has it, from its target on. */
-function zoneAt(
+/** Parses a zone in the output of `firewall-cmd --list-all`, starting at its "target" line. */
+function parseFirewalldZone(
   document: Document,
   at: number,
   on: (by: FirewallTool, lets: Firewall["admits"]) => State,
@@ -122,10 +122,10 @@ function zoneAt(
   const settingOf = (key: string) =>
     own.flatMap((line) => new RegExp(`^\\s+${key}: *(.*)$`).exec(line)?.[1] ?? [])[0] ?? "";
   const [head = ""] = lines.slice(Math.max(0, at - 1), at);
-  // Of all zones those count that have an interface.
+  // If several zones are listed, only the active ones count.
   if (!/\bactive\b/.test(head) && lines.filter((line) => /^\s+target: \S/.test(line)).length > 1) return undefined;
   const rules = own.filter((line) => /\brule\b.*\baccept\b/.test(line));
-  const listed = within(settingOf("ports"));
+  const listed = parsePortRanges(settingOf("ports"));
   const isOpen = settingOf("target") === "ACCEPT" || /zoo/i.test(settingOf("services"));
   const shown =
     at +
@@ -143,12 +143,12 @@ function zoneAt(
   return { ...on("firewalld", lets), evidence };
 }
 
-/** Rows are shorter. */
-const longest = 300;
+/** Longer lines are not rules. */
+const maxRowLength = 300;
 
-/** The rows below the state of ufw: `2181/tcp  ALLOW  Anywhere`. */
-function tableBelow(lines: readonly string[], at: number): Firewall["admits"] {
-  const below = lines.slice(at + 1).filter(({ length }) => length < longest);
+/** Parses the rules below the status line of ufw, such as `2181/tcp  ALLOW  Anywhere`. */
+function parseUfwRules(lines: readonly string[], at: number): Firewall["admits"] {
+  const below = lines.slice(at + 1).filter(({ length }) => length < maxRowLength);
   const rows = below.flatMap((line) => {
     const [, to = "", action, from = ""] =
       /^\s*(?:\[ *\d+\] *)?(\S.*?)\s+(ALLOW|LIMIT|DENY|REJECT)(?: IN)?\s+(\S.*?)\s*$/.exec(line) ?? [];
@@ -156,30 +156,30 @@ function tableBelow(lines: readonly string[], at: number): Firewall["admits"] {
       ? []
       : [{ to, isOpen: action === "ALLOW" || action === "LIMIT", isAll: /^Anywhere/.test(from) }];
   });
-  const isOpenElse = lines.slice(at + 1, at + 6).some((line) => /^\s*Default: allow \(incoming\)/.test(line));
+  const allowsByDefault = lines.slice(at + 1, at + 6).some((line) => /^\s*Default: allow \(incoming\)/.test(line));
   return (port) => {
     for (const { to, isOpen, isAll } of rows) {
-      const isOfAll = /^Anywhere/.test(to);
+      const isForAllPorts = /^Anywhere/.test(to);
       if (
-        !isOfAll &&
+        !isForAllPorts &&
         !(
           /^\d/.test(to) &&
           to
             .replace(/ .*$/, "")
             .split(",")
-            .some((one) => within(one)(port))
+            .some((one) => parsePortRanges(one)(port))
         )
       )
         continue;
       if (isAll) return isOpen;
       if (isOpen) return undefined;
     }
-    return isOpenElse;
+    return allowsByDefault;
   };
 }
 
-/** The chains of iptables, of which that for what comes in is the first. */
-function chainsFrom(
+/** Parses the chains of iptables, starting at the INPUT chain. */
+function parseIptablesChains(
   document: Document,
   at: number,
   on: (by: FirewallTool, lets: Firewall["admits"]) => State,
@@ -207,7 +207,7 @@ function chainsFrom(
   const isBare = [...chains.values()].every(
     ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
   );
-  // Those of firewalld are changed by its own command.
+  // Chains that firewalld manages must be changed with firewall-cmd.
   const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
   return isBare ? off("iptables") : on(by, (port) => allowsPort(port, chains));
 }

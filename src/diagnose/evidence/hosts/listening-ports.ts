@@ -1,4 +1,4 @@
-/** Who listens on which port of a machine: netstat, ss, lsof. */
+/** Reads listening ports from the output of netstat, ss and lsof. */
 
 import type { Evidence } from "../../model/finding.ts";
 import { parsePort } from "../../parse/socket-address.ts";
@@ -7,26 +7,26 @@ import type { Document } from "../document/document.ts";
 interface Listener {
   readonly address: string;
   readonly port: number;
-  /** "java", "" where it is not shown. */
+  /** For example "java", or "" if the program is not shown. */
   readonly program: string;
   readonly pid: string;
   readonly evidence: Evidence;
 }
 
-/** What one command printed. */
+/** The output of one command. */
 export interface PortListing {
-  /** "" where nothing says. */
+  /** "" if the host is not named. */
   readonly host: string;
   readonly listeners: readonly Listener[];
-  /** Whether a port would be in it if anybody listened there. */
+  /** Returns whether the listing would show this port if a process listened on it. */
   readonly shows: (port: number) => boolean;
-  /** The command, else the first row. */
+  /** The command, or the first row if the command is not shown. */
   readonly evidence: Evidence;
 }
 
-/** Address, port, process and its id, in the order of the groups that are named. */
+/** The row formats. Their named groups are the fields of a listener. */
 const rows: readonly RegExp[] = [
-  // Linux, macOS, Windows.
+  // netstat on Linux and macOS, netstat on Windows, ss, and lsof.
   /^\s*tcp\w*\s+\d+\s+\d+\s+(?<address>\S+)[:.](?<port>[\w-]+)\s+\S+\s+LISTEN\b\s*(?:(?<pid>\d+)\/(?<program>[\w.-]+))?/,
   /^\s*TCP\s+(?<address>\S+):(?<port>\d+)\s+\S+\s+LISTENING\s+(?<pid>\d+)/,
   /^\s*(?:tcp\s+)?LISTEN\s+\d+\s+\d+\s+(?<address>\S+):(?<port>[\w-]+)\s+\S+(?:\s+users:\(\("(?<program>[^"]+)",(?:pid=)?(?<pid>\d+))?/,
@@ -35,10 +35,10 @@ const rows: readonly RegExp[] = [
 
 const command = /(?:^|[#$>|] *|\bsudo )((?:netstat|ss|lsof)\b.*)$/;
 
-/** Without one of these options netstat and ss leave out whoever only listens. */
-const listens = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--listening\b|\/a)/i;
-/** Connections alone, or something made of the rows: counts, single columns, a part of them. */
-const remade =
+/** Without one of these options, netstat and ss omit listening sockets. */
+const includesListeners = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--listening\b|\/a)/i;
+/** Matches pipelines that keep only connections, or that count, cut or truncate the rows. */
+const filtersRows =
   /\b(?:ESTAB(?:LISHED)?|(?:TIME|CLOSE|FIN)[-_]\w+|SYN[-_]\w+)\b|\| *(?:sudo )?(?:awk|cut|uniq|wc|head|tail)\b|\bgrep\b[^|]* (?:-[a-zA-Z]*[co]|--count\b)|\bgrep\b[^|]* -[a-zA-Z]*v[^|]*LISTEN/i;
 
 export function readPortListings(document: Document): PortListing[] {
@@ -48,32 +48,32 @@ export function readPortListings(document: Document): PortListing[] {
   let filter: string | undefined;
   let listeners: Listener[] | undefined;
   let top: Evidence | undefined;
-  const end = (isWhole: boolean) => {
-    // Where the text ends with the command, its output may not have been copied.
+  const endListing = (isWhole: boolean) => {
+    // If the text ends with the command, its output may not have been copied.
     if (top && listeners && (isWhole || listeners.length > 0))
-      found.push({ host, listeners, shows: showing(filter, listeners), evidence: top });
+      found.push({ host, listeners, shows: coveredPorts(filter, listeners), evidence: top });
     [filter, listeners, top] = [undefined, undefined, undefined];
   };
   for (const [at, line] of document.lines.entries()) {
     const evidence = document.evidenceAt(at);
-    const listener = listenerIn(line, evidence);
+    const listener = parseListener(line, evidence);
     if (listener) {
       listeners ??= [];
       listeners.push(listener);
       top ??= evidence;
       continue;
     }
-    const asked = document.targetAt(at);
-    const asks = command.exec(line)?.[1];
-    if (asked || asks !== undefined) end(asked !== undefined);
-    if (asked) host = asked.host;
-    if (asks !== undefined) [filter, listeners, top] = [asks, [], evidence];
+    const target = document.targetAt(at);
+    const typed = command.exec(line)?.[1];
+    if (target || typed !== undefined) endListing(target !== undefined);
+    if (target) host = target.host;
+    if (typed !== undefined) [filter, listeners, top] = [typed, [], evidence];
   }
-  end(false);
+  endListing(false);
   return found;
 }
 
-function listenerIn(line: string, evidence: Evidence): Listener | undefined {
+function parseListener(line: string, evidence: Evidence): Listener | undefined {
   for (const row of rows) {
     const { address = "", port = "", program = "", pid = "" } = row.exec(line)?.groups ?? {};
     const number = parsePort(port);
@@ -82,8 +82,8 @@ function listenerIn(line: string, evidence: Evidence): Listener | undefined {
   return undefined;
 }
 
-/** By what the command asks for: `-i:2181`, `grep 2181`, `grep -E "2181|3888"`, `grep java`, or all. */
-function showing(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
+/** Derives the covered ports from the filter of the command: `-i:2181`, `grep -E "2181|3888"`, `grep java`, or none. */
+function coveredPorts(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
   const words =
     filter === undefined
       ? []
@@ -93,8 +93,8 @@ function showing(filter: string | undefined, listeners: readonly Listener[]): Po
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
-  // Whoever leaves out the command may have left out rows, too.
-  const isWhole = filter !== undefined && listens.test(filter) && !remade.test(filter);
+  // If the command was not copied, rows may be missing too.
+  const isWhole = filter !== undefined && includesListeners.test(filter) && !filtersRows.test(filter);
   if (!isWhole) return (port) => listeners.some((one) => one.port === port);
   const isOfProcess = listeners.some(({ pid }) => numbers.includes(pid)) || /java|zoo/i.test(kept);
   if (kept === "" || isOfProcess) return () => listeners.length > 0;

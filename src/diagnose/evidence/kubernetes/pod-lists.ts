@@ -1,4 +1,4 @@
-/** Lists of pods, as `kubectl get pods` has them: which of them are one ensemble, and how many of these are ready. */
+/** Reads the output of `kubectl get pods`: which pods form an ensemble, and how many of them are ready. */
 
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { PodEnsemble } from "../../model/findings/processes.ts";
@@ -9,24 +9,24 @@ import { parsePodRow } from "./pod-rows.ts";
 export interface ListedPod {
   readonly namespace: string;
   readonly name: string;
-  /** null where it is the only one of its kind. */
+  /** null if the list has no other pod of the ensemble, or may be incomplete. */
   readonly ensemble: PodEnsemble | null;
 }
 
-/** How a pod is until it runs, or for want of what comes later. */
-const passing =
+/** States that any later row of the same pod replaces. */
+const transientState =
   /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
-/** Whoever asks for one namespace gets no column for it. */
-const asked = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
-/** Who looks for those that fail sees no others. */
-const sifted = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
+/** With this option, the list has no namespace column. */
+const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
+/** Matches a command whose filter may hide some of the servers. */
+const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
 
-/** So many of one pod are compared with a later one. */
-const mostRows = 20;
+/** Maximum number of earlier rows of a pod that are compared with a new row. */
+const maxRowsPerPod = 20;
 
 /**
- * Rows that do not hold any more, by line from 0: with `-w` kubectl writes one for each change. That a pod fails holds until it
- * is another pod, which counts its starts anew.
+ * Returns the indexes of the rows that no longer apply. `kubectl get pods -w` prints a row for each change. A failure
+ * applies until the pod is replaced, which resets its restart count.
  */
 export function findOutdatedRows(document: Document): Set<number> {
   const outdated = new Set<number>();
@@ -36,22 +36,23 @@ export function findOutdatedRows(document: Document): Set<number> {
     const row = parsePodRow(line);
     if (!row) continue;
     const { state, restarts } = row;
-    const place = `${row.namespace}/${row.name}`;
-    const before = rows.get(place) ?? [];
-    for (const one of before) if (passing.test(one.state) || restarts < one.restarts) outdated.add(one.at);
-    const holding = before.filter((one) => !outdated.has(one.at)).slice(-mostRows);
-    rows.set(place, [...holding, { at, state, restarts }]);
+    const key = `${row.namespace}/${row.name}`;
+    const before = rows.get(key) ?? [];
+    for (const one of before) if (transientState.test(one.state) || restarts < one.restarts) outdated.add(one.at);
+    const current = before.filter((one) => !outdated.has(one.at)).slice(-maxRowsPerPod);
+    rows.set(key, [...current, { at, state, restarts }]);
   }
   return outdated;
 }
 
-/** By line, from 0. */
+/** Returns the listed servers by line index. */
 export function readPodLists(document: Document): Map<number, ListedPod> {
   const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
   let namespace = "";
   let isWhole = true;
   for (const [at, line] of document.lines.entries()) {
-    if (/\b(?:kubectl|oc)\b/.test(line)) [namespace, isWhole] = [asked.exec(line)?.[1] ?? "", !sifted.test(line)];
+    if (/\b(?:kubectl|oc)\b/.test(line))
+      [namespace, isWhole] = [namespaceOption.exec(line)?.[1] ?? "", !filteredCommand.test(line)];
     const row = parsePodRow(line);
     if (!row?.isServer) continue;
     rows.push({ at, namespace: row.namespace ?? namespace, name: row.name, isReady: row.isReady, isWhole });
@@ -59,7 +60,7 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
   const ensembles = groupBy(rows, (one) => `${one.namespace}/${workloadOf(one.name)}`);
   return new Map(
     ensembles.flatMap((group) => {
-      // A list that is given twice shows how they are by the last.
+      // If a pod is listed twice, its last row applies.
       const last = new Map(group.map((one) => [one.name, one]));
       const ready = [...last.values()].filter((one) => one.isReady).length;
       const isKnown = last.size > 1 && group.every((one) => one.isWhole);

@@ -1,25 +1,28 @@
-/** A row of `kubectl get pods`: `qa2  pod/zk-1  0/1  CrashLoopBackOff  5 (2m ago)  1d`, with or without the first column. */
+/**
+ * Parses a row of `kubectl get pods`, such as `qa2  pod/zk-1  0/1  CrashLoopBackOff  5 (2m ago)  1d`. The namespace is
+ * optional.
+ */
 import { isZooKeeperWorkload, workloadNamedInLine } from "../document/workload-names.ts";
 
 export interface PodRow {
-  /** Undefined where the list has no such column. */
+  /** Undefined if the list has no namespace column. */
   readonly namespace: string | undefined;
   readonly name: string;
   readonly sid: number | undefined;
-  /** Whether it is one of ZooKeeper, though its name may have no id. */
+  /** Whether the pod is a ZooKeeper server, even if its name has no id. */
   readonly isServer: boolean;
-  /** Whether it runs, with all of its containers. */
+  /** Whether the pod is running and all of its containers are ready. */
   readonly isReady: boolean;
   readonly state: string;
   readonly restarts: number;
-  /** "" where the row is cut off. */
+  /** "" if the row is cut off. */
   readonly age: string;
 }
 
 const row =
   /^\s*(?:([a-z\d][\w-]*) +)?(?:pod\/)?([a-z\d][\w.-]*) +(\d+)\/(\d+) +([A-Z][\w:/]*) +(\d+)(?: +\([^)]*\))?(?: +(\S+))?/;
 
-/** @param isFromZero whether Deployments count their servers from there */
+/** @param isFromZero whether the Deployments are numbered from 0 */
 export function parsePodRow(line: string, isFromZero = false): PodRow | undefined {
   const [, namespace, name, ready, all, state = "", restarts, age = ""] = row.exec(line) ?? [];
   if (name === undefined) return undefined;

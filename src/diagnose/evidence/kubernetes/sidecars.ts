@@ -1,16 +1,16 @@
-/** Istio's proxies beside servers, which call them at another address than that at which these listen for each other. */
+/** Detects Istio proxies. A proxy forwards to another local address than the one on which a server listens for its peers. */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
-/** A container of that name, or what has it put into each pod. */
+/** Matches the proxy container, or a setting that injects it into each pod. */
 const sidecar =
   /\bistio-proxy\b|sidecar\.istio\.io\/inject["']?\s*[:=]\s*["']?true|\bistio-injection["']?\s*[:=]\s*["']?enabled/;
-/** Ports that the proxy leaves alone. */
+/** Matches an annotation that lets ports bypass the proxy. */
 const excluded = /traffic\.sidecar\.istio\.io\/exclude(?:Inbound|Outbound)Ports/;
 const listensAll = /quorumListenOnAllIPs\s*[:=]\s*["']?true|LISTEN_ALLIPS_ENABLED/i;
 
-/** Whether a text shows that servers listen at all addresses, or are called past the proxy. */
+/** Returns whether a text shows that the servers listen on all addresses, or that ports bypass the proxy. */
 export function bypassesSidecar(text: string): boolean {
   return excluded.test(text) || listensAll.test(text);
 }

@@ -1,23 +1,23 @@
-/** Containers in which Java does not find ZooKeeper: the script that starts it is made for another image. */
+/** Detects containers in which Java cannot find ZooKeeper, because the start script was written for another image. */
 import type { Document } from "../document/document.ts";
 
 export interface ImageMismatch {
   readonly file: string;
-  /** "zookeeper:3.4.13"; "" where nothing shows it. */
+  /** For example "zookeeper:3.4.13", or "" if the text does not show the image. */
   readonly image: string;
-  /** Where the script seeks ZooKeeper; "" where nothing shows it. */
+  /** The path at which the script expects ZooKeeper, or "" if the text does not show it. */
   readonly path: string;
 }
 
-const lacking =
+const mainClassMissing =
   /main class \S*(?:QuorumPeerMain|ZooKeeperServerMain)|加载主类 ?\S*(?:QuorumPeerMain|ZooKeeperServerMain)/;
-const ofContainer =
+const mentionsContainer =
   /\b(?:kubectl|oc|docker|podman|nerdctl|crictl) (?:\S+ )*(?:logs|run|compose|get|describe|exec|start)\b|\bdocker-compose\b|^[\w.-]+ +\| |CrashLoopBackOff|\bkind: (?:StatefulSet|Deployment|Pod)\b|docker-entrypoint/m;
-/** A release that can run is unpacked to a folder that ends with -bin. */
-const sources = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
+/** Matches a source release, which causes the same error. The folder of a binary release ends with -bin. */
+const sourceRelease = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 
 export function readImageMismatches({ file, text }: Document): ImageMismatch[] {
-  if (!lacking.test(text) || !ofContainer.test(text) || sources.test(text)) return [];
+  if (!mainClassMissing.test(text) || !mentionsContainer.test(text) || sourceRelease.test(text)) return [];
   const image =
     /(?<![\w./-])((?:[\w.-]+(?::\d+)?\/)*[\w.-]*(?:zookeeper|zk|kafka)[\w.-]*:v?\d[\w.-]*)/.exec(text)?.[1] ?? "";
   const path = /(?:-cp|-classpath|CLASSPATH=)\s*['"]?([^\s'":]*(?:zookeeper|kafka)[^\s'":/]*)/.exec(text)?.[1] ?? "";

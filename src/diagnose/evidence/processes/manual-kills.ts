@@ -1,4 +1,4 @@
-/** Servers that somebody killed at a terminal, as when their port was wanted for another program, and did not start again. */
+/** Reads servers that a user killed at a terminal, for example to free a port, and did not start again. */
 
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -7,51 +7,54 @@ import { readProcessList } from "./process-list.ts";
 
 export interface ManualKill {
   readonly sid: number | undefined;
-  /** null where the command does not name them. */
+  /** null if the process id is not shown. */
   readonly pid: string | null;
   readonly port: number | null;
   readonly evidence: Evidence;
 }
 
-/** With some signals Java goes on: it is only looked for (0), writes what its threads do (QUIT), or pauses. */
-const kills =
+/** Excludes signals that do not end a JVM: the existence test (0), a thread dump (QUIT), STOP and CONT. */
+const killCommand =
   /(?:^|[\s;&|(])(?:kill|pkill|killall|taskkill)(?:\.exe)? +(?!-(?:s +)?(?:SIG)?(?:[03l]|1[89]|QUIT|STOP|CONT)\b)\S|(?:^|[\s;&|])fuser +-\w*k/i;
-const ofName = /zookeeper|QuorumPeer/i;
-/** Whoever ends all of Java ends it, too. */
-const ofJava = /\b(?:pkill|killall)\b.*\bjava\b|taskkill.*\bjava(?:\.exe)?\b/i;
-const looksForPort = /\b(?:lsof|netstat|ss|findstr|fuser)\b.*?(?::|\s|=|")(\d{2,5})(?:\/tcp)?(?![\w.])/;
-const server = /^(?:QuorumPeerMain|ZooKeeperServerMain)$/;
-/** Of the AdminServer from 3.5, and for clients. */
-const ownPorts: ReadonlySet<number> = new Set([8080, 2181]);
+const namesZooKeeper = /zookeeper|QuorumPeer/i;
+/** Killing all Java processes kills the server too. */
+const killsAllJava = /\b(?:pkill|killall)\b.*\bjava\b|taskkill.*\bjava(?:\.exe)?\b/i;
+const portLookup = /\b(?:lsof|netstat|ss|findstr|fuser)\b.*?(?::|\s|=|")(\d{2,5})(?:\/tcp)?(?![\w.])/;
+const serverClass = /^(?:QuorumPeerMain|ZooKeeperServerMain)$/;
+/** The default ports of the AdminServer (since 3.5) and for clients. */
+const serverPorts: ReadonlySet<number> = new Set([8080, 2181]);
 
-const silent = /Error contacting service|ConnectionLoss|Connection refused|\(CONNECTING\)|not currently serving/i;
-/** It runs, or somebody starts it: by its own script, as a service, or as a container. */
-const isUp =
+const noResponse = /Error contacting service|ConnectionLoss|Connection refused|\(CONNECTING\)|not currently serving/i;
+/** Matches a running server, or a command that starts one: by script, as a service or as a container. */
+const serverStarted =
   /\.\.\. ?STARTED\s*$|^\s*\d+ QuorumPeerMain|^Mode: |\bstart-foreground\b|\b(?:re)?start \S*(?:zoo|zk)|(?:zoo|zk)\S* (?:re)?start\b/;
-/** Nobody types more of them; of a broken text the last count. */
-const mostKills = 20;
-/** No command is longer. */
-const longest = 400;
+/** Only the last kill commands are examined, which limits the work on a very long text. */
+const maxKills = 20;
+/** Longer lines are not commands. */
+const maxCommandLength = 400;
 
-/** Those after which the same terminal shows that nobody answers, and no other start. */
+/** Returns the kills after which the same host shows that the server does not respond, and shows no new start. */
 export function readManualKills(document: Document): ManualKill[] {
   if (!/kill|fuser/i.test(document.text)) return [];
-  const servers = new Set(readProcessList(document).flatMap(({ pid, name }) => (server.test(name) ? [pid] : [])));
+  const servers = new Set(readProcessList(document).flatMap(({ pid, name }) => (serverClass.test(name) ? [pid] : [])));
   const { lines } = document;
-  const commands = lines.flatMap((line, at) => (line.length <= longest && kills.test(line) ? [{ line, at }] : []));
-  return commands.slice(-mostKills).flatMap(({ line, at }): ManualKill[] => {
+  const commands = lines.flatMap((line, at) =>
+    line.length <= maxCommandLength && killCommand.test(line) ? [{ line, at }] : [],
+  );
+  return commands.slice(-maxKills).flatMap(({ line, at }): ManualKill[] => {
     const host = document.hostAt(at);
-    // Others may lead since.
+    // Other hosts may have elected a leader since, so their lines do not count.
     const below = lines.filter((_, other) => other > at && document.hostAt(other) === host);
-    if (below.some((one) => isUp.test(one)) || !below.some((one) => silent.test(one))) return [];
+    if (below.some((one) => serverStarted.test(one)) || !below.some((one) => noResponse.test(one))) return [];
     const above = lines.slice(0, at);
-    const { port, holders } = lookedFor(line, above);
+    const { port, holders } = findPortLookup(line, above);
     const named = numbersIn(line).find((one) => servers.has(one));
-    const isByPort = looksForPort.test(line);
+    const isByPort = portLookup.test(line);
     const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
-    // Where nothing shows who holds a port, it is who is known to run there.
-    const isOwn = ofJava.test(line) || (isByPort && holders.length === 0 && ownPorts.has(port ?? 0));
-    if (pid === undefined && !ofName.test(line) && !(isOwn && above.some((one) => isUp.test(one)))) return [];
+    // If the owner of a server port is not shown, assume that it is the server that was seen running.
+    const isOwn = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
+    if (pid === undefined && !namesZooKeeper.test(line) && !(isOwn && above.some((one) => serverStarted.test(one))))
+      return [];
     const isWanted = isByPort || (pid !== undefined && holders.includes(pid));
     const evidence = document.evidenceAt(at);
     const sid = host === "" ? undefined : sidFromName(host, false);
@@ -63,14 +66,14 @@ function numbersIn(line: string): readonly string[] {
   return line.match(/(?<![\w.:])\d{2,7}(?![\w.:])/g) ?? [];
 }
 
-/** Whose holder was looked for, by the command itself or the last one above it, and the numbers that were shown then. */
-function lookedFor(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
-  const asked = looksForPort.exec(line)?.[1];
+/** Returns the port that this command or the last lookup above it asks about, and the numbers printed after that lookup. */
+function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
+  const asked = portLookup.exec(line)?.[1];
   const from = above.findLastIndex((one) => {
-    const port = looksForPort.exec(one)?.[1];
+    const port = portLookup.exec(one)?.[1];
     return port !== undefined && (asked ?? port) === port;
   });
-  const port = asked ?? looksForPort.exec(above[from] ?? "")?.[1];
+  const port = asked ?? portLookup.exec(above[from] ?? "")?.[1];
   return {
     port: port === undefined ? null : Number(port),
     holders: from < 0 ? [] : above.slice(from + 1).flatMap(numbersIn),

@@ -1,6 +1,6 @@
 /**
- * Programs that fail beside ZooKeeper, where the output of several containers stands in one text. A JVM or a shell says the same
- * whatever it was to run: whose line it is tells the name before it.
+ * Reads failures of other containers in output that mixes several containers. A JVM or a shell prints the same errors
+ * for any program, so only the prefix of a line shows which container failed.
  */
 
 import { exitErrorPatterns } from "../../../logs/messages/exit-errors.ts";
@@ -9,44 +9,44 @@ import { isServerLog } from "../clients/client-log.ts";
 import type { Document } from "../document/document.ts";
 
 export interface NeighbourFailure {
-  /** As its lines have it, "kafka_1". */
+  /** The name in the prefix of its lines, such as "kafka_1". */
   readonly name: string;
-  /** Whether it ended with that, and was not merely hampered. */
+  /** Whether the failure ended the container. */
   readonly isEnd: boolean;
   readonly evidence: Evidence;
 }
 
-/** Of docker compose, and of `kubectl logs --prefix`. */
+/** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
-const ofZooKeeper = /zoo|zk/i;
-/** What programs say of themselves; other exceptions may come of a ZooKeeper that does not answer. */
-const own: ReadonlySet<string> = new Set([
+const zooKeeperName = /zoo|zk/i;
+/** Failures that arise in the container itself. Other exceptions may be caused by a ZooKeeper that does not respond. */
+const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
 
 export function readNeighbourFailures(document: Document): NeighbourFailure[] {
   const lines = document.lines.flatMap((line, at) => {
-    const [front = "", ...names] = prefix.exec(line) ?? [];
+    const [matched = "", ...names] = prefix.exec(line) ?? [];
     const name = names.find(Boolean);
-    return name === undefined ? [] : [{ name, at, said: line.slice(front.length).replace(/^# /, "").trim() }];
+    return name === undefined ? [] : [{ name, at, said: line.slice(matched.length).replace(/^# /, "").trim() }];
   });
   const names = new Set(lines.map(({ name }) => name));
-  // Where nobody is called after ZooKeeper, names do not tell.
-  if (names.size < 2 || ![...names].some((name) => ofZooKeeper.test(name))) return [];
+  // If no container is named after ZooKeeper, any of them may be a server.
+  if (names.size < 2 || ![...names].some((name) => zooKeeperName.test(name))) return [];
   return [...names].flatMap((name): NeighbourFailure[] => {
-    if (ofZooKeeper.test(name)) return [];
-    const written = lines.filter((line) => line.name === name);
-    if (isServerLog(written.map(({ said }) => said).join("\n"))) return [];
+    if (zooKeeperName.test(name)) return [];
+    const ownLines = lines.filter((line) => line.name === name);
+    if (isServerLog(ownLines.map(({ said: message }) => message).join("\n"))) return [];
     const ended = new RegExp(`^\\S*${name.replace(/\W/g, "\\$&")} exited with code (?!0\\b)\\d`, "m").test(
       document.text,
     );
-    return written.flatMap(({ at, said }): NeighbourFailure[] => {
-      const entry = exitErrorPatterns.map(({ parse }) => parse(said, "")).find(Boolean);
-      if (entry?.kind !== "failure" || !own.has(entry.signature)) return [];
+    return ownLines.flatMap(({ at, said: message }): NeighbourFailure[] => {
+      const entry = exitErrorPatterns.map(({ parse }) => parse(message, "")).find(Boolean);
+      if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
-      const evidence = document.evidenceAt(at, said);
-      // `cub zk-ready` waits for ZooKeeper, and gives up.
-      return [{ name, isEnd: (ended || isFatal) && !ofZooKeeper.test(said), evidence }];
+      const evidence = document.evidenceAt(at, message);
+      // `cub zk-ready` exits because of ZooKeeper, after waiting for it.
+      return [{ name, isEnd: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });
 }

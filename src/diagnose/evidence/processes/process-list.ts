@@ -4,34 +4,37 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
 export interface HostProcesses {
-  /** "" where nothing says. */
+  /** "" if the host is not named. */
   readonly host: string;
   readonly isRunning: boolean;
-  /** Of a container: ports that it has, and other hosts cannot reach. */
+  /** For a container, the ports that it exposes but does not publish. */
   readonly closed?: readonly number[];
-  /** The row of the server, else the last one, else the command. */
+  /** The row of the server, or the last row if there is no server. */
   readonly evidence: Evidence;
 }
 
-/** `2311 QuorumPeerMain`, with `-l` org.apache.zookeeper.server.quorum.QuorumPeerMain, and what follows with `-m` and `-v`. */
-const row = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
-/** HBase starts one of its own, and who starts ZooKeeper in another program sees that. */
-const server = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
-const asks = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
+/** Matches `2311 QuorumPeerMain`, also with the package (`-l`) and with arguments (`-m`, `-v`). */
+const jpsRow = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
+/** Also matches HBase's HQuorumPeer and an embedded server. */
+const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
+const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
 
-/** Rows of `docker ps`, and of `docker compose ps`, new and old; how containers end is told where they are killed. */
-const containers: readonly RegExp[] = [
+/**
+ * Running servers in `docker ps` and in old and new versions of `docker compose ps`. system-kills.ts reads the stopped
+ * ones.
+ */
+const containerRows: readonly RegExp[] = [
   /^[\da-f]{4,64}\s.*zookeeper.*\bUp (?:\d|About|Less).*?(\S+)\s*$/i,
   /^([\w.-]+)\s+\S*zookeeper\S*\s.*\bUp (?:\d|About|Less)/i,
   /^([\w.-]+)\s+\S*docker-entrypoint\S* zk.*\s{2,}Up\b/,
 ];
 
-/** The name of a server's container that runs, where a row shows one. */
+/** Returns the name of the container if a row shows a running server. */
 export function parseRunningContainer(line: string): string | undefined {
-  return containers.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
+  return containerRows.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
 }
 
-function containersIn(document: Document): HostProcesses[] {
+function readRunningContainers(document: Document): HostProcesses[] {
   return document.lines.flatMap((line, at) => {
     const host = parseRunningContainer(line);
     if (host === undefined) return [];
@@ -40,67 +43,67 @@ function containersIn(document: Document): HostProcesses[] {
   });
 }
 
-/** What runs in a row of `ps`: a command that looks for servers finds itself, as jps does. */
-function nameIn(line: string): string | undefined {
+/** Returns the name that jps would print for a row of `ps`. A `grep` for servers lists itself, so it counts as "Jps". */
+function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
   if (running === undefined) return undefined;
   if (/^grep\b.*(?:zoo|zk|quorum)/i.test(running)) return "Jps";
   return /\bjava\b.*\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.test(running) ? "QuorumPeerMain" : undefined;
 }
 
-/** The last state of each host, and containers that run. */
+/** Returns the last state of each host, followed by the running containers. */
 export function readHostProcesses(document: Document): HostProcesses[] {
-  const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? containersIn(document) : [];
+  const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
   if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
   const found = new Map<string, HostProcesses>();
   let host = "";
   let rows: { readonly name: string; readonly evidence: Evidence }[] = [];
-  const end = () => {
-    const own = rows.find(({ name }) => server.test(name));
+  const endListing = () => {
+    const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // What jps may not look into it lists without a name; it always lists itself.
+    // jps always lists itself. It lists a process without a name if it may not inspect it.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });
     rows = [];
   };
   for (const [at, line] of document.lines.entries()) {
-    const name = nameIn(line) ?? (row.test(line) ? (row.exec(line)?.[1] ?? "") : undefined);
+    const name = parsePsProgram(line) ?? (jpsRow.test(line) ? (jpsRow.exec(line)?.[1] ?? "") : undefined);
     if (name !== undefined) {
       rows.push({ name, evidence: document.evidenceAt(at) });
       continue;
     }
-    const asked = document.targetAt(at);
-    if (asked || asks.test(line)) end();
-    if (asked) host = asked.host;
+    const target = document.targetAt(at);
+    if (target || jpsCommand.test(line)) endListing();
+    if (target) host = target.host;
   }
-  end();
+  endListing();
   return [...found.values(), ...running];
 }
 
 export interface ListedProcess {
   readonly pid: string;
-  /** "tuned", "QuorumPeerMain" */
+  /** For example "tuned" or "QuorumPeerMain". */
   readonly name: string;
 }
 
-/** `root 812 1 0 Jun23 ? 00:01:10 /usr/sbin/tuned -l`, `812 Tue Jun 23 08:02:17 2026 /usr/sbin/tuned`: the command stands behind a time. */
+/** Matches `root 812 1 0 Jun23 ? 00:01:10 /usr/sbin/tuned -l` and `812 Tue Jun 23 08:02:17 2026 /usr/sbin/tuned`. */
 const psRow = /^\s*(?:[a-z_][\w+-]*\s+)?(\d{1,7})\s(?:.*\s)?\d+:\d\d(?::\d\d)?(?:\s\d{4})?\s+([^\s\d[]\S*.*)$/;
-const ofJava = /^\s*(\d{1,7}) ([A-Z]\w+)\s*$/;
+const shortJpsRow = /^\s*(\d{1,7}) ([A-Z]\w+)\s*$/;
 const interpreters = /^(?:python[\d.]*|perl|ruby|node|bash|sh|java)$/;
 
 export function readProcessList(document: Document): ListedProcess[] {
   if (!/\bj?ps\b/.test(document.text)) return [];
   return document.lines.flatMap((line): ListedProcess[] => {
-    const [, pid, command] = ofJava.exec(line) ?? psRow.exec(line) ?? [];
-    return pid === undefined || command === undefined ? [] : [{ pid, name: nameOf(command) }];
+    const [, pid, command] = shortJpsRow.exec(line) ?? psRow.exec(line) ?? [];
+    return pid === undefined || command === undefined ? [] : [{ pid, name: programName(command) }];
   });
 }
 
-/** What runs, and not what runs it. */
-function nameOf(command: string): string {
-  const server = /\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.exec(command)?.[0];
+/** Returns the name of the program, skipping an interpreter such as python. */
+function programName(command: string): string {
+  const serverClass = /\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.exec(command)?.[0];
   const words = command.split(/\s+/).filter((word) => !word.startsWith("-"));
   const [first = "", second = first] = words.map((word) => word.replace(/^.*\//, ""));
-  return server ?? (interpreters.test(first) ? second : first);
+  return serverClass ?? (interpreters.test(first) ? second : first);
 }

@@ -1,30 +1,31 @@
-/** How systemd and Supervisor are told to start a server: some by a command that returns, and they take the server for ended. */
+/** Reads how systemd and Supervisor start a server. If the command returns, they assume that the server has ended. */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
 export interface ServiceUnit {
   readonly by: "systemd" | "supervisor";
-  /** Whether it cannot keep a server up. */
+  /** Whether the command returns at once, so that the unit cannot keep a server running. */
   readonly returns: boolean;
-  /** How many files the server may open, if that is said. */
+  /** The line that limits the number of open files, if there is one. */
   readonly limit: Evidence | undefined;
   readonly evidence: Evidence;
 }
 
-const runs = /^\s*(?:ExecStart|command)\s*=.*\b(?:zkServer\.sh|zookeeper-server-start(?:\.sh)?|QuorumPeerMain)\b/;
-const starts = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-)/;
-/** Such a unit may leave its process behind. */
-const leaves = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
+const startCommand =
+  /^\s*(?:ExecStart|command)\s*=.*\b(?:zkServer\.sh|zookeeper-server-start(?:\.sh)?|QuorumPeerMain)\b/;
+const startsInBackground = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-)/;
+/** With these settings, systemd expects the command to return. */
+const allowsForking = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
 
 export function readServiceUnits(document: Document): ServiceUnit[] {
   const { lines } = document;
-  const limited = lines.findIndex((line) => /^\s*LimitNOFILE\s*=/.test(line));
-  const limit = limited < 0 ? undefined : document.evidenceAt(limited);
+  const limitIndex = lines.findIndex((line) => /^\s*LimitNOFILE\s*=/.test(line));
+  const limit = limitIndex < 0 ? undefined : document.evidenceAt(limitIndex);
   return lines.flatMap((line, at): ServiceUnit[] => {
-    if (!runs.test(line)) return [];
+    if (!startCommand.test(line)) return [];
     const by = /^\s*ExecStart/.test(line) ? "systemd" : "supervisor";
-    const returns = starts.test(line) && !(by === "systemd" && leaves.test(document.text));
+    const returns = startsInBackground.test(line) && !(by === "systemd" && allowsForking.test(document.text));
     return [{ by, returns, limit, evidence: document.evidenceAt(at) }];
   });
 }

@@ -1,58 +1,58 @@
-/** Exceptions that were copied without the message above them, as people do who have found the line that matters. */
+/** Reads exceptions that were pasted without the log message above them. */
 
 import { failurePatterns } from "../../../logs/messages/index.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
 export interface StackTrace {
-  /** The innermost of those that belong together: it is the cause. */
+  /** The innermost exception of the chain, which is the cause. */
   readonly evidence: Evidence;
-  /** Where it came from: from where a server starts, from elsewhere, or nothing says. */
+  /** Whether it was thrown while a server started. "untold" means that the text does not show this. */
   readonly from: "start" | "elsewhere" | "untold";
 }
 
-const thrown = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
-/** What only a server says that starts. */
-const ofStart =
+const exceptionLine = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
+/** Exceptions that only a starting server throws. */
+const startupException =
   /DatadirException|ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
 const frame = /^\s*at |^\s*\.\.\. \d+ more/;
-/** What is thrown elsewhere a server may survive. */
-const starting =
+/** Frames of the startup code. A server may survive an exception that is thrown elsewhere. */
+const startupFrame =
   /\bat org\.apache\.zookeeper\.server\.(?:quorum\.QuorumPeerMain|ZooKeeperServerMain|quorum\.QuorumPeer\.start)\b/;
-/** What the journal puts before each line. */
-const journal = /^\S.{0,80}? [\w@.-]+\[\d+\]: (?=\S)/;
-const logged = /\b(?:INFO|WARN|ERROR|DEBUG|FATAL)\b|\d:\d\d:\d\d/;
-const ofSystem = /\bsystemd\[\d+\]: /;
+/** The prefix that journalctl adds to each line. */
+const journalPrefix = /^\S.{0,80}? [\w@.-]+\[\d+\]: (?=\S)/;
+const logLine = /\b(?:INFO|WARN|ERROR|DEBUG|FATAL)\b|\d:\d\d:\d\d/;
+const systemdLine = /\bsystemd\[\d+\]: /;
 
 export function readStackTraces(document: Document): StackTrace[] {
   if (!/Exception|Error/.test(document.text)) return [];
   const found: StackTrace[] = [];
   const { lines } = document;
   let isOpen = false;
-  for (const [at, written] of lines.entries()) {
-    const line = written.replace(journal, "");
+  for (const [at, rawLine] of lines.entries()) {
+    const line = rawLine.replace(journalPrefix, "");
     const last: StackTrace | undefined = isOpen ? found.pop() : undefined;
-    const said = thrown.exec(line)?.[1]?.trim();
+    const exception = exceptionLine.exec(line)?.[1]?.trim();
     if (frame.test(line)) {
-      if (last) found.push({ ...last, from: last.from === "start" || starting.test(line) ? "start" : "elsewhere" });
+      if (last) found.push({ ...last, from: last.from === "start" || startupFrame.test(line) ? "start" : "elsewhere" });
       continue;
     }
-    if (last && said === undefined) found.push(last);
-    isOpen = said !== undefined && (last !== undefined || !isMessage(lines[at - 1] ?? ""));
+    if (last && exception === undefined) found.push(last);
+    isOpen = exception !== undefined && (last !== undefined || !belongsToLogMessage(lines[at - 1] ?? ""));
     if (!isOpen) continue;
-    const evidence = document.evidenceAt(at, said);
-    found.push({ from: last?.from ?? (ofStart.test(evidence.text) ? "start" : "untold"), evidence });
+    const evidence = document.evidenceAt(at, exception);
+    found.push({ from: last?.from ?? (startupException.test(evidence.text) ? "start" : "untold"), evidence });
   }
   return found;
 }
 
-/** Whether a line is the message of a log to which an exception below belongs. */
-function isMessage(line: string): boolean {
-  if (ofSystem.test(line)) return false;
+/** Returns whether a line is a log message or a part of one, so that an exception below it belongs to the log. */
+function belongsToLogMessage(line: string): boolean {
+  if (systemdLine.test(line)) return false;
   return (
-    logged.test(line) ||
+    logLine.test(line) ||
     frame.test(line) ||
-    thrown.test(line) ||
+    exceptionLine.test(line) ||
     failurePatterns.some(({ parse }) => parse(line.trim(), ""))
   );
 }

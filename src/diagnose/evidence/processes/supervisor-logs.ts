@@ -1,4 +1,4 @@
-/** What the program that starts and stops a server logs of it: Exhibitor, Supervisor, Monit. The server's own log is another. */
+/** Reads the logs of programs that start and stop a server: Exhibitor, Supervisor and Monit. */
 
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -10,15 +10,15 @@ type Event = "stops" | "serves" | "down" | "list" | "other";
 export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
-  /** The log that has it, of several in one text. */
+  /** Identifies the log, if the text contains several. */
   readonly log: LineContext;
-  /** The servers that it is told to manage, "" elsewhere. */
+  /** The new server list of a "list" event, otherwise "". */
   readonly list: string;
   readonly evidence: Evidence;
 }
 
 const name = "'?[\\w.-]*(?:zoo|zk)[\\w.-]*'?";
-/** The first that fits holds. */
+/** The first matching pattern applies. */
 const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
   ["Exhibitor", "stops", /\bAttempting to stop instance\b/],
   ["Exhibitor", "serves", /\bState: serving\b/],

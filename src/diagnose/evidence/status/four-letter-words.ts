@@ -1,4 +1,4 @@
-/** What servers said to `srvr`, `stat`, `mntr` or `ruok`, or to the AdminServer, saved to a file or copied from a terminal. */
+/** Reads responses to `srvr`, `stat`, `mntr` and `ruok`, and those of the AdminServer, from a file or a terminal session. */
 
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
@@ -16,11 +16,11 @@ import { findMissingResponses, type MissingResponse } from "./missing-responses.
 import { isStatusListLine, readStatusList, type Status } from "./solr-exhibitor.ts";
 import { emptyStatusDetails, type StatusMode, type StatusResponse } from "./status-response.ts";
 
-const begins = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
+const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
 const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
-/** How an answer shows what a server is; the group of a role names it. */
+/** The patterns that show the mode of a server. For "role", the matched group is the mode. */
 const modes: readonly (readonly [StatusMode | "role", RegExp])[] = [
   [
     "not-serving",
@@ -35,7 +35,7 @@ const modes: readonly (readonly [StatusMode | "role", RegExp])[] = [
     "unreachable",
     /^(?:Ncat|nc|telnet|\(UNKNOWN\)|[\w.-]+ \[[\d.]+\] \d+ ).*(?:Connection refused|timed out|No route to host)/i,
   ],
-  // What Docker and Kubernetes say of a container in which a command was to run.
+  // The errors of Docker and Kubernetes for a command in a container that is not running.
   [
     "unreachable",
     /^service "[^"]+" is not running|^(?:ERROR: )?No container found for |^Error response from daemon: [Cc]ontainer \S+ is not running|^error: unable to upgrade connection: container not found|^Error from server \(BadRequest\): pod \S+ does not have a host/,
@@ -44,62 +44,62 @@ const modes: readonly (readonly [StatusMode | "role", RegExp])[] = [
 
 const isPlain = /^[\t -~]*$/;
 
-function modeIn(line: string): StatusMode | undefined {
-  // Whoever types it from a screen may have the punctuation of another language.
-  const said = (isPlain.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
+function parseMode(line: string): StatusMode | undefined {
+  // A retyped response may have full-width punctuation.
+  const normalized = (isPlain.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
   for (const [mode, pattern] of modes) {
-    const match = pattern.exec(said);
+    const match = pattern.exec(normalized);
     if (match) return mode === "role" ? ((match[1] ?? match[2]) as StatusMode) : mode;
   }
   return undefined;
 }
 
-/** What stands before an answer: a host and a colon or an arrow, or a blank alone behind what can be no word. */
-const hostBefore = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
+/** Matches a host before a response, followed by a colon or an arrow. A space is enough if the host has a digit or a dot. */
+const hostPrefix = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
 
-/** A line without the host that pdsh, or a loop of a shell, put before each one: `zk1: Mode: follower`. */
-function partedFromHost(line: string): { readonly host: string | undefined; readonly text: string } {
-  const [, marked, bare, text = ""] = modeIn(line) ? [] : (hostBefore.exec(line) ?? []);
+/** Splits off the host that pdsh or a shell loop prints before each line, as in `zk1: Mode: follower`. */
+function splitHostPrefix(line: string): { readonly host: string | undefined; readonly text: string } {
+  const [, marked, bare, text = ""] = parseMode(line) ? [] : (hostPrefix.exec(line) ?? []);
   const host = marked ?? bare;
-  return modeIn(text) || begins.test(text) ? { host, text } : { host: undefined, text: line };
+  return parseMode(text) || responseStart.test(text) ? { host, text } : { host: undefined, text: line };
 }
 
-/** Whether a text has such answers in it. */
+/** Returns whether any line is part of a status response. */
 export function hasStatusResponses(lines: readonly string[]): boolean {
-  return lines.some((line) => modeIn(partedFromHost(line).text) !== undefined || isStatusListLine(line));
+  return lines.some((line) => parseMode(splitHostPrefix(line).text) !== undefined || isStatusListLine(line));
 }
 
-/** What a shell, or the server itself, says when that does not start or serve. */
-const unstarted =
+/** Matches the errors that a shell or a server prints if the server does not start. */
+const startupFailure =
   /\b\w+Exception\b|already running as process|FAILED TO START|main class|加载主类|: line \d+: |: (?:No such file or directory|Permission denied|command not found)/;
 
-/** Whether a text is such answers, and no log that repeats one, nor a terminal at which a server did not start. */
+/** Returns whether a text consists of status responses. Logs and terminal sessions with startup errors do not count. */
 export function looksLikeStatusOutput(text: string): boolean {
   return (
     hasStatusResponses(splitLines(text)) &&
     !/\b(?:INFO|WARN|ERROR)\b/.test(text) &&
-    !unstarted.test(translateOsMessages(text))
+    !startupFailure.test(translateOsMessages(text))
   );
 }
 
-/** All answers in a file, each with the server that gave it where that can be told. */
+/** Returns the responses in a document, each with its server if that is known. */
 export function readStatusResponses(document: Document): StatusResponse[] {
   const statuses = readStatusList(document.text);
-  if (statuses.length > 0) return statuses.map((status) => listed(document, status));
-  const blocks: Block[] = [];
+  if (statuses.length > 0) return statuses.map((status) => toListedResponse(document, status));
+  const blocks: ResponseBuilder[] = [];
   let asked: CommandTarget = { host: "", isPod: false };
   let port: number | undefined;
   let config = "";
-  let block: Block | undefined;
+  let block: ResponseBuilder | undefined;
   let above = "";
-  const place = new Place();
+  const place = new ServerSection();
   const { lines } = document;
-  const looped = assignLoopHosts(lines, (line) => modeIn(line) !== undefined);
+  const looped = assignLoopHosts(lines, (line) => parseMode(line) !== undefined);
   for (const [at, whole] of lines.entries()) {
-    const { host: shown, text: line } = partedFromHost(whole);
+    const { host: shown, text: line } = splitHostPrefix(whole);
     const host = shown ?? looped.get(at);
-    const mode = modeIn(line);
-    // Some put a host between two lines of dashes.
+    const mode = parseMode(line);
+    // The host may be on its own line between two lines of dashes.
     const here = mode === undefined ? commandTarget(/^[-=]{3,}$/.test(above) ? `${above} ${line}` : line) : undefined;
     above = line;
     const next = host === undefined ? here : host === asked.host ? undefined : { host, isPod: false };
@@ -107,9 +107,9 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     port = commandPort(line) ?? port;
     config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
     place.note(asked.host, config, at + 1);
-    if (next || begins.test(line) || (mode && block?.mode)) block = undefined;
+    if (next || responseStart.test(line) || (mode && block?.mode)) block = undefined;
     if (!block) {
-      block = new Block(asked);
+      block = new ResponseBuilder(asked);
       blocks.push(block);
     }
     if (mode) block.config = config;
@@ -117,28 +117,28 @@ export function readStatusResponses(document: Document): StatusResponse[] {
   }
   const answers = [
     ...blocks.flatMap((one) => one.answer ?? []),
-    ...findMissingResponses(lines).map((one) => unsaid(document, one)),
+    ...findMissingResponses(lines).map((one) => toUnreachableResponse(document, one)),
   ];
   return selectLatestResponses(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter(
     (one) => !isServedAfter(one, lines),
   );
 }
 
-/** Of a server that said nothing. */
-function unsaid(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
+/** Builds the response of a server that was asked and printed nothing. */
+function toUnreachableResponse(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
   const evidence = document.evidenceAt(line - 1);
   return { ...emptyStatusDetails, sid: sidFromName(host, isPod), host, port, mode: "unreachable", evidence };
 }
 
-/** Whether a client on the same machine has a session further down: the server has been started since. */
+/** Returns whether a local client establishes a session further down, which shows that the server has started since. */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
   const below = lines.slice(evidence.line);
   return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
 }
 
-/** An answer that stands in a list of all servers. */
-function listed(document: Document, { host, mode }: Status): StatusResponse {
+/** Builds the response of a server in a status list of Solr or Exhibitor. */
+function toListedResponse(document: Document, { host, mode }: Status): StatusResponse {
   const at = document.lines.findIndex(
     (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
   );
@@ -146,8 +146,8 @@ function listed(document: Document, { host, mode }: Status): StatusResponse {
   return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
 }
 
-/** Since which line a text shows the same server: by its host, and its configuration where a host has several. */
-class Place {
+/** Tracks the line since which a text is about the same server. Servers on one host differ in their configuration path. */
+class ServerSection {
   since = 1;
   #host = "";
   #config = "";
@@ -160,8 +160,8 @@ class Place {
   }
 }
 
-/** The lines of one answer. */
-class Block {
+/** Collects the lines of one response. */
+class ResponseBuilder {
   mode: StatusMode | undefined;
   config = "";
   #port: number | undefined;
@@ -215,7 +215,7 @@ class Block {
   }
 }
 
-/** The same with the servers that they are of: by the hosts of configurations or logs, or a name such as zk1. */
+/** Sets the `sid` of each response, from the hosts in configurations and logs, or from a name such as zk1. */
 export function assignResponsesToServers(
   answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
@@ -226,19 +226,19 @@ export function assignResponsesToServers(
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
     ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
-  /** Pods are asked by their names alone. */
+  /** A pod is addressed by its name without the domain. */
   const listedAt = (host: string) =>
     host === ""
       ? undefined
       : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Where one is called 0, they are pods, and counted from there; so they are where a log has the name and the id of one.
+  // Names count from 0 if one of them has the number 0, or if a log's file name has its server's id minus 1.
   const isZero =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, saysState }) => saysState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // What a list of pods has is counted so already.
+    // The ids from a pod list already allow for that.
     const isPlain = sid !== undefined && sid === sidFromName(host, false);
     const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
     const own = sid === undefined ? undefined : sid + (isZero && isPlain ? 1 : 0);
@@ -246,7 +246,7 @@ export function assignResponsesToServers(
   });
 }
 
-/** The one host that the name of a file has, as where an answer was saved to 10.0.0.3.txt; "" where there is none. */
+/** Returns the only known host in a file name such as 10.0.0.3.txt, or "" if there is not exactly one. */
 function hostInName(file: string, hosts: ReadonlySet<string>): string {
   const name = file.split(/[/\\]/).at(-1) ?? "";
   const isPart = (host: string) => {

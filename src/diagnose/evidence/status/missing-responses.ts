@@ -1,20 +1,20 @@
-/** Servers that were asked and said nothing, where others that were asked alike did. */
+/** Finds servers that were asked and printed nothing, while other servers responded. */
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
 import { type CommandTarget, commandPort, commandTarget } from "../document/command-target.ts";
 import { parseShellLoop } from "../document/shell-loops.ts";
 
 export interface MissingResponse extends CommandTarget {
   readonly port: number | null;
-  /** Where a terminal shows that it was asked, 1-based. */
+  /** The line of the request, 1-based. */
   readonly line: number;
 }
 
-/** `echo srvr | nc zk1 2181`: netcat says nothing of a port that is closed. */
-const asks = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wchs)\b.*\b(?:nc|ncat|netcat)\b/;
+/** Matches `echo srvr | nc zk1 2181`. netcat prints nothing if the port is closed. */
+const fourLetterCommand = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wchs)\b.*\b(?:nc|ncat|netcat)\b/;
 
 export function findMissingResponses(lines: readonly string[]): MissingResponse[] {
   const asked = lines.flatMap((line, at) => {
-    if (!asks.test(line)) return [];
+    if (!fourLetterCommand.test(line)) return [];
     const { turns, printed } = parseShellLoop(lines, at) ?? {};
     if (turns && printed) {
       return printed.map(({ heading, below }, turn) => ({

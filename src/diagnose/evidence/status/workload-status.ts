@@ -1,4 +1,4 @@
-/** What lists of processes say of servers that run: `kubectl get pods`, `docker ps`, `systemctl status`. */
+/** Reads running servers from `kubectl get pods`, `docker ps` and `systemctl status`. */
 
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Document } from "../document/document.ts";
@@ -7,13 +7,13 @@ import { type PodRow, parsePodRow } from "../kubernetes/pod-rows.ts";
 import { parseRunningContainer } from "../processes/process-list.ts";
 import { emptyStatusDetails, type StatusResponse } from "./status-response.ts";
 
-/** So young a pod is not expected to be ready. */
-const young = /^(?:\d+s|1m(?:\d+s)?)$/;
-/** More often than that nobody starts a pod whose process runs: it ends again and again, which is told as that. */
+/** A pod that is less than two minutes old is not expected to be ready. */
+const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
+/** With this many restarts, a pod that is not ready is in a crash loop. system-kills.ts reads that. */
 const manyRestarts = 5;
-/** What `systemctl status` begins with, and says further down. */
-const unit = /^\W*([\w@.-]+)\.service - /;
-const active = /^\s*Active: active \(running\)/;
+/** Matches the first line of `systemctl status`. */
+const unitHeading = /^\W*([\w@.-]+)\.service - /;
+const activeLine = /^\s*Active: active \(running\)/;
 
 interface Process {
   readonly host: string;
@@ -21,17 +21,17 @@ interface Process {
   readonly isReady: boolean;
 }
 
-/** The servers in a text that run, by the last row of each. */
+/** Returns the running servers, each according to its last row. */
 export function readWorkloadStatus(document: Document): StatusResponse[] {
   const found = new Map<string, StatusResponse>();
   const isFromZero = areDeploymentsZeroBased(document.text);
   let service = "";
   for (const [at, raw] of document.lines.entries()) {
-    service = unit.exec(raw)?.[1] ?? service;
+    service = unitHeading.exec(raw)?.[1] ?? service;
     const row = parsePodRow(raw, isFromZero);
-    // With `kubectl get pods -w` a later row says that it runs no more.
+    // With `kubectl get pods -w`, a later row can show that the pod has stopped.
     if (row && row.state !== "Running") found.delete(row.name);
-    const process = active.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
+    const process = activeLine.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
     if (!process) continue;
     const { host, sid, isReady } = process;
     const evidence = document.evidenceAt(at);
@@ -45,7 +45,7 @@ function serviceOf(name: string): Process | undefined {
 }
 
 function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
-  const isReady = row.isReady || young.test(age);
+  const isReady = row.isReady || startupAge.test(age);
   const isSteady = isReady || restarts < manyRestarts;
   return isServer && state === "Running" && isSteady ? { host: name, sid, isReady } : undefined;
 }
