@@ -1,0 +1,110 @@
+/** The traces that the referee judges: seeded random simulations, and recordings of real servers, whole and cut. */
+import { readScenario } from "../../../src/app/protocols/scenarios.ts";
+import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
+import { TraceView } from "../../../src/trace/view/trace-view.ts";
+import type { ZooKeeperView } from "../../../src/trace/view/zookeeper-view.ts";
+import { linesOf } from "../explain/build-trace.ts";
+import { configOf, type Logs, logsOf, recorded } from "../replay/support/trace-logs.ts";
+
+/** The seeds to try. `REFEREE_RUNS=5000` tries more. */
+export const seeds = Array.from({ length: Number(process.env["REFEREE_RUNS"] ?? 300) }, (_, at) => at + 1);
+
+/** Returns a function that draws integers from 0 to `limit - 1` (mulberry32). */
+function createRandom(seed: number): (limit: number) => number {
+  let state = seed;
+  return (limit) => {
+    state = (state + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
+    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
+    return ((mixed ^ (mixed >>> 14)) >>> 0) % limit;
+  };
+}
+
+/** Returns a scenario with latency ranges, loss, observers, crashes, restarts, pauses and partitions. */
+export function randomScenario(seed: number): object {
+  const draw = createRandom(seed);
+  const pick = <T>(items: readonly T[]) => items[draw(items.length)] as T;
+  const some = (sids: readonly number[]) => [...new Set([pick(sids), ...sids.filter(() => draw(4) === 0)])].sort();
+  const voters = pick([3, 3, 4, 5, 5, 7]);
+  const sids = Array.from({ length: voters + pick([0, 0, 0, 1]) }, (_, at) => at + 1);
+  const hasData = draw(2) === 0;
+  const servers = sids.map((sid) => ({
+    sid,
+    ...(hasData && { zxid: 7 + draw(3), epoch: 1 }),
+    ...(sid > voters && { role: "observer" }),
+  }));
+  const now = new Map(sids.map((sid) => [sid, "off"]));
+  const steps: object[] = [];
+  const change = (action: string, from: string, to: string, choose: typeof some = some) => {
+    const able = sids.filter((sid) => now.get(sid) === from);
+    if (able.length === 0) return;
+    const chosen = choose(able);
+    for (const sid of chosen) now.set(sid, to);
+    steps.push({ [action]: chosen });
+  };
+  let isSplit = false;
+  const toggleSplit = () => {
+    const side = some(sids);
+    if (side.length === sids.length) return;
+    steps.push(isSplit ? { heal: true } : { partition: [side, sids.filter((sid) => !side.includes(sid))] });
+    isSplit = !isSplit;
+  };
+  change("start", "off", "up", (all) => (draw(3) === 0 ? some(all) : [...all]));
+  for (let left = draw(6); left > 0; left--) {
+    pick([
+      () => change("start", "off", "up"),
+      () => change("fail", "up", "down"),
+      () => change("restart", "down", "up"),
+      () => change("pause", "up", "paused"),
+      () => change("resume", "paused", "up"),
+      () => steps.push({ write: 1 + draw(2) }),
+      toggleSplit,
+    ])();
+  }
+  const network = { latency: [1, pick([2, 20, 150, 600, 600])], loss: pick([0, 0, 0.05, 0.2]), seed };
+  return { servers, network, steps };
+}
+
+export async function simulateScenario(scenario: object): Promise<TraceLine[]> {
+  return linesOf(await readScenario(JSON.stringify(scenario), "scenario.json"));
+}
+
+export interface LogSet {
+  readonly name: string;
+  readonly logs: Logs;
+  /** The text of a zoo.cfg, if the recording has one with members. */
+  readonly config: string | undefined;
+}
+
+/** Returns a recording, its last 200 lines, and three versions in which some logs lack their start. */
+export function cutsOf(name: string): LogSet[] {
+  const [whole, config] = [logsOf(name), configOf(name)];
+  const draw = createRandom(recorded.indexOf(name) + 1);
+  const cut = (label: string, dropped: (lines: number, file: number) => number): LogSet => {
+    const files = Object.entries(whole).map(([file, text], at) => {
+      const lines = text.split("\n");
+      return [file, lines.slice(dropped(lines.length, at)).join("\n")];
+    });
+    return { name: `${name}, ${label}`, logs: Object.fromEntries(files), config };
+  };
+  return [
+    cut("whole", () => 0),
+    cut("last 200 lines", (lines) => Math.max(0, lines - 200)),
+    cut("odd logs cut", (lines, file) => (file % 2 === 0 ? draw(lines) : 0)),
+    cut("even logs cut", (lines, file) => (file % 2 === 1 ? draw(lines) : 0)),
+    cut("all logs cut", (lines) => draw(lines)),
+  ];
+}
+
+/** Returns the view that the program's views get: without notifications, and with the original line numbers. */
+export function viewOfLines(lines: readonly TraceLine[]): ZooKeeperView {
+  const [header, result] = [lines[0], lines.at(-1)];
+  if (header?.type !== "trace" || result?.type !== "result") throw new Error("the trace is incomplete");
+  const skipped = ["trace", "result", "send", "receive", "timeout"];
+  const kept = lines.flatMap((event, at) => (skipped.includes(event.type) ? [] : [{ event, line: at + 1 }]));
+  const events = kept.map(({ event }) => event as TraceEvent);
+  return new TraceView(
+    { header, events, result },
+    kept.map(({ line }) => line),
+  );
+}
