@@ -9,9 +9,9 @@ import { inferFormatFromFileName } from "./options/format.ts";
 import { languageFromArgv } from "./options/language.ts";
 import { createContext } from "./terminal/context.ts";
 import { protectInputs } from "./terminal/protect-inputs.ts";
+import { reportError } from "./terminal/report-error.ts";
 import { createHelpConfiguration } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
-import { reportError } from "./usage/report-error.ts";
 import { addCommandSuggestion } from "./usage/suggest-command.ts";
 
 type AnyCommand = CommandDefinition<unknown, object>;

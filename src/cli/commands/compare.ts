@@ -16,8 +16,8 @@ import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/context.ts";
 import { ProgressLine } from "../terminal/progress.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 const formats = ["table", "markdown", "csv", "json"] as const;

@@ -10,8 +10,8 @@ import { addTextOptions, resolveStyle, type TextOptions } from "../options/outpu
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import type { CommandContext } from "../terminal/context.ts";
 import { LogNotices } from "../terminal/log-notices.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "markdown", "json", "github"] as const;

@@ -20,8 +20,8 @@ import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../op
 import type { CommandContext } from "../terminal/context.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/next-commands.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;

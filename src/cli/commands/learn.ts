@@ -24,8 +24,8 @@ import {
   readInputLine,
   readTypedLines,
 } from "../terminal/prompt.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "markdown", "json", "html"] as const;

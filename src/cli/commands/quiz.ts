@@ -23,8 +23,8 @@ import {
   readInputLine,
   readTypedLines,
 } from "../terminal/prompt.ts";
+import { exitCode, reportError } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode, reportError } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 /** Default numbers of questions: about one election, and on a sheet about random elections. */

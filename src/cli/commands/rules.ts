@@ -3,8 +3,8 @@ import { formatRules, type RulesSubject } from "../../app/teaching/rules.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/context.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "markdown", "json", "document"] as const;

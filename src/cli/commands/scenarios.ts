@@ -12,8 +12,8 @@ import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import { langOption } from "../options/language.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/context.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 const formats = ["text", "json", "document", "html"] as const;

@@ -22,9 +22,9 @@ import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import type { CommandContext } from "../terminal/context.ts";
 import { createContext } from "../terminal/context.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/log-notices.ts";
+import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandDefinition } from "./command.ts";
 
 /** Options of `zk-elect trace`. */

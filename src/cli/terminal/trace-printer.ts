@@ -8,8 +8,8 @@ import { encodeLine, toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
 import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
-import { exitCode } from "../usage/report-error.ts";
 import type { CommandContext } from "./context.ts";
+import { exitCode } from "./report-error.ts";
 
 /** Where a printer writes. */
 interface Target {

@@ -5,8 +5,8 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFault } from "../../errors/mask-errors.ts";
 import { summarizeErrors } from "../../errors/summarize.ts";
 import type { Language } from "../../locales/languages.ts";
-import { formatLocatedError } from "../terminal/notices.ts";
-import { translateCommanderError } from "./commander-errors.ts";
+import { translateCommanderError } from "../usage/commander-errors.ts";
+import { formatLocatedError } from "./notices.ts";
 
 /** Exit codes of the contract. */
 export const exitCode = { done: 0, negative: 1, badInput: 2, bug: 3, undecided: 4 } as const;
