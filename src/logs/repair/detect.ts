@@ -206,7 +206,9 @@ async function reversed(pieces: AsyncIterable<Uint8Array>, file: string): Promis
     length += piece.length;
     if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
   }
-  const lines = linesOf(`${Buffer.concat(held).toString("latin1")}`);
+  const log = Buffer.concat(held).toString("latin1");
+  // linesOf drops an unfinished last line, but here that line is the oldest entry.
+  const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = orderOf(lines);
   const text = order.map((at) => `${lines[at]}\n`);
   return { pieces: inPieces(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };

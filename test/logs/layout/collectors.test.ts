@@ -128,6 +128,12 @@ describe("lines that do not stand as they were written", () => {
       const found = await read(log);
       expect(found.records.every(({ at, line }) => order[line - 1]?.startsWith(at) === true)).toBe(true);
     }
+    const first = (await read(text)).records[0]?.line ?? 1;
+    const withoutFinalNewline = lines
+      .slice(first - 1)
+      .reverse()
+      .join("\n");
+    expect(await entries(withoutFinalNewline)).toEqual(await entries(`${withoutFinalNewline}\n`));
   });
 
   test("without line ends", async () => {
