@@ -1,45 +1,45 @@
-/** Which configurations are those of one ensemble, where logs of several are given and the names of files do not tell. */
+/** Selects the configurations of one ensemble, if logs of several ensembles are given and the file names do not decide. */
 import type { LogRecord } from "../../logs/model/record.ts";
 import { type ConfigFile, isWildcard } from "../evidence/config/zoo-cfg.ts";
 
-/** The first records of one of several ensembles, and those of the others. */
+/** The first log records of one ensemble, and those of all other ensembles. */
 export interface EnsembleRecords {
   readonly own: readonly LogRecord[];
   readonly others: readonly LogRecord[];
 }
 
-/** Without those that have none of its servers, or whose addresses are those of another one alone. */
+/** Drops the configurations that list none of the ensemble's servers, or whose addresses match only another ensemble. */
 export function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
   const sids = new Set(own.map(({ sid }) => sid));
-  const [here, there] = [placesIn(own), placesIn(others)];
+  const [ownAddresses, otherAddresses] = [findElectionAddresses(own), findElectionAddresses(others)];
   return configs.filter((config) => {
     const { servers } = config;
     if (servers.size > 0 && ![...servers.keys()].some((id) => sids.has(id))) return false;
-    return fits(config, here) || !fits(config, there);
+    return listsAnyAddress(config, ownAddresses) || !listsAnyAddress(config, otherAddresses);
   });
 }
 
-/** Where a server is for elections; a host may have a name and a number. */
-interface Place {
+/** The election address of a server. `hosts` may have both a name and an IP address. */
+interface ElectionAddress {
   readonly sid: number;
   readonly hosts: readonly string[];
   readonly port: number;
 }
 
-/** Where servers listen, and where they are called. */
-function placesIn(records: readonly LogRecord[]): Place[] {
-  const places = new Map<string, Place>();
+/** Returns the addresses at which servers listen, and those at which their peers call them. */
+function findElectionAddresses(records: readonly LogRecord[]): ElectionAddress[] {
+  const addresses = new Map<string, ElectionAddress>();
   for (const { sid: own, entry } of records) {
     const listens = entry.kind === "failure" && entry.signature === "listens" ? entry.args["address"] : undefined;
     const [sid, address] = entry.kind === "unreachable" ? [entry.to, entry.address] : [own, listens];
     const [, hosts = "", port] = /^(.*):(\d+)$/.exec(address ?? "") ?? [];
-    if (port) places.set(`${sid} ${address}`, { sid, hosts: hosts.split("/"), port: Number(port) });
+    if (port) addresses.set(`${sid} ${address}`, { sid, hosts: hosts.split("/"), port: Number(port) });
   }
-  return [...places.values()];
+  return [...addresses.values()];
 }
 
-function fits({ servers }: ConfigFile, places: readonly Place[]): boolean {
-  return places.some(({ sid, hosts, port }) =>
+function listsAnyAddress({ servers }: ConfigFile, addresses: readonly ElectionAddress[]): boolean {
+  return addresses.some(({ sid, hosts, port }) =>
     servers
       .get(sid)
       ?.endpoints.some(

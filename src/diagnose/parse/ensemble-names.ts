@@ -1,79 +1,82 @@
-/** Which of several ensembles a file is of, by names alone; and what to call them. */
+/** Assigns files to ensembles by their names, and describes each group of files. */
 
-/** Folders, and the words of a name without what is added when logs are rolled or packed. */
+/** Splits a path into its folders and the words of its name. Drops the suffixes of rotated and compressed logs. */
 export function splitFileName(file: string): string[] {
   const folders = file.split(/[/\\]/);
   const name = folders.pop() ?? "";
   return [...folders, ...name.replace(/\.(?:log|out)\b.*$/, "").split(/[-_.]+/)];
 }
 
-/** A day, with or without the time, as rolled logs have it in their names. */
+/** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/** Before numbers of pieces, and not of ensembles. */
-const pieceWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
+/** A number after one of these words counts log files, not ensembles. */
+const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
 /**
- * Whether the names of two logs of one server differ in the number of its ensemble: one that belongs to a word ("prod1-zk1",
- * "prod2-zk1"), or stands before the server's own ("zk-1-3", "zk-2-3"). A number behind that is of a piece of a log.
+ * Returns whether two log names of one server differ in the number of the ensemble. That number is part of a word
+ * ("prod1-zk1", "prod2-zk1") or comes before the server id ("zk-1-3", "zk-2-3"). A number after the id counts rotated
+ * files.
  */
 export function differInEnsemble(one: string, other: string, sid: number): boolean {
   const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];
   return here.some((part, at) => {
-    const rival = there[at];
-    if (rival === undefined || part === rival) return false;
+    const counterpart = there[at];
+    if (counterpart === undefined || part === counterpart) return false;
     const word = part.replace(/\d+$/, "");
-    if (word !== rival.replace(/\d+$/, "") || word === part || word === rival) return false;
-    return !pieceWord.test(word) || here.slice(at + 1).some((later) => later.endsWith(String(sid)));
+    if (word !== counterpart.replace(/\d+$/, "") || word === part || word === counterpart) return false;
+    return !rotationWord.test(word) || here.slice(at + 1).some((later) => later.endsWith(String(sid)));
   });
 }
 
-/**
- * The group of files with which a name has the longest beginning in common, by its place; undefined where several are as
- * near.
- */
+/** Returns the index of the group that shares the longest prefix with a path, or undefined on a tie. */
 export function findClosestGroup(file: string, groups: readonly (readonly string[])[]): number | undefined {
-  const near = groups.map((files) =>
-    Math.max(...files.map((other) => commonOf(splitFileName(file), splitFileName(other)))),
+  const scores = groups.map((files) =>
+    Math.max(...files.map((other) => commonPrefixLength(splitFileName(file), splitFileName(other)))),
   );
-  const most = Math.max(...near);
-  return near.filter((each) => each === most).length === 1 ? near.indexOf(most) : undefined;
+  const most = Math.max(...scores);
+  return scores.filter((each) => each === most).length === 1 ? scores.indexOf(most) : undefined;
 }
 
-function commonOf(one: readonly string[], other: readonly string[]): number {
+function commonPrefixLength(one: readonly string[], other: readonly string[]): number {
   const apart = one.findIndex((part, at) => part !== other[at]);
   return apart < 0 ? one.length : apart;
 }
 
-/** Each group as arguments of a command line: its folder, a pattern that fits it alone, or all of its files. */
+/**
+ * Returns command-line arguments for each group: its folder, a pattern that matches only this group, or all of its
+ * files.
+ */
 export function groupsToArguments(groups: readonly (readonly string[])[]): string[][] {
   return groups.map((files, at) => {
     const others = groups.flatMap((group, other) => (other === at ? [] : group));
     const [first = ""] = files;
     const common = first.slice(
       0,
-      lengthInAll(files, (file, length) => file.startsWith(first.slice(0, length))),
+      longestLength(files, (file, length) => file.startsWith(first.slice(0, length))),
     );
     const folder = common.slice(0, Math.max(0, common.lastIndexOf("/")));
     if (folder !== "" && others.every((file) => !file.startsWith(`${folder}/`))) return [folder];
     const pattern = files.length > 1 ? patternOf(files.map((file) => file.split("/"))) : undefined;
-    return pattern === undefined || others.some((file) => fits(file, pattern)) ? [...files] : [pattern.join("/")];
+    return pattern === undefined || others.some((file) => matchesPattern(file, pattern))
+      ? [...files]
+      : [pattern.join("/")];
   });
 }
 
-/** What paths have in common, folder by folder, with `*` for the rest; undefined where they are not of one depth. */
+/** Returns a pattern for the paths, with `*` where they differ. Returns undefined if their depths differ. */
 function patternOf([first = [], ...others]: readonly (readonly string[])[]): string[] | undefined {
   if (others.some((other) => other.length !== first.length)) return undefined;
   return first.map((part, at) => {
     const all = [part, ...others.map((other) => other[at] ?? "")];
     if (all.every((one) => one === part)) return part;
-    const begin = lengthInAll(all, (one, length) => one.startsWith(part.slice(0, length)));
+    const begin = longestLength(all, (one, length) => one.startsWith(part.slice(0, length)));
     const rest = all.map((one) => one.slice(begin));
-    const end = lengthInAll(rest, (one, length) => one.endsWith(part.slice(-length)));
+    const end = longestLength(rest, (one, length) => one.endsWith(part.slice(-length)));
     return `${part.slice(0, begin)}*${part.slice(part.length - end)}`;
   });
 }
 
-function fits(file: string, pattern: readonly string[]): boolean {
+function matchesPattern(file: string, pattern: readonly string[]): boolean {
   const parts = file.split("/");
   return (
     parts.length === pattern.length &&
@@ -85,8 +88,8 @@ function fits(file: string, pattern: readonly string[]): boolean {
   );
 }
 
-/** The greatest length for which it holds of all texts. */
-function lengthInAll(texts: readonly string[], holds: (text: string, length: number) => boolean): number {
+/** Returns the greatest length for which `holds` is true for all texts. */
+function longestLength(texts: readonly string[], holds: (text: string, length: number) => boolean): number {
   const shortest = Math.min(...texts.map((text) => text.length));
   let length = 0;
   while (length < shortest && texts.every((text) => holds(text, length + 1))) length++;

@@ -1,17 +1,18 @@
-/** What somebody speaks who does not speak ZooKeeper: the server takes the first bytes for a number, and logs that. */
+/** Detects other protocols on a ZooKeeper port. The server reads the first bytes as a number, and logs that number. */
 import type { ForeignProtocol } from "../model/findings/connections.ts";
 
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 
 /**
- * @param number of 4 or 8 bytes, as a server logs it: signed, in decimal digits
- * @returns undefined where it may be a number after all
+ * Returns the protocol that starts with these bytes, or undefined if they may really be a number.
+ *
+ * @param number the bytes as a signed decimal number, as the server logs them
  */
 export function detectProtocol(number: string, bytes: 4 | 8): ForeignProtocol | undefined {
   if (!/^-?\d{1,20}$/.test(number)) return undefined;
   const begin = Number(BigInt.asUintN(bytes * 8, BigInt(number)) >> BigInt((bytes - 4) * 8));
   const all = [24, 16, 8, 0].map((shift) => (begin >>> shift) & 0xff);
-  // The header of a record that begins a handshake, or turns one away, and the major version of SSL 3 and all of TLS.
+  // A TLS handshake or alert record, followed by the major version of SSL 3 and TLS.
   if ((all[0] === 0x16 || all[0] === 0x15) && all[1] === 3) return "tls";
   if (!all.every((byte) => byte >= 0x20 && byte < 0x7f)) return undefined;
   const text = String.fromCharCode(...all);

@@ -1,4 +1,4 @@
-/** What keeps a process from its start, as far as it has a cure of its own. */
+/** Classifies the startup errors that have a specific fix. */
 import type { AbortProblem, SettingProblem } from "../model/findings/startup.ts";
 
 const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
@@ -23,7 +23,7 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["daemon", /^(?:Error response from daemon|ERROR: for )/],
   ["supervisor", /start operation timed out/],
   ["authority", /^No CA found/],
-  // ServerConfig.parse: of several arguments the first is the client port.
+  // If there are several arguments, ServerConfig.parse reads the first one as the client port.
   ["arguments", /^(?:\S+: )?For input string: ".*(?:[\\/]|\.(?:cfg|conf|properties))/],
   ["large-id", /Server ID is too large/],
   [
@@ -42,7 +42,7 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["jaas", /LoginException|JAAS|SASL configuration/],
 ];
 
-/** @param reason what the process, or who was to start it, said last */
+/** @param reason the last error of the process or of its start script */
 export function classifyAbort(reason: string): AbortProblem {
   return aborts.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }
@@ -60,12 +60,12 @@ const settings: readonly (readonly [SettingProblem, RegExp])[] = [
   ["dynamic", / must be in a separate dynamic config file/],
   ["line", /\bdoes not have the form /],
   ["number", /^For input string: "/],
-  // QuorumPeerConfig.parseDynamicConfig, parseProperties before 3.5.
+  // QuorumPeerConfig.parseDynamicConfig, or parseProperties before 3.5.
   ["voters", /^Observers w\/o (?:quorum|participants)/],
   ["nobody", /number of participants should be/],
 ];
 
-/** @param reason why a configuration is not accepted, in the words of the exception */
+/** @param reason the message of the exception that rejects the configuration */
 export function classifySettingError(reason: string): SettingProblem {
   return settings.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }

@@ -1,4 +1,4 @@
-/** Why TLS between servers, or with clients, fails, by what the exception says. */
+/** Classifies the exceptions of failed TLS connections with peers and clients. */
 import type { TlsProblem } from "../model/findings/connections.ts";
 
 const problems: readonly (readonly [TlsProblem, RegExp])[] = [
@@ -18,14 +18,14 @@ export function classifyTlsError(cause: string): TlsProblem {
   return problems.find(([, text]) => text.test(cause))?.[0] ?? "other";
 }
 
-/** Whether it is its own key store or trust store that a server cannot use. */
+/** Returns whether a server cannot use its own key store or trust store. */
 export function isKeyStoreError(cause: string): boolean {
   return cause.includes("X509Exception");
 }
 
 const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/** The day after which a certificate is not valid, or before which, as Java writes them: "NotAfter: Sat Dec 19 13:15:12 UTC 2026". */
+/** Parses the validity dates of a certificate, which Java prints as "NotAfter: Sat Dec 19 13:15:12 UTC 2026". */
 export function parseValidityDate(cause: string): { readonly ends: string | null; readonly begins: string | null } {
   const dayOf = (which: string) => {
     const [, month = "", day = "", year] =

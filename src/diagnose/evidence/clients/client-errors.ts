@@ -1,40 +1,49 @@
-/** What clients say of their troubles: ZooKeeper's own in Java and C, Curator, ZkClient, those in Python, Go and JavaScript. */
+/**
+ * The error messages of clients: ZooKeeper's Java and C clients, Curator, ZkClient, and the Python, Go and JavaScript
+ * clients.
+ */
 import type { ClientTrouble } from "../../model/findings/clients.ts";
 
-/** ClientCnxnSocket.readLength: four bytes that are the length of an answer, or the beginning of something else. */
+/**
+ * Logged by ClientCnxnSocket.readLength. The number is the length of a response, or the first four bytes of another
+ * protocol.
+ */
 export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
 export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;
 
-/** That a host name has no address, in the words of Java, C, Go, JavaScript and the system. */
+/** Matches a failed name lookup, as Java, C, Go, JavaScript and the operating system report it. */
 const unresolved =
   /UnknownHostException|Unresolved ?Address|Unable to resolve address|\bnot resolvable\b|Name or service not known|failure in name resolution|nodename nor servname|No address associated with hostname|no such host\b|\bgetaddrinfo\b|\bgaierror\b|\bHost not found\b|Not found address of host|\bCannot resolve \S/i;
 
-/** The name itself, where no address with a port is told. */
+/** Captures the host name in such a message. */
 export const unresolvedHostPattern =
   /(?:UnknownHostException:|\blookup|\bCannot resolve|\bENOTFOUND|\bEAI_AGAIN|Host not found:|address of host:) ([\w-]+(?:\.[\w-]+)*)/;
 
-const vain =
+const connectError =
   "timed out|TIMEOUTconnect|i/o timeout|Layer4 timeout|refused|no route to host|network is unreachable|host is unreachable";
-const ofClients = ":(?:2181|2182|2281)\\b";
+const clientPort = ":(?:2181|2182|2281)\\b";
 
 /**
- * What any program says that cannot connect to a port which ZooKeeper has for clients: a proxy in front of it (stunnel, HAProxy,
- * nginx, socat), an exporter, a probe.
+ * Matches any program's failure to connect to a usual client port, for example that of a proxy (stunnel, HAProxy,
+ * nginx, socat), an exporter or a probe.
  */
-export const connectFailedPattern = new RegExp(`${ofClients}.*(?:${vain})|(?:${vain}).*${ofClients}`, "i");
+export const connectFailedPattern = new RegExp(
+  `${clientPort}.*(?:${connectError})|(?:${connectError}).*${clientPort}`,
+  "i",
+);
 
-/** What each is a sign of; the first that a log has is told. */
+/** The pattern of each problem, in order of precedence. */
 export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] = [
-  // Strimzi's operator asks each pod.
+  // Logged by Strimzi's operator after it has asked every pod.
   ["leaderless", /[Zz]ookeeper leader could not be found/],
-  // These say why, whatever else comes of it.
+  // These give the reason, so they take precedence over the resulting connection errors.
   ["too-long", packetTooLongPattern],
   [
     "unknown-user",
     /KeeperErrorCode = AuthFailed|state changed \(AuthFailed\)|cannot authenticate using the |SASL authentication .*failed(?:: | using login context)|\bAuthFailedError\b|\bzk: authentication failed/,
   ],
   ["forbidden", /KeeperErrorCode = (?:NoAuth|InvalidACL)\b|\bkazoo\S*\.NoAuthError\b|\bzk: not authenticated/],
-  // PrepRequestProcessor, of a request whose type it does not know: containers and TTL nodes came with 3.5.
+  // PrepRequestProcessor rejects a request type that it does not know. Container and TTL nodes were added in 3.5.
   ["too-new", /KeeperErrorCode = Unimplemented\b|\bkazoo\S*\.UnimplementedError\b/],
   ["unresolved", unresolved],
   ["refused", /connection refused|ECONNREFUSED/i],
@@ -51,7 +60,7 @@ export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] 
     /^\[zk: \S+\(CONNECTING\) \d+\]|have not heard from server|Timed out waiting (?:for connection|to connect)|exceeded timeout by|ookeeper not connected|Unable to connect to zookeeper server|Connection was not ready in|Could not connect to ZooKeeper|\bzk: could not connect to a server|KazooTimeoutError|\bzk-ready \S.*FAILED/,
   ],
   ["closed", /Session 0x0 for .*closing socket/i],
-  // Curator had a connection.
+  // Curator logs this only if it had a connection.
   ["closed", connectionSuspendedPattern],
   [
     "silent",

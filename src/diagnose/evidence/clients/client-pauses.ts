@@ -1,37 +1,38 @@
 /**
- * Clients that stood still: a laptop that slept, a machine that was suspended, a long GC. A client gives a server up when it
- * has heard nothing for two thirds of its session's time; who notices only long after that did not run meanwhile.
+ * Detects paused clients: a sleeping laptop, a suspended machine or a long garbage collection. A client gives up on a
+ * server after two thirds of the session timeout. If it notices much later, it was not running in the meantime.
  */
 
 export interface ClientPause {
-  /** The first line that shows it, from 0. */
+  /** The index of the line that shows the pause. */
   readonly at: number;
   readonly ms: number;
 }
 
 /** ClientCnxn.SendThread.run. */
-const unheard = /have not heard from server in (\d{1,12}) ?ms/;
-/** HBase's Sleeper, Hadoop's JvmPauseMonitor, ZooKeeper's client in C (zookeeper_interest): they say that it was they. */
-const slept =
+const silenceMessage = /have not heard from server in (\d{1,12}) ?ms/;
+/** Direct reports of a pause, by HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */
+const pauseMessage =
   /We slept (\d{1,12}) ?ms instead of|Detected pause in JVM or host machine.* pause of approximately (\d{1,12}) ?ms|Exceeded deadline by (\d{1,12}) ?ms/;
 const negotiated = /negotiated timeout ?= ?(\d{1,9})/;
-/** What comes of it. */
-const lost = /have not heard from server|[Ss]ession ?[Ee]xpired|session has (?:been )?expired|State change: LOST/;
+/** Matches the consequences of a pause. */
+const sessionLost =
+  /have not heard from server|[Ss]ession ?[Ee]xpired|session has (?:been )?expired|State change: LOST/;
 
-/** Servers allow sessions of 20 ticks, which are 40 to 60 s, and HBase asks for 90 to 180 s. */
-const longestMs = 180_000;
-/** Few sessions last longer than that where nothing says how long. */
-const usualMs = 30_000;
+/** The longest likely session timeout. Servers allow 20 ticks, which is 40 to 60 s, and HBase asks for 90 to 180 s. */
+const maxSessionMs = 180_000;
+/** The session timeout to assume if the log does not show it. Few are longer. */
+const usualSessionMs = 30_000;
 
-/** The longest time for which a client stood still, where that was longer than its session lasts. */
+/** Returns the longest pause of a client that exceeded its session timeout. */
 export function findLongestPause(lines: readonly string[]): ClientPause | undefined {
   const sessionMs = Math.max(...lines.map((line) => Number(negotiated.exec(line)?.[1] ?? 0)));
-  const isLost = lines.some((line) => lost.test(line));
+  const isLost = lines.some((line) => sessionLost.test(line));
   const pauses = lines.flatMap((line, at): ClientPause[] => {
-    const heard = Number(unheard.exec(line)?.[1] ?? 0);
-    const own = Number(slept.exec(line)?.slice(1).find(Boolean) ?? 0);
-    if (heard >= (sessionMs || longestMs)) return [{ at, ms: heard }];
-    return isLost && own >= (sessionMs || usualMs) ? [{ at, ms: own }] : [];
+    const silenceMs = Number(silenceMessage.exec(line)?.[1] ?? 0);
+    const pauseMs = Number(pauseMessage.exec(line)?.slice(1).find(Boolean) ?? 0);
+    if (silenceMs >= (sessionMs || maxSessionMs)) return [{ at, ms: silenceMs }];
+    return isLost && pauseMs >= (sessionMs || usualSessionMs) ? [{ at, ms: pauseMs }] : [];
   });
   return pauses.reduce<ClientPause | undefined>((most, one) => (most && most.ms >= one.ms ? most : one), undefined);
 }

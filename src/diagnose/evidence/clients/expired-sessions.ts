@@ -1,45 +1,45 @@
-/** Sessions that clients had and servers let go, as the end of a log and those of clients show them. */
+/** Reads expired sessions from the end of a server log, and matches them with the sessions in client logs. */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import type { TailBuffer } from "../server-log/tail-summary.ts";
 
 export interface ExpiredSession {
   readonly session: string;
-  /** How long it lasts without its client, in ms. */
+  /** The session timeout, in ms. */
   readonly timeoutMs: number;
   readonly evidence: Evidence;
 }
 
 /** A client, and the sessions whose connection it lost. */
-interface Loser {
+interface DisconnectedClient {
   readonly sessions: ReadonlySet<string>;
   readonly evidence: Evidence;
 }
 
-/** ZooKeeperServer.expire. */
-const expiring = /Expiring session (0x[\da-f]{1,16}), timeout of (\d+) ?ms exceeded/;
-/** What a client says of a connection that it has lost. */
-const losing =
+/** Logged by ZooKeeperServer.expire. */
+const expiryMessage = /Expiring session (0x[\da-f]{1,16}), timeout of (\d+) ?ms exceeded/;
+/** Matches a client's message that it lost its connection. */
+const connectionLost =
   /(?:likely server has closed socket|have not heard from server|Connection reset by peer|socket connection broken|closing socket connection)/;
-const ofSession = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
+const sessionId = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
 
-/** @param text lines of a client */
+/** Returns the sessions whose connection was lost, according to the lines of a client. */
 export function findLostSessionIds(text: readonly string[]): ReadonlySet<string> {
-  return new Set(text.flatMap((line) => (losing.test(line) ? (ofSession.exec(line)?.[1] ?? []) : [])));
+  return new Set(text.flatMap((line) => (connectionLost.test(line) ? (sessionId.exec(line)?.[1] ?? []) : [])));
 }
 
 export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer): ExpiredSession[] {
-  if (!isWhole || !expiring.test(text)) return [];
+  if (!isWhole || !expiryMessage.test(text)) return [];
   return text.split(/\r?\n/).flatMap((line, at) => {
-    const [, session, ms] = expiring.exec(line) ?? [];
+    const [, session, ms] = expiryMessage.exec(line) ?? [];
     const evidence = evidenceAt(file, at, line);
     return session ? [{ session, timeoutMs: Number(ms), evidence }] : [];
   });
 }
 
-/** A session that a client lost with its connection, as it lived and found no server in time: the one that its line names, if any. */
+/** Returns an expired session whose connection this client lost. Prefers the one that the client's evidence line names. */
 export function matchExpiredSession(
-  { sessions, evidence }: Loser,
+  { sessions, evidence }: DisconnectedClient,
   expired: readonly ExpiredSession[],
 ): ExpiredSession | undefined {
   const own = expired.filter(({ session }) => sessions.has(session));

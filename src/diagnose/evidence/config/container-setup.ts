@@ -1,4 +1,4 @@
-/** A container as a docker-compose file or a command sets it up. */
+/** A container as a Compose file or a `docker run` command defines it. */
 
 import type { ComposeServer, Scaled } from "../../../deployment/compose.ts";
 import type { Setup } from "../../../deployment/images.ts";
@@ -9,16 +9,16 @@ import type { MyidFile } from "./myid.ts";
 
 export interface Container {
   readonly name: string;
-  /** The file that it is from, or the part of a text. */
+  /** The file, or the part of a text, that defines it. */
   readonly origin: string;
-  /** Whether it has a network of its own, and not that of its host, as far as is known; `named`: in which others have names. */
+  /** "own": not the host network. "named": a network in which other containers have names. Undefined if not known. */
   readonly network: "own" | "named" | undefined;
-  /** Undefined where its image is not known. */
+  /** How its image is configured, or undefined if the image is not known. */
   readonly setup: Setup | undefined;
-  /** The line of one that is to be of an ensemble, and has no list of servers. */
+  /** The line that defines the container, if it is meant for an ensemble but has no server list. */
   readonly unlisted: Evidence | undefined;
   readonly scaled: Scaled | undefined;
-  /** Where clients call it at a port that only the host knows, in place of `port`. */
+  /** Client settings that use the port published on the host instead of the container's `port`. */
   readonly miscalled: readonly { readonly address: string; readonly port: number; readonly evidence: Evidence }[];
 }
 
@@ -43,7 +43,10 @@ export function lineOf(file: string, line: number, text: string): Evidence {
   return evidenceAt(file, line - 1, maskSecrets(text).split("\n")[line - 1]);
 }
 
-/** How these servers are set up, or all containers alike; undefined where their images are not known, or differ. */
+/**
+ * Returns the setup that these servers share, or else that of all containers. Undefined if the images differ or are not
+ * known.
+ */
 export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },
   sids: readonly number[],

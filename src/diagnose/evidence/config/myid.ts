@@ -3,17 +3,17 @@ import type { Setup } from "../../../deployment/images.ts";
 import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 
-/** A myid file; `id` is undefined where its first line is no number (QuorumPeerConfig.setupMyId). */
+/** A myid file. `id` is undefined if the first line is not a number (QuorumPeerConfig.setupMyId). */
 export interface MyidFile {
   readonly file: string;
   readonly id: number | undefined;
   readonly text: string;
   readonly evidence: Evidence;
-  /** Of a container whose image writes it. */
+  /** Present if the image of a container writes the file. */
   readonly setup?: Setup | undefined;
-  /** Of one of several containers that have one description. */
+  /** Present for one of several replicas of a container. */
   readonly scaled?: Scaled | undefined;
-  /** On which machine a text shows it, "" where that does not say. */
+  /** For a file that a terminal shows, its host, or "" if the host is not named. */
   readonly host?: string;
 }
 
@@ -23,12 +23,12 @@ export function readMyidFile(file: string, content: string): MyidFile {
   return { file, id, text, evidence: { file, line: 1, at: null, ms: null, text } };
 }
 
-/** Whether a terminal showed, in place of the file, that there is none. */
+/** Returns whether the output of a command says that the myid file does not exist. */
 export function showsMissingMyid(shown: string): boolean {
   return /\bmyid['"’”]?: No such file or directory$/.test(shown);
 }
 
-/** Whether a file is one: by its name, as its content may be anything. */
+/** Recognizes a myid file by its name, because a wrong one may contain anything. */
 export function isMyidFile(file: string): boolean {
   return /(?:^|[/\\])myid$/.test(file);
 }

@@ -1,4 +1,4 @@
-/** A zoo.cfg or dynamic file as it is written, wrong lines and all: what is wrong with it is found elsewhere. */
+/** Parses a zoo.cfg or a dynamic configuration file, including its wrong lines. The rules decide what is wrong. */
 
 import type { Neighbours } from "../../../deployment/compose.ts";
 import type { IgnoredVariable } from "../../../deployment/image-entrypoints.ts";
@@ -27,7 +27,7 @@ interface ConfigGroup {
   readonly evidence: Evidence;
 }
 
-/** A line that cannot be read. */
+/** A line that cannot be parsed. */
 interface BadLine {
   readonly key: string;
   readonly value: string;
@@ -39,7 +39,7 @@ interface Setting {
   readonly evidence: Evidence;
 }
 
-/** A line as it is, and as the server reads it. */
+/** A line as the server parses it, with its original text in `raw`. */
 export interface ConfigLine {
   readonly key: string;
   readonly value: string;
@@ -50,80 +50,81 @@ export interface ConfigLine {
 export interface ConfigFile {
   readonly file: string;
   readonly lines: readonly ConfigLine[];
-  /** By id; of an id that comes twice the last, as in Java. */
+  /** The servers by id. If an id is repeated, the last line applies, as in Java. */
   readonly servers: ReadonlyMap<number, ConfigServer>;
-  /** Ids that come twice, with the first and the second line. */
+  /** The repeated ids, each with all of its lines. */
   readonly twice: readonly { readonly id: number; readonly evidence: readonly Evidence[] }[];
   readonly groups: readonly ConfigGroup[];
   readonly weights: ReadonlyMap<number, number>;
   readonly badLines: readonly BadLine[];
   readonly settings: ReadonlyMap<string, Setting>;
-  /** A line that ends as on Windows, where the server does not run there. */
+  /** A line with a Windows line end, unless the server runs on Windows. */
   readonly windowsLine?: Evidence | undefined;
-  /** The first line that says anything. */
+  /** The first setting. */
   readonly top: Evidence;
-  /** Where it was, if a text shows it. */
+  /** The path and the host of the file, if it is part of a longer text. */
   readonly shown?: LineContext | undefined;
-  /** Of a container: the docker-compose file, or commands, that it is from. */
+  /** For a container, the Compose file or the commands that define it. */
   readonly origin?: string;
-  /** Of a container: the names that it can call others by; undefined where it may have the network of its host. */
+  /** For a container, the names by which it can reach other containers. Undefined if it may use the host network. */
   readonly neighbours?: Neighbours | undefined;
-  /** Of a container: its ports that other hosts can reach; undefined where that is not known. */
+  /** For a container, the ports that other hosts can reach. Undefined if they are not known. */
   readonly published?: readonly number[] | undefined;
-  /** Of a container: its ports by those that the host has for them. */
+  /** For a container, its ports by the host ports that they are published on. */
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
-  /** Of a container: whether a file or a command that is not here may set more. */
+  /** For a container, whether a file or command that was not given may add settings. */
   readonly isOpen?: boolean;
-  /** Of a container: variables that its image does not read, each with the one that it wants. */
+  /** For a container, the variables that its image ignores, each with the name that the image expects. */
   readonly ignored?: readonly (Omit<IgnoredVariable, "line"> & { readonly evidence: Evidence })[];
-  /** Of a container: which ZooKeeper runs in it, by its image. */
+  /** For a container, the ZooKeeper version of its image. */
   readonly image?: { readonly version: string; readonly evidence: Evidence } | undefined;
 }
 
-const known = /^\s*(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)\s*[=:]/;
+const commonSetting = /^\s*(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)\s*[=:]/;
 
 /**
- * Whether a text is a configuration: a `server.N=` line or a setting that every zoo.cfg has stands in it, and most of
- * its lines are settings, as they are not in a log that repeats some.
+ * Returns whether a text is a configuration: it has a `server.N` line or a common setting, and most of its lines are
+ * settings. The second condition excludes logs that repeat some settings.
  */
 export function looksLikeConfig(text: string): boolean {
   const lines = splitLines(text).filter((line) => /^\s*[^\s#!]/.test(line));
   const settings = lines.filter((line) => /^\s*[\w.-]+\s*[=:]/.test(line) && !/^\s*(?:\d{4}-|\d\d:\d\d:)/.test(line));
-  return lines.some((line) => known.test(line)) && settings.length * 2 > lines.length;
+  return lines.some((line) => commonSetting.test(line)) && settings.length * 2 > lines.length;
 }
 
-/** Whether a file is one by its name, as its text cannot tell when it is empty. */
+/** Returns whether a file is named like a configuration. An empty file can be recognized only by its name. */
 export function isConfigName(file: string): boolean {
   return /(?:^|[/\\])[^/\\]*(?:\.dynamic(?:\.[0-9a-f]{1,16})?|\.cfg|\.conf)$/.test(file);
 }
 
-/** Whether it is what a server writes its members to, and reads them from. */
+/** Returns whether a configuration is a dynamic file, in which a server stores the member list. */
 export function isDynamic(config: Named): boolean {
   return dynamic.test(pathOf(config));
 }
 
 type Named = Pick<ConfigFile, "file" | "shown">;
 
-/** What the server calls it, as far as that is known. */
+/** Returns the path on the server if that is known, otherwise the name of the given file. */
 function pathOf({ file, shown }: Named): string {
   return shown?.path || file;
 }
 
-export function readConfigFile(file: string, written: string): ConfigFile {
-  const text = restoreLineEndings(written);
+export function readConfigFile(file: string, original: string): ConfigFile {
+  const text = restoreLineEndings(original);
   const config = parseConfig(file, file, readProperties(text, "java"), text);
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
-  // Kafka's scripts leave it to Java.
+  // Kafka's start scripts do not parse the file, so line ends do not matter there.
   return isOnWindows || file.endsWith(".properties") ? config : { ...config, windowsLine: findCrlfLine(file, text) };
 }
 
 /**
- * @param name as it is told apart from others, which may stand in the same file
- * @param text of the file
+ * Builds a configuration from its properties. `text` is the content of the whole file.
+ *
+ * @param name a label that distinguishes this configuration from others in the same file
  */
 export function parseConfig(name: string, file: string, properties: readonly Property[], text: string): ConfigFile {
   // Masked as a whole, because the key of a secret can be on another line than its value.
-  const written = splitLines(maskSecrets(text));
+  const original = splitLines(maskSecrets(text));
   const lines: ConfigLine[] = [];
   const servers = new Map<number, ConfigServer>();
   const twice: { id: number; evidence: Evidence[] }[] = [];
@@ -133,13 +134,13 @@ export function parseConfig(name: string, file: string, properties: readonly Pro
   const settings = new Map<string, Setting>();
   for (const property of properties) {
     const { key } = property;
-    const raw = written[property.line - 1] ?? "";
-    // A variable of a container is called otherwise.
+    const raw = original[property.line - 1] ?? "";
+    // If the setting comes from an environment variable, quote the variable.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
     const named = evidenceOf(file, property);
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
     lines.push({ key, value: property.value, raw, evidence });
-    // That the server has another one is told of the line.
+    // Continue with the intended value. A rule reports the trailing comment from `lines`.
     const value = stripTrailingComment(property.value);
     const [, kind, digits] = /^(server|group|weight)\.(.*)$/.exec(key) ?? [];
     const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
@@ -164,7 +165,7 @@ function evidenceOf(file: string, { key, value, line }: Property): Evidence {
   return { file, line, at: null, ms: null, text: key === "" ? "" : `${key}=${value}` };
 }
 
-/** The ensemble that a configuration describes. */
+/** Returns the members that a configuration lists. */
 export function membersOf({ servers, groups, weights }: ConfigFile): Member[] {
   return [...servers.values()].map(({ id, role }) => {
     const group = groups.find(({ ids }) => ids.includes(id))?.group;
@@ -177,15 +178,18 @@ const dynamic = /\.dynamic(?:\.([0-9a-f]{1,16}))?$/;
 
 type Versioned = Named & Partial<Pick<ConfigFile, "settings">>;
 
-/** The version of its list of members, which the name of a dynamic file ends with; 0 before the first reconfiguration. */
+/**
+ * Returns the version of the member list, from the file name or the `version` setting. It is 0 before any
+ * reconfiguration.
+ */
 export function versionOf(config: Versioned): bigint {
   const inside = /^[0-9a-f]{1,16}$/.exec(config.settings?.get("version")?.value ?? "");
   return BigInt(`0x${dynamic.exec(pathOf(config))?.[1] ?? inside?.[0] ?? "0"}`);
 }
 
 /**
- * The configurations that are in force: servers keep a dynamic file of each version that they had, and those of an earlier
- * one than the latest do not matter any more, also where that one is only named.
+ * Drops outdated dynamic files. A server keeps one for each version, but only the latest applies, even if that file is
+ * only named in `dynamicConfigFile` and was not given.
  */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {
@@ -194,25 +198,26 @@ export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]):
     const versions = [...own.map(versionOf), ...named.map((version) => BigInt(`0x${version ?? "0"}`))];
     return versions.reduce((most, each) => (each > most ? each : most), 0n);
   };
-  // Those of several machines may be of several versions.
+  // Compare versions per host, because hosts may be at different versions.
   return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestOn(config.shown?.host));
 }
 
-/** An address that stands for every address of a host. */
+/** Returns whether an address stands for all addresses of a host. */
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "[::]";
 }
 
 /**
- * Whose configuration it is, as far as can be told: by the myid file that belongs to it, by the server that is
- * 0.0.0.0 to itself, or by a name such as zoo-3.cfg or zk3/zoo.cfg.
+ * Returns the id of the server that reads a configuration. Tries its myid file, then the only server line with 0.0.0.0,
+ * then a name such as zoo-3.cfg or zk3/zoo.cfg.
  */
 export function findConfigOwner(
   config: ConfigFile,
   myids: readonly MyidFile[],
   configs: readonly ConfigFile[],
 ): number | undefined {
-  const myid = (shownWith(config, myids) ?? myids.find((one) => myidBelongsToConfig(one, config, configs)))?.id;
+  const myid = (myidShownOnSameHost(config, myids) ?? myids.find((one) => myidBelongsToConfig(one, config, configs)))
+    ?.id;
   if (myid !== undefined) return myid;
   const self = [...config.servers.values()].filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
   if (self.length === 1) return self[0]?.id;
@@ -222,18 +227,21 @@ export function findConfigOwner(
   return sid !== undefined && config.servers.has(sid) ? sid : undefined;
 }
 
-/** By which its server may be known. */
+/** Returns the name that may contain the id of the server. */
 function nameOf({ file, shown }: ConfigFile): string {
   return shown?.host || file;
 }
 
-/** The one myid file that a text shows on the same machine. */
-function shownWith({ shown, top }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
+/** Returns the myid file that the same text shows for the same host, if there is exactly one. */
+function myidShownOnSameHost({ shown, top }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
   const near = myids.filter((one) => shown !== undefined && one.host === shown.host && one.evidence.file === top.file);
   return near.length === 1 ? near[0] : undefined;
 }
 
-/** Whether a myid file is in the data folder of a configuration, both are of one container, or they came in one folder of their own. */
+/**
+ * Returns whether a myid file is in the configuration's dataDir, in the same container, or in a folder with no other
+ * configuration.
+ */
 export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (myid.file === config.file) return true;
   const data = config.settings.get("dataDir")?.value.replace(/\/+$/, "");
@@ -248,7 +256,7 @@ function folderOf(file: string): string {
   return file.includes("/") ? file.slice(0, file.lastIndexOf("/")) : "";
 }
 
-/** The line in which a configuration has the server that reads it. */
+/** Returns the server line of the server that reads this configuration. */
 export function findOwnServerLine(
   config: ConfigFile,
   myids: readonly MyidFile[],
@@ -258,7 +266,7 @@ export function findOwnServerLine(
   return owner === undefined ? undefined : config.servers.get(owner)?.evidence;
 }
 
-/** Whether the server that reads a configuration has 0.0.0.0 as its own address there. */
+/** Returns whether the server that reads this configuration has 0.0.0.0 in its own line. */
 export function isOwnWildcard(config: ConfigFile, myids: readonly MyidFile[], configs: readonly ConfigFile[]): boolean {
   const owner = findConfigOwner(config, myids, configs);
   const own = owner === undefined ? undefined : config.servers.get(owner);

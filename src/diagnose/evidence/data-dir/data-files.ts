@@ -1,9 +1,9 @@
-/** Snapshots and transaction logs of a data directory: their names tell how new they are. */
+/** Recognizes snapshots and transaction logs. Their names contain a zxid. */
 import type { Evidence } from "../../model/finding.ts";
 
 export interface DataFile {
   readonly which: "snapshot" | "log";
-  /** The last zxid of a snapshot, and the first of a log. */
+  /** The last zxid of a snapshot, or the first zxid of a transaction log. */
   readonly zxid: bigint;
   readonly isEmpty: boolean;
   /** "log.100000001" */
@@ -13,23 +13,26 @@ export interface DataFile {
 
 const name = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
 
-/** Whether a file may be one, by its name; `log.1` may be another log as well. */
+/** Returns whether a name fits a snapshot or a transaction log. `log.1` may also be a rotated text log. */
 export function isDataFileName(file: string): boolean {
   return name.test(file);
 }
 
-/** What its name says of one; undefined where that is no name of one. */
+/** Parses the name of a snapshot or a transaction log. Returns undefined for any other name. */
 export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
   const [, which, digits] = name.exec(file) ?? [];
   if (!which || !digits) return undefined;
-  // Util.getZxidFromName: -1 is that of an empty database which may not vote.
+  // Signed, as in Util.getZxidFromName. An empty database that may not vote has the zxid -1.
   const zxid = BigInt.asIntN(64, BigInt(`0x${digits}`));
   const evidence = { file, line: 1, at: null, ms: null, text: isEmpty ? "(empty)" : "" };
-  const called = file.replace(/^.*[/\\]/, "");
-  return { which: which === "log" ? "log" : "snapshot", zxid, isEmpty, name: called, evidence };
+  const baseName = file.replace(/^.*[/\\]/, "");
+  return { which: which === "log" ? "log" : "snapshot", zxid, isEmpty, name: baseName, evidence };
 }
 
-/** What LogFormatter, zkTxnLogToolkit.sh and SnapshotFormatter print of one: it says no more of servers than the file does. */
+/**
+ * Detects the output of LogFormatter, zkTxnLogToolkit.sh and SnapshotFormatter, which says nothing about the state of a
+ * server.
+ */
 export function detectDataDump(text: string): DataFile["which"] | undefined {
   if (/^ZooKeeper Transactional Log File with dbid /m.test(text)) return "log";
   return /^ZNode Details \(count=\d+\):/m.test(text) ? "snapshot" : undefined;

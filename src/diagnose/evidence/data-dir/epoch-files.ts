@@ -1,4 +1,4 @@
-/** currentEpoch and acceptedEpoch of a data directory. */
+/** Reads the files currentEpoch and acceptedEpoch of a data directory. */
 import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 
@@ -8,7 +8,7 @@ export interface EpochFile {
   readonly evidence: Evidence;
 }
 
-/** Whether a file is one, by its name. */
+/** Recognizes an epoch file by its name. */
 export function isEpochFile(file: string): boolean {
   return /(?:^|[/\\])(?:current|accepted)Epoch$/.test(file);
 }

@@ -6,13 +6,13 @@ import type { Document } from "../document/document.ts";
 import type { DataFile } from "./data-files.ts";
 import { parseDataFileName } from "./data-files.ts";
 
-/** Rows of `ls -l` and `dir`: the size, and the name. */
+/** Rows of `ls -l` and `dir`. The groups are the size and the name. */
 const rows: readonly RegExp[] = [
   /^-[rwxsStT-]{9}\S?\s+\d+\s+\S+\s+\S+\s+(\d+)\s.*\s(\S+)$/,
   /^\d[\d/.-]+\s+\d+:\d\d(?:\s?[AP]M)?\s+(\d[\d,.]*)\s+(\S+)$/i,
 ];
 
-/** The newest log of each list where it is empty. */
+/** Returns the newest transaction log of each listing, if that log is empty. */
 export function findEmptyTransactionLogs(document: Document): DataFile[] {
   if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(document.text)) return [];
   const found: DataFile[] = [];

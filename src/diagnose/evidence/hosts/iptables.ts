@@ -1,98 +1,104 @@
-/** What the rules of iptables do with a connection that comes from another host. */
+/** Evaluates iptables rules for a new connection from another host. */
 import { parsePort } from "../../parse/socket-address.ts";
 
 interface Rule {
   readonly target: string;
-  /** Undefined where it is for all. */
+  /** Undefined if the rule applies to all ports. */
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
-  /** Whether it is for some hosts or interfaces only. */
+  /** Whether the rule applies only to some hosts or interfaces. */
   readonly isPartial: boolean;
 }
 
 export interface Chain {
-  /** What becomes of the rest; undefined where the chain that led here goes on. */
+  /** The default target. Undefined for a chain that returns to its caller. */
   policy: string | undefined;
   readonly rules: Rule[];
 }
 
-/** Of connections that are there already, of the host to itself, and of other protocols. */
-const others = /ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
+/** Matches rules for established connections, invalid packets, the loopback interface or source ports. */
+const irrelevantRule =
+  /ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
 
 const row = /^\s*(?:\d+\s+)?([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+(\S+)\s*(.*)$/;
-/** With the columns of `-v`. */
-const long =
+/** Matches a row with the extra columns of `-v`. */
+const verboseRow =
   /^\s*(?:\d+\s+)?\d+[KMGT]?\s+\d+[KMGT]?\s+([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+\S+\s+(\S+)\s+\S+\s*(.*)$/;
 const anywhere = /^(?:0\.0\.0\.0\/0|anywhere|::\/0)$/;
 
-/** What a rule may say beside whom it is for: any more makes it one for some connections only. */
-const usual =
+/** Matches the options that are understood. With any other option, a rule applies only to some connections. */
+const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
-/** A line as `iptables -L` and `-S` print it; undefined where it is none, null where it says nothing of such a connection. */
+/**
+ * Parses a line of `iptables -L` or `-S`. Returns undefined if it is not a rule. `rule` is null if the rule is
+ * irrelevant.
+ */
 export function parseIptablesRule(
   line: string,
 ): { readonly chain: string | undefined; readonly rule: Rule | null } | undefined {
-  const [, chain, said = ""] = /^\s*-A (\S+)(.*)$/.exec(line) ?? [];
+  const [, chain, options = ""] = /^\s*-A (\S+)(.*)$/.exec(line) ?? [];
   if (chain !== undefined) {
-    const protocol = /(?: -p )(\w+)/.exec(said)?.[1] ?? "all";
-    const target = /(?: -[jg] )([\w-]+)/.exec(said)?.[1] ?? "";
-    return { chain, rule: ruleOf(target, protocol, said, / -[si] /.test(said)) };
+    const protocol = /(?: -p )(\w+)/.exec(options)?.[1] ?? "all";
+    const target = /(?: -[jg] )([\w-]+)/.exec(options)?.[1] ?? "";
+    return { chain, rule: ruleOf(target, protocol, options, / -[si] /.test(options)) };
   }
-  const [, wide, prot = "", within = "", from = "", more = ""] = long.exec(line) ?? [];
-  if (wide !== undefined) {
-    const isPartial = !anywhere.test(from) || (within !== "*" && within !== "any");
-    return { chain: undefined, rule: within === "lo" ? null : ruleOf(wide, prot, more, isPartial) };
+  const [, verboseTarget, prot = "", inInterface = "", from = "", more = ""] = verboseRow.exec(line) ?? [];
+  if (verboseTarget !== undefined) {
+    const isPartial = !anywhere.test(from) || (inInterface !== "*" && inInterface !== "any");
+    return { chain: undefined, rule: inInterface === "lo" ? null : ruleOf(verboseTarget, prot, more, isPartial) };
   }
   const [, target, protocol = "", source = "", to = "", rest = ""] = row.exec(line) ?? [];
   if (target === undefined) return undefined;
   return { chain: undefined, rule: ruleOf(target, protocol, rest, !anywhere.test(source) || !anywhere.test(to)) };
 }
 
-function ruleOf(target: string, protocol: string, said: string, isPartial: boolean): Rule | null {
-  if (!/^(?:all|tcp|0|6)$/.test(protocol) || others.test(said) || target === "LOG" || target === "") return null;
-  const [, listed] = /(?:\bdpts?:|\bdports |--dports? )([\w,:-]+)/.exec(said) ?? [];
+function ruleOf(target: string, protocol: string, options: string, isPartial: boolean): Rule | null {
+  if (!/^(?:all|tcp|0|6)$/.test(protocol) || irrelevantRule.test(options) || target === "LOG" || target === "")
+    return null;
+  const [, listed] = /(?:\bdpts?:|\bdports |--dports? )([\w,:-]+)/.exec(options) ?? [];
   const ports = listed?.split(",").map((one): readonly [number, number] => {
     const [from = "", to = from] = one.split(":");
     return [parsePort(from) ?? -1, parsePort(to) ?? -1];
   });
-  return { target, ports, isPartial: isPartial || /\S/.test(said.replace(usual, "")) };
+  return { target, ports, isPartial: isPartial || /\S/.test(options.replace(commonOptions, "")) };
 }
 
-/** Deeper than that no firewall of a machine goes; a loop would. */
-const deepest = 10;
+/** Stops the evaluation if chains form a loop. Real firewalls are not nested this deeply. */
+const maxChainDepth = 10;
 
-/** Whether a connection to a port is let in; undefined where the rules that are shown do not tell. */
+/** Returns whether a connection to a port is accepted, or undefined if the rules shown do not decide it. */
 export function allowsPort(
   port: number,
   chains: ReadonlyMap<string, Chain>,
   name = "INPUT",
   depth = 0,
 ): boolean | undefined {
-  const fate = fateIn(port, chains, name, depth);
-  return fate === "unsure" ? undefined : fate !== "shut";
+  const verdict = evaluateChain(port, chains, name, depth);
+  return verdict === "unsure" ? undefined : verdict !== "shut";
 }
 
-type Fate = "open" | "shut" | "unsure" | undefined;
+type Verdict = "open" | "shut" | "unsure" | undefined;
 
-function fateIn(port: number, chains: ReadonlyMap<string, Chain>, name: string, depth: number): Fate {
+function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: string, depth: number): Verdict {
   const chain = chains.get(name);
-  if (!chain || depth > deepest) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
+  if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Nothing would come of the rules behind it: without -v it does not show that it is for the loopback interface.
+    // An unconditional ACCEPT would make the later rules pointless. It is for the loopback interface, which only -v
+    // shows.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     const isEnd = /^(?:ACCEPT|DROP|REJECT)$/.test(target);
     if (isPartial && target !== "ACCEPT" && isEnd) continue;
-    const fate: Fate = !isEnd
+    const verdict: Verdict = !isEnd
       ? target === "RETURN"
         ? undefined
-        : fateIn(port, chains, target, depth + 1)
+        : evaluateChain(port, chains, target, depth + 1)
       : isPartial
         ? "unsure"
         : target === "ACCEPT"
           ? "open"
           : "shut";
-    if (fate) return fate;
+    if (verdict) return verdict;
   }
   return chain.policy === undefined ? undefined : chain.policy === "ACCEPT" ? "open" : "shut";
 }

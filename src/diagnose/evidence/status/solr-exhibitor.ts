@@ -1,4 +1,4 @@
-/** What Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`) say of all servers at once, in JSON. */
+/** Reads the JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
 import { stripPort } from "../../parse/socket-address.ts";
 import type { StatusMode } from "./status-response.ts";
 
@@ -7,12 +7,12 @@ export interface Status {
   readonly mode: StatusMode;
 }
 
-/** Whether a line may be of such a list. */
+/** Returns whether a line may belong to such a list. */
 export function isStatusListLine(line: string): boolean {
   return /"(?:isLeader|zk_server_state)" ?:/.test(line);
 }
 
-/** Every server in the document within a text; a terminal may show other lines around it. */
+/** Returns every server in the JSON document inside a text. Other terminal output may surround the document. */
 export function readStatusList(text: string): Status[] {
   const from = text.search(/^[^\S\n]*[[{]/m);
   const to = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]")) + 1;
@@ -35,7 +35,10 @@ function* statusesOf(value: unknown): Generator<Status> {
 
 const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
 
-/** Exhibitor's InstanceStateTypes: 3 serves, 1 is about to, 2 does not; of all others the process does not run, or nobody answers. */
+/**
+ * `code` is Exhibitor's InstanceStateTypes: 3 is serving, 1 is starting and 2 is not serving. Any other code means no
+ * response.
+ */
 function modeOf({
   zk_server_state: state,
   ok,

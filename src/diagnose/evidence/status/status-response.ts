@@ -1,44 +1,44 @@
-/** What a server said when it was asked how it is. */
+/** The response of a server to a status request. */
 import type { Evidence } from "../../model/finding.ts";
 
 /**
- * `refused`: the command is not allowed; `alive`: it runs, and says no more; `unreachable`: nobody answers. `running` and
- * `unready` are not its own words: a list of processes has it.
+ * "refused": the command is not whitelisted. "alive": the server runs, but its role is not shown. "unreachable": there
+ * was no response. "running" and "unready" come from a list of pods, containers or services, not from the server.
  */
 export type StatusMode =
   | ("leader" | "follower" | "observer" | "standalone" | "read-only")
   | ("not-serving" | "refused" | "alive" | "unreachable" | "running" | "unready");
 
-/** One answer. */
+/** One response of one server. */
 export interface StatusResponse {
-  /** As the line before it or the name of the file says; undefined where neither does. */
+  /** The id according to the command or the file name, or undefined if neither shows it. */
   readonly sid: number | undefined;
-  /** Where it was asked, "" where nothing says. */
+  /** The host that was asked, or "" if it is not named. */
   readonly host: string;
-  /** null where nothing says. */
+  /** null if the port is not shown. */
   readonly port: number | null;
-  /** The file that zkServer.sh says it uses, "" where it does not. */
+  /** The configuration file that zkServer.sh names, or "". */
   readonly config: string;
   readonly mode: StatusMode;
-  /** Present where it leads by what the others say, and itself says that it does not serve. */
+  /** Present if the other servers follow this one, but it responds that it is not serving. */
   readonly isMute?: true;
   readonly zxid: string | null;
-  /** How many znodes it holds, and the line that says so. */
+  /** The number of znodes, and the line that shows it. */
   readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;
-  /** Of a leader that answered mntr: how many followers are synchronised with it. */
+  /** The number of synchronized followers, from a leader's response to mntr. */
   readonly synced: number | null;
-  /** And how many servers vote. */
+  /** The number of voting servers, from a leader's response to mntr. */
   readonly voters: number | null;
-  /** Whom it follows, where it says so. */
+  /** The id of the leader, if the response contains it. */
   readonly leader: number | null;
   /** The command that was refused. */
   readonly command: string | null;
   readonly evidence: Evidence;
-  /** The line from which on a terminal shows nothing else than that server; undefined where it is not of a terminal. */
+  /** The line from which a terminal session is only about this server. Undefined for other sources. */
   readonly since?: number;
 }
 
-/** What an answer leaves open that says no more than how a server is. */
+/** The details of a response that contains only a mode. */
 export const emptyStatusDetails = {
   port: null,
   config: "",
