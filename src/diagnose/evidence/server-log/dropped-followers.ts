@@ -1,25 +1,25 @@
-/** Followers whose connection a leader closes: where the log does not tell which server that is, by address. */
+/** Tracks the follower connections that a leader closes. They are keyed by address, because the log may not show the id. */
 
 import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 
-/** More hosts than this are not kept. */
-const most = 100;
-/** Several are lost at once where no more time is between, in ms. */
+/** Limits the memory used for a damaged log. */
+const maxHosts = 100;
+/** Connections that end within this time, in ms, count as lost together. */
 const togetherMs = 5000;
 
-interface Lost extends Occurrence {
-  /** Whether nothing came from it; else the connection ended. */
+interface DroppedFollower extends Occurrence {
+  /** True if the connection timed out, false if the other side closed it. */
   readonly isSilent: boolean;
-  /** Of its last connection, with the port. */
+  /** The address of the last connection, with its port. */
   readonly address: string;
 }
 
 export class DroppedFollowers {
-  readonly #hosts = new Map<string, Lost>();
-  /** A line about a follower, and the next may say which one it is. */
+  readonly #hosts = new Map<string, DroppedFollower>();
+  /** An error about a follower, which the next line may identify. */
   #open: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
   note(record: LogRecord): void {
@@ -30,37 +30,38 @@ export class DroppedFollowers {
       const isSilent = /Read timed out/.test(cause);
       const isLost = isSilent || /EOFException|Connection reset|Broken pipe/.test(cause);
       this.#open = isLost ? { record, isSilent } : undefined;
-      if (handler !== undefined) this.#loses(handler);
-    } else if (entry.signature === "goodbye") this.#loses(entry.args["address"] ?? "");
+      if (handler !== undefined) this.#recordDrop(handler);
+    } else if (entry.signature === "goodbye") this.#recordDrop(entry.args["address"] ?? "");
   }
 
-  #loses(address: string): void {
+  #recordDrop(address: string): void {
     const host = ipOf(address);
     const open = this.#open;
     this.#open = undefined;
-    if (!open || host === "" || (this.#hosts.size >= most && !this.#hosts.has(host))) return;
+    if (!open || host === "" || (this.#hosts.size >= maxHosts && !this.#hosts.has(host))) return;
     const before = this.#hosts.get(host);
     const seen = countOccurrence(before && { ...before }, evidenceOf(open.record));
     this.#hosts.set(host, { ...seen, isSilent: open.isSilent || before?.isSilent === true, address });
   }
 
-  /** The last connection of a host that was lost. */
+  /** Returns the address of the last dropped connection from a host. */
   addressOf(host: string): string {
     return this.#hosts.get(host)?.address ?? host;
   }
 
-  /** Those from which nothing came, by address. */
+  /** The hosts whose connections timed out. */
   get silent(): string[] {
     return [...this.#hosts].flatMap(([host, { isSilent }]) => (isSilent ? [host] : []));
   }
 
   /**
-   * Those whose connections ended together with others. One alone was stopped, or nobody's: health checks that hang up leave
-   * the same lines, and come again and again.
+   * The hosts whose connections ended together with others. A single one was probably stopped. Empty if a host
+   * disconnects repeatedly, because health checks leave the same lines.
    */
   get together(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];
-    const isNear = (one: Lost, other: Lost) => Math.abs((one.first.ms ?? 0) - (other.first.ms ?? 0)) <= togetherMs;
+    const isNear = (one: DroppedFollower, other: DroppedFollower) =>
+      Math.abs((one.first.ms ?? 0) - (other.first.ms ?? 0)) <= togetherMs;
     const isOften = all.some(([, { count, isSilent }]) => count > 2 && !isSilent);
     return new Map(
       isOften ? [] : all.filter(([host, one]) => all.some(([at, other]) => at !== host && isNear(one, other))),

@@ -1,12 +1,12 @@
-/** Logs of which a few lines from the middle are given, as people paste them. */
+/** Recognizes a few lines from the middle of a log, as users paste them. */
 import type { ServerLog } from "./server-log.ts";
 
-/** A log as short as this that does not begin with a start is a piece of one, in lines. */
+/** Maximum number of lines in a fragment. */
 export const maxFragmentLines = 60;
 
 /**
- * Whether a log is such a piece. How long something lasted is not seen there, so that it counts when it is seen at all:
- * somebody chose those lines.
+ * Returns whether a log is short and lacks the start of an election. A fragment does not show how long a fault lasted.
+ * The user chose its lines, so one occurrence counts.
  */
 export function isFragment({ callsAll, length }: ServerLog): boolean {
   return !callsAll && length !== undefined && length <= maxFragmentLines;

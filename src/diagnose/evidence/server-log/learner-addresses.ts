@@ -1,40 +1,40 @@
-/** Which server is at the other end of a connection that a leader closes: what it says then has an address, and no id. */
+/** Maps the addresses of learners to their ids. When a leader closes a connection, it logs only the address. */
 
 import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
 
-/** A broken log may have any number of connections; more than this are not kept. */
-const most = 1000;
+/** Limits the memory used for a damaged log. */
+const maxEntries = 1000;
 
-const hostIn = memoize((address) => remoteIpv4Of(address) ?? null);
+const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
 
 export class LearnerAddresses {
-  /** By address and port of a connection: its thread has them in its name. */
+  /** Ids by the address and port of a connection, which are in the name of its thread. */
   readonly #connections = new Map<string, number>();
-  /** By address alone; null where several servers have it. */
+  /** Ids by address alone. null if several servers share the address. */
   readonly #hosts = new Map<string, number | null>();
 
   note({ entry }: LogRecord): void {
     const { handler } = entry as ThreadAwareEntry;
     if (entry.kind === "learner" && handler !== undefined) {
-      if (this.#connections.size >= most) this.#connections.clear();
+      if (this.#connections.size >= maxEntries) this.#connections.clear();
       this.#connections.set(handler, entry.sid);
     } else if (entry.kind === "unreachable") {
-      const host = hostIn(entry.address);
-      if (host === null || this.#hosts.size >= most) return;
+      const host = remoteHostOf(entry.address);
+      if (host === null || this.#hosts.size >= maxEntries) return;
       const known = this.#hosts.get(host);
       this.#hosts.set(host, known === undefined || known === entry.to ? entry.to : null);
     }
   }
 
-  /** Whether a server said at this connection who it is. */
+  /** Returns whether a learner has sent its id on this connection. */
   knows(handler: string): boolean {
     return this.#connections.has(handler);
   }
 
-  /** @param address such as "/10.0.0.2:45250", with a name before it or without */
+  /** @param address for example "/10.0.0.2:45250", with or without a host name before the slash */
   at(address: string): number | undefined {
     const place = address.replace(/^.*\//, "");
     return this.#connections.get(place) ?? this.#hosts.get(stripPort(place)) ?? undefined;

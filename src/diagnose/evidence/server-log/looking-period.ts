@@ -2,35 +2,35 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 import type { TimeSpan } from "./uptime-tracker.ts";
 
-/** A stretch of time for which a server looked for a leader. */
+/** A period in which a server was LOOKING. */
 export interface LookingPeriod {
   readonly since: Evidence;
-  /** Its last line, and the time of that. */
+  /** The time of the last line of the period, in ms since 1970. */
   until: number;
-  /** When it first heard a peer, in ms since 1970. */
+  /** When the first vote of each peer arrived, in ms since 1970. */
   readonly heard: Map<number, number>;
-  /** When it last heard a peer, or last could not open a connection to it. */
+  /** When each peer last sent a vote, or a connection to it last failed. */
   readonly latest: Map<number, number>;
-  /** The longest time between two of these. */
+  /** The longest silence of each peer that ended with a vote. */
   readonly silent: Map<number, TimeSpan>;
-  /** Peers of which it dropped the connection, as the one with the smaller sid. */
+  /** Peers whose connection the server dropped because it has the smaller id. */
   readonly dropped: Map<number, Occurrence>;
-  /** Peers to which its connections broke. */
+  /** Peers whose connection broke. */
   readonly lost: Map<number, Occurrence>;
   longestWaitMs: number;
   timeouts: Occurrence | undefined;
-  /** Whether it heard somebody, and the line is cut off before the name. */
+  /** Whether a notification arrived whose sender is cut off in the log. */
   hearsUnknown: boolean;
-  /** The last that each said which has found a leader, or leads: that one, and the round by which it did. */
+  /** The peers whose last vote says that they follow or lead, with the leader and the round of that vote. */
   readonly found: Map<number, { readonly leader: number | null; readonly round: number }>;
-  /** Those that had ever found one: with a leader they say nothing until they are asked. */
+  /** The peers that reported a leader at any time. Such a peer sends a vote only when it is asked. */
   readonly answered: Set<number>;
-  /** When it last sent its vote, as it hears it itself, in ms since 1970; and the longest time between two. */
+  /** When the server last received its own vote, in ms since 1970. `longestGapMs` is the longest time between two. */
   sentMs: number | undefined;
   longestGapMs: number;
 }
 
-/** The longest time of a stretch in which nothing came from a peer, though nothing refused a connection to it. */
+/** Returns the longest span of a period with neither a vote from a peer nor a failed connection to it. */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, latest, silent } = looking;
   const now = { from: latest.get(peer) ?? since.ms ?? until, to: until };
@@ -38,17 +38,17 @@ export function longestSilence(looking: LookingPeriod, peer: number, until = loo
   return before && before.to - before.from > now.to - now.from ? before : now;
 }
 
-/** The longest time for which it sent no vote, by its own log, in ms. */
+/** Returns the longest time in which the server sent no vote, in ms. */
 export function longestSendGapMs({ longestGapMs, sentMs, until }: LookingPeriod): number {
   return Math.max(longestGapMs, until - (sentMs ?? until));
 }
 
-/** For how long it looked, in ms. */
+/** Returns the length of a period, in ms. */
 export function lookingDurationMs({ since, until }: LookingPeriod): number {
   return until - (since.ms ?? until);
 }
 
-/** The longer of two stretches of LOOKING. */
+/** Returns the longer of two periods. */
 export function longerPeriod(a: LookingPeriod | undefined, b: LookingPeriod | undefined): LookingPeriod | undefined {
   return a && b ? (lookingDurationMs(b) > lookingDurationMs(a) ? b : a) : (a ?? b);
 }

@@ -1,67 +1,67 @@
-/** How the processes of one server ended, one after another. */
+/** Tracks how the successive processes of one server ended. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
 
-/** An end that was logged, or something after which a process does not go on as before. */
+/** A logged exit, or an error after which a process cannot continue normally. */
 export interface ProcessEnd {
-  /** The lines that say so. */
+  /** The lines that report it. */
   seen: Occurrence;
-  /** What was said last before it, by its signature; "" where no line is known. */
+  /** The signature of the last error before it, or "" if there is none. */
   readonly signature: string;
   readonly said: Evidence | null;
-  /** The innermost exception below it. */
+  /** The innermost exception below that error. */
   readonly reason: string | null;
   code: number | null;
-  /** Whether a process after it came to serve. */
+  /** Whether a later process got past the problem. */
   isHealed: boolean;
 }
 
-/** A start; `led`: the process before was a leader when it was last heard of. */
+/** The start of a process. `led` is true if the previous process was last seen as the leader. */
 export interface ProcessStart {
   readonly evidence: Evidence;
   readonly led: boolean;
 }
 
-/** Starts further apart than this have nothing to do with each other, in ms. */
-const nearMs = 3_600_000;
+/** Starts that are further apart than this, in ms, are unrelated. */
+const maxRestartGapMs = 3_600_000;
 
-/** Threads that fail of one cause do so sooner after each other, in ms. */
-const againMs = 30_000;
+/** Threads that fail for the same reason do so within this time, in ms. */
+const relatedErrorMs = 30_000;
 
-const mostTwins = 10;
+const maxOverlappingStarts = 10;
 
-/** Threads of one process log some ms out of order. */
+/** The threads of one process may log this far out of order, in ms. */
 const overlapMs = 1000;
 
-/** After these messages a process ends, or one of its threads. */
+/** After these messages, a process or one of its threads ends. */
 const fatal: ReadonlySet<string> = new Set([
   ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
 ]);
 
-/** What a JVM says whatever the reason, and zkServer.sh. */
-const vague =
+/** Matches messages of the JVM and of start scripts that do not give the reason. */
+const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
-/** What ends a process that has not looked for a leader yet. */
+/** Errors that end a process before its first election. */
 const beforeLooking: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
 const beforeStart: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
-/** What only a server says that has started; the last three are signatures. */
+/** Records that show that a server has started. The last three are signatures. */
 const running: ReadonlySet<string> = new Set([
   ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
 ]);
 
-/** A broken log may have any number of reasons, or starts; more than this are not kept. */
-const most = 100;
+/** Limits the memory used for a damaged log, which may have any number of reasons or starts. */
+const maxEntries = 100;
 
-/** What a process said of its end so far. */
-interface Last {
+/** The fatal error that the current process has logged so far. */
+interface PendingError {
   readonly signature: string;
   readonly said: Evidence;
   reason: string | null;
-  /** Where it said the same later on, and was still there. */
+  /** Later repetitions of the error, which show that the process was still running. */
   again?: Occurrence;
 }
 
@@ -69,27 +69,27 @@ export class ProcessTracker {
   readonly sid: number;
   readonly stream: number;
   readonly ends = new Map<string, ProcessEnd>();
-  /** The most starts in a row of which each came soon, and without a word of how the process before had ended. */
+  /** The longest series of starts that follow each other closely, with no logged exit between them. */
   restarts: readonly ProcessStart[] = [];
-  /** Whether its last process has ended, by its own words. */
+  /** Whether the last process has logged its exit. */
   isOver = false;
-  /** Starts of which each came while the process before still wrote, so that logs of several were joined; else none. */
+  /** Starts that occur while the previous process is still logging, which shows that several logs were concatenated. */
   twins: readonly Evidence[] = [];
-  /** By how much those overlap at least, in ms. */
+  /** The shortest overlap of those processes, in ms. */
   twinMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
-  /** When that was, in ms since 1970: who gives up later is the next process. */
+  /** When the last process ended, in ms since 1970. A later error belongs to the next process. */
   #overMs = Number.NEGATIVE_INFINITY;
-  /** Whether it has said why. */
+  /** Whether the last process logged why it ended. */
   #isExplained = false;
-  #last: Last | undefined;
-  /** What is no end, and says why a configuration is not accepted after it. */
-  #hint: Last | undefined;
+  #pending: PendingError | undefined;
+  /** A warning that is not fatal itself, but explains a later "Invalid config". */
+  #hint: PendingError | undefined;
   #hasRun = false;
-  /** Whether it has the line with which a server starts, which logs with warnings alone lack. */
+  /** Whether the log has "Starting quorum peer", which a log at level WARN lacks. */
   #saysStarts = false;
-  #row: readonly ProcessStart[] = [];
+  #series: readonly ProcessStart[] = [];
   #leads = false;
 
   constructor({ sid, stream }: LogRecord) {
@@ -99,142 +99,145 @@ export class ProcessTracker {
 
   add(record: LogRecord): void {
     const { entry } = record;
-    // A script that goes on after an error has started the server all the same.
+    // If the server runs, the start script has continued after its error.
     const isRunning = running.has(entry.kind === "failure" ? entry.signature : entry.kind);
-    if (entry.kind === "look") this.#hasStarted();
-    if (isRunning && this.#last?.signature === "script-failed") this.#last = undefined;
+    if (entry.kind === "look") this.#markStartupHealed();
+    if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
     switch (entry.kind) {
       case "start":
         this.#saysStarts = true;
-        this.#starts(evidenceOf(record));
+        this.#recordStart(evidenceOf(record));
         break;
       case "state":
         this.#leads = entry.state === "LEADING";
         break;
       case "phase":
-        if (entry.phase === "broadcast") this.#serves();
+        if (entry.phase === "broadcast") this.#markAllHealed();
         break;
       case "sync":
       case "quorum":
-        this.#serves();
+        this.#markAllHealed();
         break;
       case "exit":
-        this.#exits(entry.code, evidenceOf(record));
+        this.#recordExit(entry.code, evidenceOf(record));
         break;
       case "failure":
-        this.#fails(entry.signature, record);
+        this.#recordFailure(entry.signature, record);
         break;
     }
     this.#hasRun ||= running.has(entry.kind);
     this.#latestMs = Math.max(this.#latestMs, record.ms);
   }
 
-  /** Counts an end that is said, and after which the log has no more. */
+  /** Counts a pending error at the end of the log as the end of its process. */
   finish(): void {
-    if (this.#last) this.#ends(null, this.#last.said);
+    if (this.#pending) this.#recordEnd(null, this.#pending.said);
   }
 
-  /** Who looks for a leader has a configuration, and its ports for clients. */
-  #hasStarted(): void {
-    if (this.#last) return;
+  /** A server that starts an election has a valid configuration, so earlier startup errors are over. */
+  #markStartupHealed(): void {
+    if (this.#pending) return;
     for (const end of this.ends.values()) end.isHealed ||= beforeLooking.has(end.signature);
   }
 
-  #serves(): void {
-    if (!this.#last) for (const end of this.ends.values()) end.isHealed = true;
+  #markAllHealed(): void {
+    if (!this.#pending) for (const end of this.ends.values()) end.isHealed = true;
   }
 
-  #starts(evidence: Evidence): void {
-    if (this.#last) this.#ends(null, this.#last.said);
+  #recordStart(evidence: Evidence): void {
+    if (this.#pending) this.#recordEnd(null, this.#pending.said);
     const ms = evidence.ms ?? 0;
     if (this.#start && ms > (this.#start.ms ?? 0) && ms < this.#latestMs - overlapMs) {
       const together = this.#latestMs - ms;
       this.twinMs = this.twins.length === 0 ? together : Math.min(this.twinMs, together);
-      if (this.twins.length < mostTwins)
+      if (this.twins.length < maxOverlappingStarts)
         this.twins = [...(this.twins.length === 0 ? [this.#start] : this.twins), evidence];
     }
     this.#start = evidence;
     const isSilent = !this.isOver && this.#hasRun;
-    const before = this.#row.at(-1)?.evidence.ms ?? Number.NEGATIVE_INFINITY;
-    const isNext = isSilent && (evidence.ms ?? 0) - before <= nearMs;
+    const before = this.#series.at(-1)?.evidence.ms ?? Number.NEGATIVE_INFINITY;
+    const isNext = isSilent && (evidence.ms ?? 0) - before <= maxRestartGapMs;
     const start = { evidence, led: isNext && this.#leads };
-    this.#row = isNext && this.#row.length < most ? [...this.#row, start] : [start];
-    if (this.#row.length > this.restarts.length) this.restarts = this.#row;
+    this.#series = isNext && this.#series.length < maxEntries ? [...this.#series, start] : [start];
+    if (this.#series.length > this.restarts.length) this.restarts = this.#series;
     this.isOver = false;
     this.#leads = false;
   }
 
-  #exits(code: number | null, evidence: Evidence): void {
-    // What ends by itself says 0, or only that its main thread is over; so does who has failed, and says that before.
-    if (code !== null && code !== 0) this.#ends(code, evidence);
-    else if (this.#last) this.#ends(null, evidence);
+  #recordExit(code: number | null, evidence: Evidence): void {
+    // A normal exit has code 0 or no code. A failed process may log the same, but it logs its error first.
+    if (code !== null && code !== 0) this.#recordEnd(code, evidence);
+    else if (this.#pending) this.#recordEnd(null, evidence);
     else if (!this.isOver) this.#isExplained = false;
-    this.#last = undefined;
-    this.#over(evidence);
+    this.#pending = undefined;
+    this.#markOver(evidence);
   }
 
-  #over({ ms }: Evidence): void {
+  #markOver({ ms }: Evidence): void {
     this.isOver = true;
     this.#overMs = ms ?? this.#latestMs;
   }
 
-  #fails(signature: string, record: LogRecord): void {
+  #recordFailure(signature: string, record: LogRecord): void {
     const args = record.entry.kind === "failure" ? record.entry.args : {};
     if (signature === "begins" && !this.#saysStarts) {
-      this.#starts(evidenceOf(record));
+      this.#recordStart(evidenceOf(record));
       this.#hasRun = true;
     }
     if (signature === "config-hint") this.#hint = { signature, said: evidenceOf(record), reason: args["text"] ?? null };
-    if (signature === "caused-by" && !this.#last && !this.isOver && /ConfigException: /.test(args["cause"] ?? "")) {
-      // Within another program nobody says before it that the server gives up.
-      this.#last = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
-    } else if (signature === "caused-by" && this.#hint && plainly(args["cause"] ?? null) === null) {
-      // What was said above says more.
+    if (signature === "caused-by" && !this.#pending && !this.isOver && /ConfigException: /.test(args["cause"] ?? "")) {
+      // An embedded server logs no "Invalid config" line before the exception.
+      this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
+    } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
+      // The earlier hint is more informative than this exception.
     } else if (signature === "caused-by") {
-      // That a class is not found says less than the line above it.
-      if (this.#last?.reason && !(this.#last.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
-        this.#last.reason = args["cause"] ?? this.#last.reason;
+      // After a JVM error, ClassNotFoundException is less informative than the line above it.
+      if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
+        this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
       fatal.has(signature) &&
-      (!this.isOver || record.ms - this.#overMs > overlapMs || (!this.#isExplained && isOfMain(args["text"])))
+      (!this.isOver || record.ms - this.#overMs > overlapMs || (!this.#isExplained && isMainThreadError(args["text"])))
     ) {
-      const own = exceptionIn(args["text"] ?? "", signature);
+      const own = parseException(args["text"] ?? "", signature);
       const thrown = beforeStart.has(signature) ? own : (record.cause ?? own);
-      const hint = signature === "invalid-config" && plainly(thrown) === null ? this.#hint : undefined;
+      const hint = signature === "invalid-config" && informativeReason(thrown) === null ? this.#hint : undefined;
       const reason = hint?.reason ?? thrown;
-      const before = reason === null ? this.#last : undefined;
-      const isNamed = signature === "invalid-config" && before?.reason && !vague.test(before.reason);
-      // The line that names the cause is shown, and not that it is the end.
+      const before = reason === null ? this.#pending : undefined;
+      const isNamed = signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
+      // Quote the line that names the cause, not the one that announces the exit.
       const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
-      // Of an exception below another line the line is known already.
-      if (signature === "out-of-memory" && this.#last) this.#last.reason = reason;
-      // A file that a script could not write is missing later on.
-      else if (this.#last?.signature === "script-failed" && classifyDiskError(this.#last.reason ?? "")) return;
-      // Why it gives up is said before that it does.
-      else if (beforeStart.has(this.#last?.signature ?? "") && vague.test(reason ?? "")) return;
-      // Several threads may say the same: the first is nearest to the cause.
-      else if (!this.#last || (reason === null ? signature !== this.#last.signature : reason !== this.#last.reason))
-        this.#last = { signature, said: shown, reason: reason ?? before?.reason ?? null };
-      else if (record.ms - ((this.#last.again?.last ?? this.#last.said).ms ?? record.ms) > againMs)
-        this.#last.again = countOccurrence(this.#last.again, shown);
+      // The exception belongs to the message above it, which is already recorded.
+      if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
+      // Keep the script's disk error. Later errors are about the file that it could not write.
+      else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
+      // Keep the specific error that precedes a generic one.
+      else if (beforeStart.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
+      // Several threads may log the same error. The first is closest to the cause.
+      else if (
+        !this.#pending ||
+        (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
+      )
+        this.#pending = { signature, said: shown, reason: reason ?? before?.reason ?? null };
+      else if (record.ms - ((this.#pending.again?.last ?? this.#pending.said).ms ?? record.ms) > relatedErrorMs)
+        this.#pending.again = countOccurrence(this.#pending.again, shown);
     }
   }
 
-  #ends(code: number | null, evidence: Evidence): void {
-    const { signature = "", said = null, reason = null, again } = this.#last ?? {};
-    // Of which transaction it speaks differs from one time to the next.
+  #recordEnd(code: number | null, evidence: Evidence): void {
+    const { signature = "", said = null, reason = null, again } = this.#pending ?? {};
+    // Ignore zxids, which differ each time the same error occurs.
     const key = JSON.stringify([signature, (reason ?? said?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);
-    this.#last = undefined;
+    this.#pending = undefined;
     this.#hint = undefined;
     this.#isExplained = said !== null;
-    this.#over(evidence);
+    this.#markOver(evidence);
     const seen = countOccurrence(known?.seen, said ?? evidence);
     if (again) [seen.last, seen.count] = [again.last, seen.count + again.count];
     if (known) {
       known.code ??= code;
       known.isHealed = false;
-    } else if (this.ends.size < most) {
+    } else if (this.ends.size < maxEntries) {
       this.ends.set(key, {
         seen,
         signature,
@@ -247,24 +250,27 @@ export class ProcessTracker {
   }
 }
 
-/** Why the main thread is over stands behind that it is (QuorumPeer.run). */
-function isOfMain(text = ""): boolean {
+/** Returns whether a message is the main thread's error, which QuorumPeer.run logs after "main thread exited". */
+function isMainThreadError(text = ""): boolean {
   return text.startsWith("Exception occurred from thread QuorumPeer");
 }
 
-/** An exception that says more than that the program did not expect it. */
-function plainly(reason: string | null): string | null {
+/** Returns the reason, or null if it is a generic exception that explains nothing. */
+function informativeReason(reason: string | null): string | null {
   return /(?:NullPointer|IndexOutOfBounds)Exception|^[\w.$]+ConfigException: Error processing \S+$/.test(reason ?? "")
     ? null
     : reason;
 }
 
-/** Messages that say themselves why. */
-const spoken: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
+/** Messages that contain the reason themselves. */
+const selfExplanatory: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
 
-/** The exception in the message itself: that of a line which is one, or behind it where line ends were lost. */
-function exceptionIn(text: string, signature: string): string | null {
-  if (spoken.has(signature))
+/**
+ * Returns the exception inside a message. The message may be an exception, or one may follow it if line breaks were
+ * lost.
+ */
+function parseException(text: string, signature: string): string | null {
+  if (selfExplanatory.has(signature))
     return text.replace(/^(?:Error: |# |keytool error: |ERROR +==> |Exception in thread "[^"]*" )/, "");
   return (
     /((?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b.*?)(?= ?\bat (?:[a-z_]\w*\.)+|(?<=[.)])at (?:[a-z_]\w*\.)+|$)/.exec(

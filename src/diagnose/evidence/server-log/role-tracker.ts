@@ -10,163 +10,166 @@ import { classifyDiskError, classifyFollowError, leaderHostOf } from "../../pars
 import { DroppedFollowers } from "./dropped-followers.ts";
 import { LearnerAddresses } from "./learner-addresses.ts";
 
-/** A time for which a server led or followed. */
-interface Spell {
-  /** When it began, in ms since 1970. */
+/** A period in which a server led or followed. */
+interface RolePeriod {
+  /** The start, in ms since 1970. */
   readonly fromMs: number;
-  /** Whether it was synchronised, or a quorum with it. */
+  /** Whether the server is synchronized with its leader, or a quorum is synchronized with it. */
   done: boolean;
-  /** Whether it takes a whole snapshot, for which it may take initLimit ticks; known where the log has no phases. */
+  /** Whether the follower is receiving a snapshot, which may take initLimit ticks. Set only if the log has no phases. */
   loads: boolean;
-  /** Why it ended has been counted. */
+  /** Whether the reason for its end has been counted. */
   counted: boolean;
 }
 
-/** Of a server that looks for a leader there is none. */
-function newSpell(state: PeerState | undefined, fromMs: number): Spell | undefined {
+/** Starts a period. A LOOKING server has none. */
+function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod | undefined {
   return state === "LOOKING" ? undefined : { fromMs, done: false, loads: false, counted: false };
 }
 
-/** Visits that are further apart, in ms, have nothing to do with each other. */
-const againMs = 600_000;
+/** Attempts to follow that are further apart than this, in ms, are unrelated. */
+const maxVisitGapMs = 600_000;
 
-/** Who leaves its leader so soon, in ms, has not taken over a snapshot, and served nobody. */
+/** A follower that leaves within this time, in ms, has neither loaded a snapshot nor served clients. */
 const briefMs = 5000;
 
-/** No server takes so long, in ms, to be synchronised: whoever follows for longer is, whatever the log says. */
+/** A server that has followed for this long, in ms, is synchronized even if the log does not say so. */
 const longSyncMs = 600_000;
 
-function isBrief({ fromMs }: Spell, { ms }: Evidence): boolean {
+function isBrief({ fromMs }: RolePeriod, { ms }: Evidence): boolean {
   return (ms ?? 0) - fromMs < briefMs;
 }
 
-/** Times that a server followed one leader that stayed, and left it at once. */
+/** Repeated attempts in which a server followed the same leader and left it at once. */
 export interface BriefFollows {
   readonly seen: Occurrence;
   readonly leader: number;
-  /** The round in which that one was elected. */
+  /** The round in which the leader was elected. */
   readonly round: number;
   readonly reason: string;
 }
 
-/** A connection that broke so near, in ms, is the one to the leader that is lost. */
+/** A connection that broke within this time, in ms, of losing the leader is the connection to that leader. */
 const brokenMs = 2000;
-/** A quorum is lost because of followers that were dropped so long before, in ms. */
+/** Followers that were dropped within this time, in ms, are the reason for a lost quorum. */
 const lateMs = 30_000;
 
-/** Attempts to follow that came to nothing, since the last that succeeded. */
+/** Failed attempts to follow, since the last successful one. */
 export interface FailedFollow {
   seen: Occurrence;
   reason: string;
   leader: number | null;
-  /** All that it failed to follow so. */
+  /** All leaders that the server failed to follow for this reason. */
   readonly leaders: ReadonlySet<number>;
-  /** Whether nothing answered at the port of a leader that was heard meanwhile at another. */
+  /** Whether the leader's quorum port timed out while its votes still arrived. */
   isBlocked: boolean;
-  /** Where it was sought; undefined where no attempt says that. */
+  /** The address of the leader, or undefined if no attempt names it. */
   address: string | undefined;
 }
 
-/** A time for which a server led with a quorum; `to` is undefined while it does. */
+/** A period in which a server led with a quorum. `to` is undefined while it still leads. */
 export interface LeaderTerm {
   readonly from: Evidence;
-  /** Who followed, where the log says. */
+  /** The servers in the quorum, if the log names them. */
   readonly sids: readonly number[];
-  /** The epoch that began with it, where the log says. */
+  /** The new epoch, if the log names it. */
   readonly epoch: number | undefined;
   to: number | undefined;
 }
 
-/** So many times within that time, in ms, a follower does not come by accident. */
-const manyComings = 5;
-const comingsMs = 3_600_000;
+/** A follower that connects this often within `connectWindowMs` has a problem. */
+const manyConnects = 5;
+const connectWindowMs = 3_600_000;
 const sameMs = 1000;
-/** initLimit ticks, about: who falls silent so soon after it came takes over the data. */
+/** Roughly initLimit ticks, in ms. A follower that times out this soon after connecting is still loading the data. */
 const loadingMs = 60_000;
 
-/** A broken log may have any number of leaders; more than this are not kept. */
+/** Limits the memory used for a damaged log. */
 const maxTerms = 1000;
-/** Nor more followers. */
-const maxCame = 1000;
+/** Maximum number of followers that are tracked. */
+const maxFollowers = 1000;
 
-/** After lines of these kinds a server that led does so no longer. */
-const ending: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
+/** After a record of one of these kinds, a server no longer leads. */
+const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
 
-/** What is kept of how one server led and followed. */
+/** Summarizes how one server led and followed. */
 export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
-  /** What it could not write on its way to lead or to follow, by what was wrong with its disk. */
+  /** Disk errors while the server was becoming a leader or a follower, by problem. */
   readonly unwritten = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
-  /** How often it has failed to follow a leader since it last did, or led. */
+  /** The number of failed attempts to follow, since the server last followed or led successfully. */
   failures = 0;
-  /** Attempts to connect to its leader, since one came to an end. */
+  /** Failed connections to the leader in the current attempt to follow. */
   refused: (Occurrence & { reason: string; address: string | undefined }) | undefined;
-  /** Whether the leader was heard while they went on. */
+  /** Whether votes from the leader arrived during those failures. */
   #isHeard = false;
-  /** Leader elected, but no quorum synchronised; the reason of the last time, and who had come to follow it then. */
+  /**
+   * Elections won without synchronizing a quorum. `reason` and the connected followers (`came`) are those of the last
+   * one.
+   */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
-  /** `late`: it had dropped followers that did not acknowledge writes in time. */
+  /** `late` is true if the leader had dropped followers that did not acknowledge writes in time. */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderSilent: (Occurrence & { leader: number | null }) | undefined;
-  /** Leaders that went away while it followed them, where the log has no states. */
+  /** Leaders that went away while the server followed them. Set only if the log has no state lines. */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
   visits: BriefFollows | undefined;
-  /** `loading`: those of them that had just come, and had not taken over the data. */
+  /** Followers that timed out. Those in `loading` had just connected and were still loading the data. */
   followerSilent:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
     | undefined;
-  /** Connections to its quorum port that ended before anybody said who they were. */
+  /** Connections to the quorum port that ended before the other side sent its id. */
   strangers: (Occurrence & { readonly areSure: boolean }) | undefined;
   pause: (Occurrence & { longestMs: number }) | undefined;
   slowDisk: (Occurrence & { longestMs: number }) | undefined;
-  /** Followers that came again and again to one leader: how often in all. */
+  /** Followers that kept reconnecting to this leader, with the number of connections. */
   readonly restless = new Map<number, Occurrence>();
   readonly terms: LeaderTerm[] = [];
-  #spell: Spell | undefined;
-  /** Its own last vote, and the leader of which others told it. */
+  #period: RolePeriod | undefined;
+  /** The leader in the server's own last vote. `#told` is the leader that its peers reported. */
   #vote: number | null = null;
   #told: number | null = null;
-  /** The one that said itself that it leads, while this one looked for a leader. */
+  /** The peer that reported itself as LEADING while this server was LOOKING. */
   #presented: number | null = null;
-  /** The round in which that one was elected. */
+  /** The round in which that leader was elected. */
   #round = 0;
   #hasPhases = false;
-  /** Whether the log says in which state it is: one that begins later, or has warnings alone, does not. */
+  /** Whether the log has state lines. A log at level WARN, or one that starts after the election, has none. */
   #hasStates = false;
-  /** Who came to follow it, since it was elected. */
+  /** The followers that have connected since this server was elected. */
   readonly #came = new Set<number>();
-  /** Those of them that have not gone again. */
+  /** The followers that are still connected. */
   readonly present = new Set<number>();
-  /** Those that have, while it leads on. */
+  /** The followers that have disconnected while this server still leads. */
   readonly departed = new Map<number, Occurrence>();
-  /** Those that have said, since it was elected, that they have all that it has. */
+  /** The followers that have acknowledged their synchronization since this server was elected. */
   readonly synchronised = new Set<number>();
-  /** When each of them came, the last times. */
-  readonly #comings = new Map<number, Evidence[]>();
+  /** The most recent connections of each follower. */
+  readonly #connects = new Map<number, Evidence[]>();
   /** The last connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
-  /** When it last dropped a follower for that, in ms since 1970. */
+  /** When the leader last dropped a follower for a transaction timeout, in ms since 1970. */
   #lateMs = Number.NEGATIVE_INFINITY;
-  /** Its last line was of a follower that it heard nothing from: the next says which one. */
+  /** Whether the last line was about a follower that timed out. The next line identifies the follower. */
   #isDropping = false;
-  /** Connections to followers that it closed. */
+  /** The follower connections that the leader closed. */
   readonly lost = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
-  /** Where it has just refused what a leader sent, since some of it was missing. */
+  /** The line in which the server just rejected the leader's data because transactions were missing. */
   #gap: Evidence | undefined;
-  /** The last votes of others that look for a leader. */
+  /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
-  /** Who had voted for it and went over to another as it was elected, and to whom. */
+  /** Peers that voted for this server and then switched as it was elected, with their new candidate. */
   #deserters = new Map<number, number>();
   readonly #sid: number;
 
-  /** @param before what is known of the same process by the log before */
+  /** @param before the tracker of the previous log of the same process */
   constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
-    this.#spell = before.#spell;
+    this.#period = before.#period;
     this.#vote = before.#vote;
     this.#told = before.#told;
     this.#presented = before.#presented;
@@ -176,19 +179,19 @@ export class RoleTracker {
     if (term && term.to === undefined) this.terms.push(...before.terms.splice(-1));
   }
 
-  /** Which of the followers that it lost connected from a host, undefined where the log does not tell. */
+  /** Returns the id of the dropped follower that connected from a host, or undefined if the log does not show it. */
   learnerAt(host: string): number | undefined {
     return this.#learners.at(this.lost.addressOf(host));
   }
 
-  /** Whether it leads with a quorum, or is synchronised with its leader. */
+  /** Whether the server leads with a quorum, or is synchronized with its leader. */
   get isDone(): boolean {
-    return this.#spell?.done === true;
+    return this.#period?.done === true;
   }
 
   /**
-   * Whom it follows: the one that said so itself, or for whom it voted last; others may still speak of the leader before.
-   * Null where its last vote was for itself, and nothing tells whom it found.
+   * The leader that the server follows: the peer that reported itself as LEADING, or else the server's last vote.
+   * Reports of other peers come last, because they may be outdated. null if none of these names another server.
    */
   get leader(): number | null {
     return this.#presented ?? (this.#vote === this.#sid ? this.#told : (this.#vote ?? this.#told));
@@ -198,10 +201,10 @@ export class RoleTracker {
     const { entry, cause = "", ms } = record;
     this.#learners.note(record);
     this.lost.note(record);
-    if (ending.has(entry.kind) && !(entry.kind === "state" && entry.state === "LEADING")) this.resigns(ms);
+    if (endsLeadership.has(entry.kind) && !(entry.kind === "state" && entry.state === "LEADING")) this.resigns(ms);
     switch (entry.kind) {
       case "start":
-        this.#spell = undefined;
+        this.#period = undefined;
         break;
       case "broken":
         this.#broken = { to: entry.to, ms };
@@ -214,7 +217,7 @@ export class RoleTracker {
           this.#presented = entry.from;
           this.#round = entry.vote.electionEpoch;
         }
-        if (entry.state === "LOOKING") this.#hears(entry);
+        if (entry.state === "LOOKING") this.#recordVote(entry);
         break;
       case "look":
         this.#told = null;
@@ -222,118 +225,127 @@ export class RoleTracker {
         break;
       case "state":
         this.#hasStates = true;
-        this.#spell = newSpell(entry.state, ms);
+        this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
           this.#came.clear();
           this.#deserters = new Map();
-          // So the one that it left did not stay.
+          // This server leads now, so the leader that it kept leaving is gone.
           this.visits = undefined;
         }
-        // To clear an empty one takes as long as to make it.
-        for (const all of [this.#comings, this.present, this.departed, this.synchronised])
+        // Clearing an empty collection is as slow as creating one.
+        for (const all of [this.#connects, this.present, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
       case "learner":
-        if (this.#came.size < maxCame) this.#came.add(entry.sid);
-        if (this.present.size < maxCame) this.present.add(entry.sid);
+        if (this.#came.size < maxFollowers) this.#came.add(entry.sid);
+        if (this.present.size < maxFollowers) this.present.add(entry.sid);
         this.departed.delete(entry.sid);
-        this.#comes(entry.sid, evidence);
+        this.#recordConnect(entry.sid, evidence);
         break;
       case "phase":
         this.#hasPhases = true;
-        if (!this.#hasStates && (!this.#spell || entry.state === "LOOKING")) this.#spell = newSpell(entry.state, ms);
-        if (entry.phase === "broadcast") this.#done();
+        if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
+          this.#period = newRolePeriod(entry.state, ms);
+        if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Up to 3.5 nothing else tells that it goes on well.
+        // Up to 3.5, only this line shows that synchronization is under way.
         if (this.#hasPhases) break;
-        if (entry.mode === "SNAP" && this.#spell) this.#spell.done = this.#spell.loads = true;
-        else this.#done();
+        if (entry.mode === "SNAP" && this.#period) this.#period.done = this.#period.loads = true;
+        else this.#markSynchronised();
         break;
       case "quorum":
-        this.#leads(entry.sids, evidence, epochOf(entry.zxid));
+        this.#startTerm(entry.sids, evidence, epochOf(entry.zxid));
         break;
       case "left":
-        if (entry.role === "LEADING") this.#quits(entry.reason || cause, evidence);
-        else this.#gaveUp(cause || entry.reason, evidence, entry.joining === true);
-        if (this.#spell) this.#spell.done = false;
+        if (entry.role === "LEADING") this.#recordLeaderShutdown(entry.reason || cause, evidence);
+        else this.#recordLeftLeader(cause || entry.reason, evidence, entry.joining === true);
+        if (this.#period) this.#period.done = false;
         break;
       case "failure":
-        this.#failed(entry.signature, entry.args, cause, evidence);
+        this.#recordFailure(entry.signature, entry.args, cause, evidence);
         if (entry.signature === "learner-broken")
-          this.#loses((entry as ThreadAwareEntry).handler, entry.args["unnamed"] !== undefined, cause, evidence);
+          this.#recordLostConnection(
+            (entry as ThreadAwareEntry).handler,
+            entry.args["unnamed"] !== undefined,
+            cause,
+            evidence,
+          );
         break;
     }
   }
 
-  /** Who has voted for this one and votes for another in the same election does not come to follow it. */
-  #hears({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
+  /** Records a vote. A peer that switches away from this server in the same round will not follow it. */
+  #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
     const before = this.#votes.get(from);
     const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
     if (myState === "LEADING" && !this.isDone && isSame && vote.leader !== null && vote.leader !== this.#sid)
       this.#deserters.set(from, vote.leader);
-    if (this.#votes.size < maxCame || before) this.#votes.set(from, vote);
+    if (this.#votes.size < maxFollowers || before) this.#votes.set(from, vote);
   }
 
-  /** @param isUnnamed whether the stack shows that it had not said who it is */
-  #loses(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
-    this.#dropped(this.#learners.at(handler ?? ""));
+  /** @param isUnnamed whether the stack trace shows that the other side had not sent its id */
+  #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
+    this.#identifyDropped(this.#learners.at(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Up to 3.4.3 a stack may say it of one that is known.
+    // Up to 3.4.3, the stack trace may suggest this for a known follower too, so prefer the thread name.
     if (handler === undefined ? !isUnnamed : this.#learners.knows(handler)) return;
     const areSure = isUnnamed && (this.strangers?.areSure ?? true);
     this.strangers = { ...countOccurrence(this.strangers, evidence), areSure };
   }
 
-  #comes(sid: number, evidence: Evidence): void {
-    if (this.#comings.size >= maxCame && !this.#comings.has(sid)) return;
-    const before = this.#comings.get(sid) ?? [];
-    // Another line tells how it is synchronised.
+  #recordConnect(sid: number, evidence: Evidence): void {
+    if (this.#connects.size >= maxFollowers && !this.#connects.has(sid)) return;
+    const before = this.#connects.get(sid) ?? [];
+    // A second line about the same connection shows how the follower is synchronized.
     if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameMs) return;
-    const last = [...before, evidence].slice(-manyComings);
-    this.#comings.set(sid, last);
+    const last = [...before, evidence].slice(-manyConnects);
+    this.#connects.set(sid, last);
     const known = this.restless.get(sid);
     if (known) this.restless.set(sid, countOccurrence(known, evidence));
-    else if (last.length === manyComings && (evidence.ms ?? 0) - (last[0]?.ms ?? 0) < comingsMs) {
+    else if (last.length === manyConnects && (evidence.ms ?? 0) - (last[0]?.ms ?? 0) < connectWindowMs) {
       let seen: Occurrence | undefined;
       for (const one of last) seen = countOccurrence(seen, one);
       if (seen) this.restless.set(sid, seen);
     }
   }
 
-  #leads(sids: readonly number[], evidence: Evidence, epoch?: number): void {
+  #startTerm(sids: readonly number[], evidence: Evidence, epoch?: number): void {
     if (this.terms.length < maxTerms) this.terms.push({ from: evidence, sids, epoch, to: undefined });
-    this.#done();
+    this.#markSynchronised();
   }
 
-  /** Whatever it led is over. */
+  /** Ends the current term as leader, if there is one. */
   resigns(ms: number): void {
     const term = this.terms.at(-1);
     if (term) term.to ??= ms;
   }
 
-  #done(): void {
-    if (this.#spell) this.#spell.done = true;
+  #markSynchronised(): void {
+    if (this.#period) this.#period.done = true;
     this.refused = undefined;
     this.failures = 0;
     if (this.unwritten.size > 0) this.unwritten.clear();
-    // Servers that start one by one may elect the first of them too early.
+    // If servers start one by one, the first election may come too early. One such failure is normal.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
-    // One attempt that failed before is nothing; a leader that could not be followed again and again is.
+    // Forget single failures. Keep those that were repeated.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
   }
 
-  /** The epoch must be on its own disk before it leads or follows (Leader.getEpochToPropose, Learner.registerWithLeader). */
-  #writes(cause: string, evidence: Evidence): void {
+  /**
+   * Records a disk error. A server writes the epoch before it leads or follows (Leader.getEpochToPropose,
+   * Learner.registerWithLeader).
+   */
+  #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
     if (disk) this.unwritten.set(disk, { ...countOccurrence(this.unwritten.get(disk), evidence), reason: cause });
   }
 
-  #quits(reason: string, evidence: Evidence): void {
-    if (this.#spell?.counted) return;
-    // Two lines say it; where none says the state, their time tells that they belong together.
+  #recordLeaderShutdown(reason: string, evidence: Evidence): void {
+    if (this.#period?.counted) return;
+    // Two lines report one shutdown. Without state lines, only their times show that they belong together.
     const isSame = (one: Occurrence | undefined) => one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameMs;
-    if (!this.#spell && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
+    if (!this.#period && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
     if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
       const came = sortUnique(this.#came);
       const deserters = this.#deserters;
@@ -342,23 +354,23 @@ export class RoleTracker {
       const late = (this.quorumLost?.late ?? false) || (evidence.ms ?? 0) - this.#lateMs < lateMs;
       this.quorumLost = { ...countOccurrence(this.quorumLost, evidence), reason, late };
     } else return;
-    if (this.#spell) this.#spell.counted = true;
+    if (this.#period) this.#period.counted = true;
   }
 
-  #gaveUp(reason: string, evidence: Evidence, isJoining: boolean): void {
+  #recordLeftLeader(reason: string, evidence: Evidence, isJoining: boolean): void {
     const isBlocked = this.#isHeard && /timed out/i.test(this.refused?.reason ?? "");
     const address = this.refused?.address;
     this.refused = undefined;
-    const spell = this.#spell;
-    if (spell?.counted || reason === "") return;
-    this.#writes(reason, evidence);
-    if (spell) spell.counted = true;
-    if (spell && (evidence.ms ?? 0) - spell.fromMs > longSyncMs) [spell.done, spell.loads] = [true, false];
+    const period = this.#period;
+    if (period?.counted || reason === "") return;
+    this.#recordDiskError(reason, evidence);
+    if (period) period.counted = true;
+    if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs) [period.done, period.loads] = [true, false];
     const gap = this.#gap;
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
     const { leader } = this;
-    // Where only the line is left of it, without its exception, it says no more than that.
+    // If the exception is missing from the log, all that is known is that the leader is gone.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
@@ -367,14 +379,14 @@ export class RoleTracker {
         this.leaderSilent = { ...countOccurrence(this.leaderSilent, evidence), leader: lost };
       else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader: lost };
     } else if (
-      !spell?.done ||
+      !period?.done ||
       cause === "gap" ||
-      (spell.loads && (cause === "read-timeout" || isBrief(spell, evidence)))
+      (period.loads && (cause === "read-timeout" || isBrief(period, evidence)))
     ) {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // The line that is shown is about the leader that is named.
+      // Quote a line about the leader that the finding will name.
       const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -388,38 +400,39 @@ export class RoleTracker {
       this.failures++;
     } else if (cause === "read-timeout") {
       this.leaderSilent = { ...countOccurrence(this.leaderSilent, evidence), leader };
-    } else this.#visited(spell, reason, evidence);
+    } else this.#recordBriefFollow(period, reason, evidence);
   }
 
-  #visited(spell: Spell, reason: string, evidence: Evidence): void {
+  #recordBriefFollow(period: RolePeriod, reason: string, evidence: Evidence): void {
     const [leader, round, before] = [this.#presented, this.#round, this.visits];
-    const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < againMs;
+    const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < maxVisitGapMs;
     const isSame = before !== undefined && isNear && before.leader === leader && before.round === round;
-    if (leader === null || !isBrief(spell, evidence)) this.visits = undefined;
+    if (leader === null || !isBrief(period, evidence)) this.visits = undefined;
     else this.visits = { seen: countOccurrence(isSame ? before.seen : undefined, evidence), leader, round, reason };
   }
 
-  /** Whose connection broke about then. */
+  /** Returns the peer whose connection broke at about this time. */
   #brokenAt(ms: number): number | null {
     return this.#broken && Math.abs(ms - this.#broken.ms) < brokenMs ? this.#broken.to : null;
   }
 
-  #failed(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
-    // It saves what it was sent.
-    if (signature === "up-to-date" || (signature === "snapshot" && this.#spell?.loads)) {
-      if (this.#spell) this.#spell.loads = false;
-      this.#done();
+  #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
+    // A follower takes a snapshot after it has received one.
+    if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.loads)) {
+      if (this.#period) this.#period.loads = false;
+      this.#markSynchronised();
     }
-    // The line that is nothing but the state may be left out.
-    if (signature === "in-office" && !this.#hasStates) this.#spell = newSpell(undefined, evidence.ms ?? 0);
-    // That it loses its followers then is as it should be.
-    if (signature === "handed-over" && this.#spell) this.#spell.counted = true;
+    // The plain state line may be missing.
+    if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
+    // A leader that has handed over is expected to lose its followers.
+    if (signature === "handed-over" && this.#period) this.#period.counted = true;
     if (signature === "suggested-leader") this.#presented = Number(args["leader"]);
-    if (signature === "synchronised" && this.synchronised.size < maxCame) this.synchronised.add(Number(args["id"]));
-    if (signature === "learner-broken" || signature === "peer-exception") this.#writes(cause, evidence);
+    if (signature === "synchronised" && this.synchronised.size < maxFollowers)
+      this.synchronised.add(Number(args["id"]));
+    if (signature === "learner-broken" || signature === "peer-exception") this.#recordDiskError(cause, evidence);
     if (signature === "sync-gap") this.#gap = evidence;
     else if (signature === "half-quorum") {
-      this.#leads((args["sids"] ?? "").split(",").map(Number), evidence);
+      this.#startTerm((args["sids"] ?? "").split(",").map(Number), evidence);
     } else if (signature === "leader-refused") {
       this.#isHeard &&= this.refused !== undefined;
       this.refused = { ...countOccurrence(this.refused, evidence), reason: cause, address: args["address"] };
@@ -429,32 +442,32 @@ export class RoleTracker {
     } else if (signature === "learner-broken") {
       this.#isDropping = /Read timed out/.test(cause);
       if (!this.#isDropping) return;
-      this.#drops(evidence, false);
+      this.#recordTimeout(evidence, false);
     } else if (signature === "learner-closed") {
-      this.#dropped(Number(args["id"]));
-      this.#departs(Number(args["id"]), evidence);
+      this.#identifyDropped(Number(args["id"]));
+      this.#recordDeparture(Number(args["id"]), evidence);
     } else if (signature === "goodbye") {
       const follower = this.#learners.at(args["address"] ?? "");
-      this.#dropped(follower);
-      if (follower !== undefined) this.#departs(follower, evidence);
+      this.#identifyDropped(follower);
+      if (follower !== undefined) this.#recordDeparture(follower, evidence);
     } else if (signature === "transaction-timeout") {
       this.#isDropping = true;
       this.#lateMs = evidence.ms ?? 0;
-      this.#drops(evidence, true);
+      this.#recordTimeout(evidence, true);
     } else if (signature === "pause") {
       const longestMs = Math.max(Number(args["ms"]), this.pause?.longestMs ?? 0);
       this.pause = { ...countOccurrence(this.pause, evidence), longestMs };
     } else if (signature === "peer-exception" || signature === "epoch-timeout") {
-      this.#quits(`${args["text"]} ${cause}`, evidence);
+      this.#recordLeaderShutdown(`${args["text"]} ${cause}`, evidence);
     }
   }
 
-  #departs(follower: number, evidence: Evidence): void {
+  #recordDeparture(follower: number, evidence: Evidence): void {
     if (this.present.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
-  /** Which follower that was; another line may tell what this one does not. */
-  #dropped(follower: number | undefined): void {
+  /** Identifies the follower that just timed out. If this line does not name it, a later one may. */
+  #identifyDropped(follower: number | undefined): void {
     const silent = this.followerSilent;
     if (!this.#isDropping || !silent || follower === undefined) return;
     this.#isDropping = false;
@@ -463,13 +476,16 @@ export class RoleTracker {
     this.followerSilent = { ...silent, followers, loading };
   }
 
-  /** Whether it is given the data still, for which it has initLimit ticks; up to 3.5 the log says when it has them. */
+  /**
+   * Returns whether a follower is still loading the data, for which it has initLimit ticks. Up to 3.5, the log shows
+   * when it is done.
+   */
   #isLoading(follower: number, { ms }: Evidence): boolean {
-    const came = this.#comings.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
+    const came = this.#connects.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
     return !this.synchronised.has(follower) && (ms ?? 0) - came < loadingMs;
   }
 
-  #drops(evidence: Evidence, isLate: boolean): void {
+  #recordTimeout(evidence: Evidence, isLate: boolean): void {
     const { followers = new Set<number>(), loading = new Set<number>(), late = false } = this.followerSilent ?? {};
     const seen = countOccurrence(this.followerSilent, evidence);
     this.followerSilent = { ...seen, followers, loading, late: late || isLate };

@@ -22,121 +22,121 @@ import type { LastError, TailSummary } from "./tail-summary.ts";
 import { TlsTracker } from "./tls-tracker.ts";
 import { UptimeTracker } from "./uptime-tracker.ts";
 
-/** Connections to a peer that could not be opened, since something was last heard from it. */
+/** Failed connection attempts to a peer, since the last message from it. */
 export interface Unreachable {
   seen: Occurrence;
   cause: ConnectCause | "unresolved" | "tls";
   address: string;
 }
 
-/** When a peer was heard, since its process began, in ms since 1970. */
+/** The first and last message from a peer since its process started, in ms since 1970. */
 interface Heard {
   readonly first: number;
   readonly last: number;
-  /** The last round in which it voted, and whether it looked for a leader then. */
+  /** The last round in which the peer voted. `looks` is whether it was LOOKING then. */
   readonly round: number;
   readonly looks: boolean;
 }
 
-/** A line that says in which state a server is comes sooner, in ms, than others that only show it. */
-const unsaidMs = 1000;
+/** A state line follows a notification that shows the new state within this time, in ms. */
+const stateLineDelayMs = 1000;
 
-/** Longer than that, in ms, and than it waits, nobody is silent who looks for a leader. */
+/** A LOOKING server logs something within this time, in ms, after its notification timeout. */
 const silentMs = 20_000;
 
-/** Who waits so long for votes, in ms, has looked for a leader for twice as long. */
+/** A notification timeout of this length, in ms, shows that the election has lasted twice as long. */
 const longWaitMs = 5000;
 
-/** A broken log may name any number of peers; more than this are not kept. */
+/** Limits the memory used for a damaged log, which may name any number of peers. */
 const maxPeers = 1000;
 
-/** Lines that are compared with those of other logs of the same server. */
+/** Number of lines that are kept to detect duplicate logs. */
 const maxLines = 500;
 
-/** What servers say of themselves at level INFO. */
-const speaking: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
+/** Records about the server's own state, which it logs at level INFO. */
+const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
 
-/** What is kept of one server's log: as much for a line as for a million. */
+/** The summary of one server's log. Its size does not grow with the log. */
 export class ServerLog {
   readonly sid: number;
   readonly stream: number;
   readonly first: Evidence;
   last: Evidence;
-  /** Its last line with a time, whatever it says, in ms since 1970. */
+  /** The time of the last line of any kind, in ms since 1970. */
   until: number;
   start: Evidence | undefined;
-  /** Whether it has the beginning of an election, in which a server calls all others. */
+  /** Whether the log contains the start of an election, when a server connects to all peers. */
   callsAll = false;
   exit: Evidence | undefined;
-  /** A line whose thread tells that no port is open for clients. */
+  /** A line whose thread name shows that no client port is open. */
   closed: Evidence | undefined;
-  /** Whether it has lines below the level WARN, so that what it does not say did not happen. */
+  /** Whether the log has lines below level WARN. Only then does a missing line show that something did not happen. */
   isFull = true;
-  /** Whether it says in which state it is, as servers do at level INFO: else that only follows from what it does. */
+  /** Whether the server logs its state, as it does at level INFO. Otherwise the state is inferred. */
   saysState = false;
-  /** Whether it is of 3.6 or later, by how it words what it hears. */
+  /** Whether the server is 3.6 or later, according to the format of its notifications. */
   isRecent = false;
-  /** Whether lines are left out between others. */
+  /** Whether lines are missing in the middle of the log. */
   hasGaps = false;
-  /** Whether its end is missing: what it says last is not what happened last. */
+  /** Whether the end of the log is missing, so that its last line is not the last event. */
   isCut = false;
-  /** Whether a word is in all of its messages. */
+  /** Whether all messages share a word, as in the output of grep. */
   isSought = false;
-  /** Whether it gave up a leader for an exception that is left out: why it did may be a problem. */
+  /** Whether the server left a leader because of an exception that is missing from the log. */
   lacksCause = false;
-  /** Of its container or pod, where it is one of several in a log. */
+  /** The name of the container or pod, if the file mixes several. */
   name: string | undefined;
-  /** Whether it ends among the lines about its environment, which come before it opens any port. */
+  /** Whether the log ends in the environment lines, which a server logs before it opens any port. */
   isStarting = false;
-  /** How many lines it has, where these are few. */
+  /** The number of lines, if the log is short. */
   length: number | undefined;
-  /** Of its last lines. */
+  /** The last burst of errors in the tail of the log. `errors` has all errors in the tail. */
   lastErrors: readonly LastError[] = [];
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
-  /** When it last found a leader, or became one, in ms since 1970. */
+  /** When the server last found a leader or became one, in ms since 1970. */
   foundMs = Number.NEGATIVE_INFINITY;
-  /** Whether it was an observer when it last had a leader. */
+  /** Whether the server was an observer when it last had a leader. */
   observes = false;
-  /** While it is LOOKING. */
+  /** The current period, while the server is LOOKING. */
   looking: LookingPeriod | undefined;
-  /** The longest time for which it was. */
+  /** The longest finished period in which the server was LOOKING. */
   longest: LookingPeriod | undefined;
-  /** The leader of which it was told while it looked, by a server that follows it or by the leader itself. */
+  /** The leader that a follower, or the leader itself, reported while this server was LOOKING. */
   toldLeader: number | undefined;
-  /** Those that had a leader by then, when it last looked for one, with that leader. */
+  /** The peers that already had a leader during this server's last election, each with its leader. */
   together: LookingPeriod["found"] = new Map();
-  /** When it last opened a session for a client, which all servers are told, in ms since 1970. */
+  /** When the server last established a client session, in ms since 1970. */
   servedMs = Number.NEGATIVE_INFINITY;
   readonly heard = new Map<number, Heard>();
-  /** Where it listens for elections, and where it looks for its peers: host names, or addresses, with ports. */
+  /** The election address of the server and of its peers, as `host:port`, by id. */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, Unreachable>();
-  /** When it last heard somebody whose name is cut off, in ms since 1970. */
+  /** When the last notification with a truncated sender arrived, in ms since 1970. */
   heardUnknownMs = Number.NEGATIVE_INFINITY;
-  /** Where it called others last. */
+  /** The address of the last failed connection attempt to each peer. */
   readonly called = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
-  /** Connections that broke, since something was last heard over them. */
+  /** Broken connections to each peer, since the last message from it. */
   readonly broken = new Map<number, Occurrence>();
   readonly service: RoleTracker;
   readonly standstill = new StallTracker();
   readonly tls = new TlsTracker();
   readonly presence = new UptimeTracker();
-  /** How many records it has, and the first of them by time and text. */
+  /** The number of records. `lines` has the time and text of the first ones. */
   records = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #calls = new DialledPeerTracker();
-  /** Connections that it dropped before a line said in which state it is. */
+  /** Connections that the server dropped before the log showed its state. */
   readonly #dropped = new Map<number, Occurrence>();
-  /** The state that it has by its notifications, and since when, where the line is not there that says so. */
-  #unsaid: { readonly state: PeerState; readonly ms: number } | undefined;
-  /** Whether it has lines that are nothing but a state. */
+  /** The state that notifications show, and since when, while the matching state line is missing. */
+  #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
+  /** Whether the log has lines that contain only a state. */
   #hasStates = false;
-  /** Whether it has said that it looks for a leader, and not yet that an election begins. */
+  /** Whether the server has logged LOOKING, but not yet "New election". */
   #saysLooking = false;
 
-  /** @param before the log of the same server that ends where this one begins, as when logs are rolled */
+  /** @param before the previous log of the same server, as when logs are rotated */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
@@ -155,38 +155,41 @@ export class ServerLog {
     this.until = record.ms;
   }
 
-  /** What its last lines show, known or not. */
+  /** Adds what the tail of the log shows, including lines that no pattern recognizes. */
   addSigns(signs: TailSummary): void {
     const { ms, isSought, beganMs } = signs;
     this.isStarting = signs.isStarting;
     this.servedMs = signs.servedMs;
     this.callsAll ||= signs.begins;
     this.name = signs.name;
-    // The last piece of a rolled log may be short, and say the same in all its lines.
+    // The last file of a rotated log may be short, and all of its lines may be alike.
     const isRolled = this.first.file !== this.last.file;
     this.length = isRolled ? undefined : signs.length;
     this.until = Math.max(this.until, ms);
     this.isFull = signs.isFull || this.saysState;
     this.lastErrors = signs.lastErrors;
     this.errors = signs.errors;
-    // A line that says what it has become comes no more.
-    if (this.#unsaid && this.#unsaid.state !== "LOOKING") this.#found(this.#unsaid.state);
+    // The log has ended, so the state line will not come.
+    if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.foundMs];
-    if (this.state && said.every((at) => beganMs > (at ?? Number.NEGATIVE_INFINITY))) this.#beginsAgain(beganMs);
+    if (this.state && said.every((at) => beganMs > (at ?? Number.NEGATIVE_INFINITY))) this.#recordRestart(beganMs);
     this.isSought = isSought && !isRolled;
   }
 
-  /** Somebody sought a word: that it found a leader is said in others. Long waits, and calls in vain, show that it did not. */
+  /**
+   * Marks the output of grep as having gaps, because the line about a new leader may be filtered out. Long timeouts and
+   * failed connections still show that no leader was found.
+   */
   leavesOut(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
     this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
   }
 
-  /** The log ends soon after another process began, which says nothing yet of its part. */
-  #beginsAgain(ms: number): void {
+  /** Handles a log that ends just after a new process started, before that process logged a state. */
+  #recordRestart(ms: number): void {
     this.isStarting = true;
     this.service.resigns(ms);
-    this.#found(undefined);
+    this.#stopLooking(undefined);
   }
 
   add(record: LogRecord): void {
@@ -200,58 +203,64 @@ export class ServerLog {
       this.lacksCause = true;
     }
     this.#keep(evidence);
-    this.#takesUnsaid(record, evidence);
-    this.#notesElection(record);
-    this.#states(entry, evidence);
-    this.#connections(record, evidence);
+    this.#inferState(record, evidence);
+    this.#detectGaps(record);
+    this.#trackState(entry, evidence);
+    this.#trackConnections(record, evidence);
     this.#calls.add(entry);
-    if (this.looking && !this.#unsaid) this.looking.until = record.ms;
+    if (this.looking && !this.#inferred) this.looking.until = record.ms;
     this.service.add(record, evidence);
     this.standstill.note(record);
     this.tls.add(record, evidence);
   }
 
-  /** Every server that it names as one of its own ensemble. */
+  /** Every peer that the log names as a member of this ensemble. */
   get named(): ReadonlySet<number> {
     return this.#peers;
   }
 
-  /** Those that it knows, and did not call when it looked for a leader: they have been removed. */
+  /** Known peers that the server did not call in its current election, which shows that they were removed. */
   get uncalled(): readonly number[] {
     return this.looking ? this.#calls.missing(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
-  /** Whether it would say that a server ended: it has no connection to those that it has not met since the members changed. */
+  /**
+   * Returns whether the log would show that a peer stopped. There is no connection to peers not met since the last
+   * reconfiguration.
+   */
   wouldMiss(sid: number): boolean {
     return this.#calls.reaches(sid);
   }
 
-  /** Keeps of its first lines what tells whether another log repeats them. */
+  /** Keeps the first lines, to detect another log that repeats them. */
   #keep({ at, text }: Evidence): void {
     this.records++;
     if (this.lines.size < maxLines) this.lines.add(`${at} ${text}`);
   }
 
-  /** Two threads write of it, some ms apart; where the other line does not come, it is left out. */
-  #takesUnsaid({ entry, ms }: LogRecord, evidence: Evidence): void {
-    const unsaid = this.#unsaid;
-    if (unsaid && ms - unsaid.ms > unsaidMs) {
+  /**
+   * Infers a state change from notifications. Another thread logs the state some ms later. If that line never comes,
+   * the log has a gap.
+   */
+  #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
+    const inferred = this.#inferred;
+    if (inferred && ms - inferred.ms > stateLineDelayMs) {
       this.hasGaps = true;
-      if (unsaid.state === "LOOKING") this.#looks(evidence);
-      else this.#found(unsaid.state);
-      this.#unsaid = undefined;
+      if (inferred.state === "LOOKING") this.#startLooking(evidence);
+      else this.#stopLooking(inferred.state);
+      this.#inferred = undefined;
     }
     if (entry.kind !== "notification") return;
-    const isSaid = this.state === undefined || entry.myState === this.state;
-    this.#unsaid = isSaid ? undefined : (this.#unsaid ?? { state: entry.myState, ms });
+    const isLogged = this.state === undefined || entry.myState === this.state;
+    this.#inferred = isLogged ? undefined : (this.#inferred ?? { state: entry.myState, ms });
   }
 
-  /** Who begins an election has said before that it looks for a leader, and is not silent for long where there is a leader: else lines are left out. */
-  #notesElection({ entry, ms }: LogRecord): void {
+  /** Detects gaps. A server logs LOOKING before "New election", and is never silent for long during an election. */
+  #detectGaps({ entry, ms }: LogRecord): void {
     if (entry.kind === "look" && entry.zxid !== null && !this.#saysLooking && this.records > 1) this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Each wait is twice as long as the one before; those before a log begins may have been long.
+      // Each timeout doubles the previous one. If the log starts during an election, it may already be at the maximum.
       const waitMs = timeouts || this.callsAll ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + silentMs) this.hasGaps = true;
     }
@@ -260,8 +269,8 @@ export class ServerLog {
     }
   }
 
-  #states(entry: Entry, evidence: Evidence): void {
-    this.saysState ||= speaking.has(entry.kind);
+  #trackState(entry: Entry, evidence: Evidence): void {
+    this.saysState ||= infoLevelKinds.has(entry.kind);
     switch (entry.kind) {
       case "start":
         this.callsAll = true;
@@ -269,35 +278,35 @@ export class ServerLog {
         this.exit = undefined;
         this.unreachable.clear();
         this.broken.clear();
-        this.#found(undefined);
+        this.#stopLooking(undefined);
         break;
       case "look":
-        // Its state says the same.
+        // The state line has the same information.
         if (entry.zxid === null) break;
         this.callsAll = true;
-        // Whom it has heard since it called them last is left out, too.
+        // Messages received since the last failed attempts may be missing too.
         if (this.hasGaps) this.unreachable.clear();
-        this.#looks(evidence);
+        this.#startLooking(evidence);
         break;
       case "timeout":
-        // The first wait of an election is the shortest.
+        // The first timeout of an election is the shortest.
         this.callsAll ||= waitBefore(entry.next) <= defaultTiming.minNotificationInterval;
-        // Only who looks for a leader waits like that: where its log begins later, it has looked for as long at least.
-        if (!this.looking) this.#looks({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
+        // Only a LOOKING server logs this, so it has been LOOKING at least for the timeout that just expired.
+        if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
         break;
       case "phase":
-        // Whoever searches a log for these lines leaves out those that are nothing but the state.
-        if (!this.#hasStates && this.state !== entry.state) this.#turns(entry.state, evidence);
+        // A log that was filtered for these lines lacks the plain state lines.
+        if (!this.#hasStates && this.state !== entry.state) this.#changeState(entry.state, evidence);
         break;
       case "state":
         this.#hasStates = true;
-        this.#unsaid = undefined;
-        this.#turns(entry.state, evidence);
+        this.#inferred = undefined;
+        this.#changeState(entry.state, evidence);
         break;
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // It had a leader, though a log of warnings alone does not say so: what failed before that has nothing to do with what follows.
+        // The server had a leader, which a log at level WARN does not show. Earlier failures are therefore over.
         if (!this.saysState) this.unreachable.clear();
         break;
       case "exit":
@@ -306,16 +315,16 @@ export class ServerLog {
     }
   }
 
-  #turns(state: PeerState, evidence: Evidence): void {
-    if (state === "LOOKING") this.#looks(evidence);
+  #changeState(state: PeerState, evidence: Evidence): void {
+    if (state === "LOOKING") this.#startLooking(evidence);
     else {
-      this.#found(state);
+      this.#stopLooking(state);
       this.foundMs = evidence.ms ?? this.foundMs;
     }
   }
 
-  #looks(evidence: Evidence): void {
-    // A log that begins while it looked shows that by its first wait, which comes later.
+  #startLooking(evidence: Evidence): void {
+    // A log that starts during an election shows this only at its first timeout, so keep what came before.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -338,8 +347,8 @@ export class ServerLog {
     };
   }
 
-  /** It looks no longer. */
-  #found(state: PeerState | undefined): void {
+  /** Ends the current LOOKING period, and sets the new state. */
+  #stopLooking(state: PeerState | undefined): void {
     this.longest = longerPeriod(this.longest, this.looking);
     this.together = this.looking?.found ?? this.together;
     this.looking = undefined;
@@ -347,15 +356,15 @@ export class ServerLog {
     if (state) this.observes = state === "OBSERVING";
   }
 
-  #connections({ entry, ms, cause = "" }: LogRecord, evidence: Evidence): void {
+  #trackConnections({ entry, ms, cause = "" }: LogRecord, evidence: Evidence): void {
     switch (entry.kind) {
       case "notification":
         this.isRecent ||= entry.release === "3.6.0";
-        // Where nothing says in which state it is, what it hears does.
-        if (this.state === undefined && entry.myState === "LOOKING") this.#looks(evidence);
+        // Without a state line, the notification shows the state.
+        if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid && this.looking) recordVoteSent(this.looking, ms);
         if (!this.#isPeer(entry.from)) break;
-        this.#hears(entry.from, ms, entry);
+        this.#recordMessage(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {
           this.toldLeader = entry.vote.leader ?? undefined;
           this.looking.found.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
@@ -363,14 +372,14 @@ export class ServerLog {
         } else this.looking?.found.delete(entry.from);
         break;
       case "learner":
-        this.#leads();
-        if (this.#isPeer(entry.sid)) this.#hears(entry.sid, ms);
+        this.#inferLeading();
+        if (this.#isPeer(entry.sid)) this.#recordMessage(entry.sid, ms);
         break;
       case "unreachable":
-        if (this.#isPeer(entry.to)) this.#fails(entry.to, entry.address, cause, evidence);
+        if (this.#isPeer(entry.to)) this.#recordFailedConnection(entry.to, entry.address, cause, evidence);
         break;
       case "broken":
-        // It closed that itself: for a newer one, or since members change.
+        // The server closed this connection itself, for a newer one or during a reconfiguration.
         if (!this.#isPeer(entry.to) || /Socket (?:is )?closed/.test(cause)) break;
         for (const all of [this.broken, this.looking?.lost])
           all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
@@ -387,71 +396,79 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // Right before it stands the line that is nothing but the state.
+          // A state line should have come just before this one.
           this.hasGaps = true;
-          this.#found(entry.args["state"] as PeerState);
+          this.#stopLooking(entry.args["state"] as PeerState);
         }
-        if (entry.signature === "half-notification") this.#hearsHalf(entry.args["named"] ?? entry.args["listed"], ms);
+        if (entry.signature === "half-notification")
+          this.#recordTruncatedVote(entry.args["named"] ?? entry.args["listed"], ms);
         if (entry.signature === "no-secure-channel" && this.#isPeer(Number(entry.args["to"]))) {
-          this.#fails(Number(entry.args["to"]), entry.args["address"] ?? "", cause || "SSLException", evidence);
+          this.#recordFailedConnection(
+            Number(entry.args["to"]),
+            entry.args["address"] ?? "",
+            cause || "SSLException",
+            evidence,
+          );
         }
-        if (entry.signature === "smaller-id") this.#drops(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
-        if (entry.signature === "learner-broken" || entry.signature === "learner-closed") this.#leads();
+        if (entry.signature === "smaller-id")
+          this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
+        if (entry.signature === "learner-broken" || entry.signature === "learner-closed") this.#inferLeading();
         if (entry.signature === "synchronised" && this.#isPeer(Number(entry.args["id"]))) {
-          this.#hears(Number(entry.args["id"]), ms);
+          this.#recordMessage(Number(entry.args["id"]), ms);
         }
-        if (entry.signature === "listens") this.#place(this.sid, entry.args["address"] ?? "");
+        if (entry.signature === "listens") this.#recordAddress(this.sid, entry.args["address"] ?? "");
         break;
     }
   }
 
-  /** Whom it heard may be cut off: then it may have been anybody. */
-  #hearsHalf(from: string | undefined, ms: number): void {
-    if (from !== undefined && this.#isPeer(Number(from))) this.#hears(Number(from), ms);
+  /** Handles a truncated notification. If the sender is cut off, it may have been any peer. */
+  #recordTruncatedVote(from: string | undefined, ms: number): void {
+    if (from !== undefined && this.#isPeer(Number(from))) this.#recordMessage(Number(from), ms);
     if (from !== undefined) return;
     this.heardUnknownMs = ms;
     if (this.looking) this.looking.hearsUnknown = true;
   }
 
-  /** Only a leader has learners: where its log begins later, this is how its role shows. */
-  #leads(): void {
+  /** Only a leader has learners. This shows the role if the log starts after the election. */
+  #inferLeading(): void {
     if (!this.looking) this.state ??= "LEADING";
   }
 
-  /** Whether it is another server, and one that is kept. */
+  /** Returns whether an id is that of another server, and records it unless there are too many. */
   #isPeer(sid: number): boolean {
     if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
     this.#peers.add(sid);
     return true;
   }
 
-  #fails(peer: number, address: string, cause: string, evidence: Evidence): void {
+  #recordFailedConnection(peer: number, address: string, cause: string, evidence: Evidence): void {
     const seen = countOccurrence(this.unreachable.get(peer)?.seen, evidence);
-    if (this.called.get(peer)?.address !== address) this.#place(peer, address);
+    if (this.called.get(peer)?.address !== address) this.#recordAddress(peer, address);
     this.called.set(peer, { address, evidence });
     this.unreachable.set(peer, { seen, cause: classifyConnectError(cause, address), address });
     this.looking?.latest.set(peer, evidence.ms ?? 0);
   }
 
-  /** Notes where a server is; 0.0.0.0 is everywhere. */
-  #place(sid: number, address: string): void {
+  /** Records the address of a server, unless it is a wildcard. */
+  #recordAddress(sid: number, address: string): void {
     const place = stripResolvedIp(address);
     if (place !== "" && !isWildcard(stripPort(place))) this.hosts.set(sid, place);
   }
 
-  #drops(peer: number, evidence: Evidence): void {
+  #recordDroppedConnection(peer: number, evidence: Evidence): void {
     if (!this.#isPeer(peer)) return;
     const dropped = this.looking?.dropped ?? (this.state === undefined ? this.#dropped : undefined);
     dropped?.set(peer, countOccurrence(dropped.get(peer), evidence));
   }
 
-  #hears(peer: number, ms: number, said?: Extract<Entry, { kind: "notification" }>): void {
+  #recordMessage(peer: number, ms: number, said?: Extract<Entry, { kind: "notification" }>): void {
     const before = this.heard.get(peer);
     const round = said?.vote.electionEpoch ?? before?.round ?? 0;
     const looks = said ? said.state === "LOOKING" : (before?.looks ?? false);
-    // Rounds go up while a process lives, and with each leader that it gives up.
-    const isAnew = before !== undefined && looks && (round < before.round || (round === before.round && !before.looks));
-    this.heard.set(peer, { first: before && !isAnew ? before.first : ms, last: ms, round, looks });
+    // Rounds never decrease within a process, and increase whenever it leaves a leader.
+    const hasRestarted =
+      before !== undefined && looks && (round < before.round || (round === before.round && !before.looks));
+    this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, looks });
     if (this.looking) recordVoteReceived(this.looking, peer, ms);
     this.unreachable.delete(peer);
     this.broken.delete(peer);
@@ -459,7 +476,7 @@ export class ServerLog {
   }
 }
 
-/** The wait that is over where the next is known: each is twice as long as the one before, up to the longest. */
+/** Returns the timeout that just expired, given the next one. Each doubles the previous one, up to the maximum. */
 function waitBefore(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;
 }

@@ -1,12 +1,12 @@
-/** For how long a server reads or writes its data, or shuts down, by its log. */
+/** Tracks how long a server takes to read or write its data, and to shut down a role. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/occurrence.ts";
 
 const pairMs = 1000;
 
-/** What a server says that has gone on meanwhile, though the line is not there that says it looks for a leader. */
-const busy: ReadonlySet<string> = new Set([
+/** Records that show that the server has continued, even if the LOOKING line is missing. */
+const activityKinds: ReadonlySet<string> = new Set([
   "start",
   "state",
   "timeout",
@@ -23,11 +23,11 @@ interface Standstill {
   readonly ms: number;
 }
 
-/** What one server's log tells of such times: the longest of each kind. */
+/** Keeps the longest stall of each kind in one server's log. */
 export class StallTracker {
-  /** With its data, as one line says. */
+  /** The longest time for loading or saving the data, as one line reports it. */
   data: Standstill | undefined;
-  /** From the moment when it left its office, or its leader, until it looks for a leader again. */
+  /** The longest time between giving up a role and LOOKING again. */
   leaving: Standstill | undefined;
   #left: Evidence | undefined;
 
@@ -39,14 +39,14 @@ export class StallTracker {
       const to = evidenceOf(record);
       this.data = longer(this.data, { from: to, to, ms: tookMs });
     }
-    // Two lines say it.
+    // Two lines report the same event, so keep the first.
     if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
     const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
     if (this.#left && isBack) {
       const to = evidenceOf(record);
       this.leaving = longer(this.leaving, { from: this.#left, to, ms: ms - (this.#left.ms ?? ms) });
     }
-    if (isBack || busy.has(entry.kind)) this.#left = undefined;
+    if (isBack || activityKinds.has(entry.kind)) this.#left = undefined;
   }
 }
 

@@ -1,4 +1,4 @@
-/** What the last lines of a log show, whatever they say: until when a server wrote, and what went wrong last. */
+/** Summarizes the last lines of a log, including unrecognized ones: until when a server logged, and its last errors. */
 
 import { shortenLongRuns } from "../../../logs/model/long-runs.ts";
 import type { Pattern } from "../../../logs/model/record.ts";
@@ -8,61 +8,61 @@ import { decodeBytes } from "../../../text/encoding.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { unknownSid } from "../../model/server-id.ts";
 
-/** Bytes of the end of a log that are kept. */
+/** Number of bytes that are kept from the end of a log. */
 const tailBytes = 32 << 10;
 
-/** So soon one error comes of another, in ms; and so many of them are kept, of all so many. */
-const soonMs = 1000;
-const mostErrors = 20;
-const mostOfAll = 200;
+/** Errors that follow each other within this time, in ms, form one burst. */
+const burstGapMs = 1000;
+const maxBurstErrors = 20;
+const maxErrors = 200;
 
-/** One of the last errors before a log ends, and the innermost exception below it. */
+/** An error near the end of a log, with the innermost exception below it. */
 export interface LastError {
   readonly said: Evidence;
   readonly reason: string | null;
-  /** Whether ZooKeeper said it, and not another program that writes into the same log. */
+  /** Whether ZooKeeper logged it, and not another program that shares the log. */
   readonly isOurs: boolean;
 }
 
-/** Its packages, short or long, its classes before a line number, or the id that its layouts have. */
-const ours =
+/** Matches ZooKeeper's packages, its class names before a line number, and the myid in its log layouts. */
+const zooKeeperMarker =
   /org\.apache\.zookeeper|\bo\.a\.z\.|\[myid[:=]|\b(?:Quorum|Leader|Learner|Follower|Observer|File|ZooKeeper|ZK)\w*[@:]\d/;
 
 export function isZooKeeperLine(line: string): boolean {
-  return ours.test(line);
+  return zooKeeperMarker.test(line);
 }
 
 export interface TailSummary {
-  /** The last time, in ms since 1970. */
+  /** The time of the last line, in ms since 1970. */
   readonly ms: number;
-  /** Whether it has lines below the level WARN. */
+  /** Whether there are lines below level WARN. */
   readonly isFull: boolean;
-  /** Whether its last line is one about the environment of a server that starts. */
+  /** Whether the last line is one of the environment lines of a starting server. */
   readonly isStarting: boolean;
-  /** When a process last read its configuration, which is the first that it does, in ms since 1970. */
+  /** When a process last read its configuration, which is its first action, in ms since 1970. */
   readonly beganMs: number;
-  /** The last, and before it those of which it may come: the first is nearest to the cause. */
+  /** The last burst of errors. Its first error is closest to the cause. */
   readonly lastErrors: readonly LastError[];
-  /** All of them that stand in the end of the log. */
+  /** All errors in the tail. */
   readonly errors: readonly LastError[];
-  /** What stands before its lines to tell it from others in one log ("zoo1_1  | "). */
+  /** The name in the line prefix, such as "zoo1_1  | ", if the file mixes several containers. */
   readonly name: string | undefined;
-  /** How many lines the log has; undefined where it is long. */
+  /** The number of lines, or undefined if the log is long. */
   readonly length: number | undefined;
-  /** Whether a start stands above its lines, as the script or the image tells it. */
+  /** Whether the output of a start script or an image precedes the log. */
   readonly begins: boolean;
-  /** When it last opened a session for a client, in ms since 1970. */
+  /** When the server last established a client session, in ms since 1970. */
   readonly servedMs: number;
-  /** Whether a word is in all of its messages, as where somebody sought it. */
+  /** Whether all messages share a word, as in the output of grep. */
   readonly isSought: boolean;
 }
 
-/** The end of a log whose bytes pass by. */
+/** Keeps the end of a log while its bytes are streamed. */
 export class TailBuffer {
   /** The last bytes, at most `tailBytes`. */
   #bytes = new Uint8Array(0);
   #text: string | undefined;
-  /** How many bytes there were in all. */
+  /** The total number of bytes seen. */
   #length = 0;
 
   async *watch(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -83,7 +83,7 @@ export class TailBuffer {
     this.#bytes.set(end, length - end.length);
   }
 
-  /** Its whole lines; all of a short log. */
+  /** The complete lines of the tail. For a short log, this is the whole text. */
   get text(): string {
     if (this.#text === undefined) {
       const text = shortenLongRuns(decodeBytes(this.#bytes));
@@ -93,8 +93,8 @@ export class TailBuffer {
   }
 
   /**
-   * How many lines a short log has of each server, by what stands before them: null where they differ, undefined where the
-   * log is long.
+   * The number of lines per line prefix, if it is the same for all prefixes. null if it differs, undefined if the log
+   * is long.
    */
   get linesOfEach(): number | null | undefined {
     if (!this.isWhole) return undefined;
@@ -107,39 +107,39 @@ export class TailBuffer {
     return others.length === 0 ? (first ?? null) : null;
   }
 
-  /** Whether all of the log is here. */
+  /** Whether the tail is the whole log. */
   get isWhole(): boolean {
     return this.#length <= tailBytes;
   }
 }
 
 /** ZooKeeperServer.finishSessionInit. */
-const served = /\bEstablished session 0x[1-9a-f]/;
+const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
 
 /** QuorumPeerConfig.parse. */
 const begins = /^Reading configuration from: /;
 
-/** What docker compose or kubectl put before a line. */
+/** Returns the prefix that Docker Compose or kubectl adds to a line. */
 function prefixOf(line: string): string {
   return /^(?:\[pod\/[^\]]*\]|[\w.-]+ +\|)/.exec(line)?.[0] ?? "";
 }
 
-/** zkServer.sh, and the images of Bitnami and Confluent: they say it whatever the level of the server's own log is. */
-const starts = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
+/** Matches what zkServer.sh and the Bitnami and Confluent images print at a start, at any log level. */
+const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
 
-/** @param first the number of the first line of a server */
+/** @param first the number of the server's first line */
 function beginsAbove(first: number, lines: readonly string[]): boolean {
   const prefix = prefixOf(lines[first - 1] ?? "");
-  return lines.slice(0, first).some((line) => starts.test(line) && prefixOf(line) === prefix);
+  return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
 }
 
-/** A log whose end is looked at: its server, and the last of its lines that said something of elections. */
-interface Known {
+/** A log to summarize: its server, and its last recognized line. */
+interface KnownLog {
   readonly sid: number;
   readonly last: Evidence;
 }
 
-/** Every line that has a level is one of these. */
+/** Matches every line that has a level. */
 const any: Pattern = {
   words: ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"],
   parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
@@ -147,17 +147,17 @@ const any: Pattern = {
 
 const anyLine = [any];
 
-interface Said {
+interface TailLine {
   readonly sid: number;
   readonly ms: number;
   readonly at: string;
-  /** 1-based, within the end of the log. */
+  /** 1-based, within the tail. */
   readonly line: number;
   readonly text: string;
 }
 
-/** What the end of a log shows of each server that writes into it. */
-export async function summarizeTail<K extends Known>(
+/** Summarizes the tail of a file for each server that logs into it. */
+export async function summarizeTail<K extends KnownLog>(
   file: string,
   tail: TailBuffer,
   zone: Zone,
@@ -165,7 +165,7 @@ export async function summarizeTail<K extends Known>(
 ): Promise<{ readonly log: K; readonly signs: TailSummary }[]> {
   const { text, isWhole } = tail;
   const lines = text.split("\n");
-  const said: Said[] = [];
+  const tailLines: TailLine[] = [];
   let streams = 0;
   const chunks = (async function* () {
     yield new TextEncoder().encode(text);
@@ -173,15 +173,16 @@ export async function summarizeTail<K extends Known>(
   const reading = { patterns: anyLine, zone, unnamed: unknownSid, nextStream: () => streams++, warn: () => {} };
   for await (const records of readLog({ file, chunks }, reading)) {
     for (const { sid, ms, at, line, entry } of records) {
-      if (entry.kind === "failure") said.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });
+      if (entry.kind === "failure") tailLines.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });
     }
   }
   return logs.flatMap((log) => {
-    const own = logs.length === 1 ? said : said.filter(({ sid }) => sid === log.sid);
-    // Messages may have been copied alone, without their levels.
-    if (own.length === 0) return isWhole && logs.length === 1 ? [{ log, signs: ofMessages(log.last, lines) }] : [];
-    const offset = isWhole ? 0 : offsetBy(log.last, lines);
-    // The clock of this server may differ from the one by which all logs are put in order.
+    const own = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
+    // The messages may have been copied without their levels.
+    if (own.length === 0)
+      return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
+    const offset = isWhole ? 0 : findLineOffset(log.last, lines);
+    // The clock of this server may differ from the clock by which all logs are merged.
     const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
@@ -189,7 +190,8 @@ export async function summarizeTail<K extends Known>(
       (own.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - aheadMs;
     const isFull = own.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(headOf(one, lines)));
     const all = offset === undefined ? [] : own.filter((one) => isError(one, lines));
-    const read = (errors: readonly Said[]) => errors.map((error) => errorIn(file, error, offset ?? 0, lines, aheadMs));
+    const read = (errors: readonly TailLine[]) =>
+      errors.map((error) => readError(file, error, offset ?? 0, lines, aheadMs));
     return [
       {
         log,
@@ -198,27 +200,27 @@ export async function summarizeTail<K extends Known>(
           isFull,
           isStarting: /^Server environment:/.test(own.at(-1)?.text ?? ""),
           beganMs: lastMs(begins),
-          lastErrors: read(lastOf(all)),
-          errors: read(all.slice(-mostOfAll)),
+          lastErrors: read(lastBurst(all)),
+          errors: read(all.slice(-maxErrors)),
           name: nameOf(log.last, offset, lines),
           length: isWhole ? lengthOf(logs.length, lines, own) : undefined,
-          servedMs: lastMs(served),
+          servedMs: lastMs(sessionEstablished),
           begins: isWhole && beginsAbove(own[0]?.line ?? 0, lines),
-          isSought: haveWord(own.map((one) => one.text)),
+          isSought: shareWord(own.map((one) => one.text)),
         },
       },
     ];
   });
 }
 
-/** The last of these, and those that go before it without a break. */
-function lastOf(errors: readonly Said[]): readonly Said[] {
-  const isBegin = ({ ms }: Said, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > soonMs;
+/** Returns the last error, and the errors that precede it without a pause. */
+function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
+  const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
   const begin = errors.findLastIndex(isBegin);
-  return begin < 0 ? [] : errors.slice(Math.max(begin, errors.length - mostErrors));
+  return begin < 0 ? [] : errors.slice(Math.max(begin, errors.length - maxBurstErrors));
 }
 
-function ofMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
+function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
   const length = lengthOf(1, lines, []);
   return {
     ms: ms ?? Number.NEGATIVE_INFINITY,
@@ -235,40 +237,40 @@ function ofMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
   };
 }
 
-/** Whether all of several messages have a word in common, as `grep -i` finds it: "time out" and "timeoutMs" are one. */
-function haveWord([first = "", ...others]: readonly string[]): boolean {
+/** Returns whether all messages share a word. Case and spaces are ignored, so "time out" matches "timeoutMs". */
+function shareWord([first = "", ...others]: readonly string[]): boolean {
   const rest = others.map((text) => text.replace(/ /g, "").toLowerCase());
   const words = first.match(/[A-Z]?[a-z]{3,}|[A-Z]{4,}/g) ?? [];
   return rest.length > 0 && words.some((word) => rest.every((text) => text.includes(word.toLowerCase())));
 }
 
-/** As docker compose and kubectl name it. */
+/** Returns the pod or container in the prefix of a line. */
 function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
   const whole = offset === undefined ? "" : (lines[line - offset - 1] ?? "");
   const [, pod, container] = /^(?:\[pod\/([\w.-]+)\/|([\w.-]+) +\|)/.exec(whole) ?? [];
   return pod ?? container;
 }
 
-/** Of several servers in one log only the lines with a level are known to be of each. */
-function lengthOf(servers: number, lines: readonly string[], own: readonly Said[]): number {
+/** Counts the lines of a server. If several share a file, only lines with a level can be attributed. */
+function lengthOf(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }
 
-/** What stands before a message: its level is there. */
-function headOf({ line, text }: Said, lines: readonly string[]): string {
+/** Returns the part of a line before its message, which contains the level. */
+function headOf({ line, text }: TailLine, lines: readonly string[]): string {
   const whole = lines[line - 1] ?? "";
   const at = text === "" ? -1 : whole.indexOf(text);
   return at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
 }
 
-/** That a process ends is an error, too, but not why. */
-function isError(one: Said, lines: readonly string[]): boolean {
+/** Returns whether a line is an error. Excludes "Exiting JVM", which gives no reason. */
+function isError(one: TailLine, lines: readonly string[]): boolean {
   return /\b(?:ERROR|FATAL)\b/.test(headOf(one, lines)) && !/^Exiting JVM with code/.test(one.text);
 }
 
-function errorIn(
+function readError(
   file: string,
-  { line, at, ms, text }: Said,
+  { line, at, ms, text }: TailLine,
   offset: number,
   lines: readonly string[],
   aheadMs: number,
@@ -288,8 +290,8 @@ function errorIn(
   };
 }
 
-/** By how much line numbers are greater in the whole log: a line of which both are known tells. */
-function offsetBy({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
+/** Returns the offset from line numbers in the tail to those in the whole log, by finding a known line. */
+function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));
   return here < 0 ? undefined : line - (here + 1);
 }

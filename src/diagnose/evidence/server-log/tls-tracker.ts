@@ -1,4 +1,4 @@
-/** TLS handshakes that failed, with other servers and with clients, as one log has them. */
+/** Tracks the failed TLS handshakes in one log, with peers and with clients. */
 
 import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
@@ -6,31 +6,34 @@ import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
 export interface Handshake {
-  /** The other server; null where that one called, and nothing tells who it is. */
+  /** The peer, or null for an incoming connection from an unknown sender. */
   readonly peer: number | null;
   readonly address: string;
   readonly seen: Occurrence;
-  /** What the exception says, and those below it. */
+  /** The text of the exception and of its causes. */
   said: string;
-  /** Whether the exceptions below its last line have not come: these hold, for a certificate may have been changed. */
+  /**
+   * Whether the causes of the latest failure are yet to come. They replace the earlier ones, because a certificate may
+   * have changed.
+   */
   isOpen: boolean;
-  /** The line of the innermost of these, where it is another. */
+  /** The line of the innermost cause, if there is one. */
   reason: Evidence | undefined;
 }
 
-/** A broken log may name any number of servers, and have any number of exceptions below each other. */
-const most = 1000;
-const longest = 2000;
+/** Limits the memory used for a damaged log, which may have any number of peers and causes. */
+const maxEntries = 1000;
+const maxTextLength = 2000;
 
-const ofClients: ReadonlySet<string> = new Set(["netty-exception", "client-certificate"]);
+const clientSignatures: ReadonlySet<string> = new Set(["netty-exception", "client-certificate"]);
 
-const isOfTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
+const mentionsTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
 
 export class TlsTracker {
   readonly #all = new Map<string, Handshake>();
-  /** By what the first exception says: who they are it does not. */
+  /** Failures with clients, keyed by the text of the exception, because the log does not identify the client. */
   readonly #clients = new Map<string, Handshake>();
-  /** To which the exceptions belong that come below a line. */
+  /** The handshake to which the following "Caused by" lines belong. */
   #last: Handshake | undefined;
 
   get all(): readonly Handshake[] {
@@ -43,31 +46,31 @@ export class TlsTracker {
 
   add({ entry, cause = "" }: LogRecord, evidence: Evidence): void {
     if (entry.kind === "failure" && entry.signature === "caused-by") {
-      this.#explains(entry.args["cause"] ?? "", evidence);
+      this.#addCause(entry.args["cause"] ?? "", evidence);
       return;
     }
     this.#last = undefined;
     // A new process may have another certificate.
     if (entry.kind === "start") this.#all.clear();
     if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
-    // The exception may stand in the line itself.
+    // The exception may be in the message itself.
     const said = entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
-    if (!isOfTls(cause) && !isOfTls(said ?? "")) return;
+    if (!mentionsTls(cause) && !mentionsTls(said ?? "")) return;
     const { text } = evidence;
-    if (entry.kind === "unreachable") this.#fails(entry.to, entry.address, text, evidence);
-    else if (entry.kind === "broken") this.#fails(entry.to, "", text, evidence);
-    else if (ofClients.has(entry.signature)) this.#fails(null, "", text, evidence, this.#clients, text);
-    else if (entry.signature === "challenge") this.#fails(null, "", text, evidence);
+    if (entry.kind === "unreachable") this.#recordFailure(entry.to, entry.address, text, evidence);
+    else if (entry.kind === "broken") this.#recordFailure(entry.to, "", text, evidence);
+    else if (clientSignatures.has(entry.signature)) this.#recordFailure(null, "", text, evidence, this.#clients, text);
+    else if (entry.signature === "challenge") this.#recordFailure(null, "", text, evidence);
     else if (entry.signature === "no-secure-channel")
-      this.#fails(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
+      this.#recordFailure(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
   }
 
-  /** With that one TLS works. */
+  /** Forgets the failures with a peer, because a message from it shows that TLS works. */
   hears(peer: number): void {
     if (this.#all.size > 0) this.#all.delete(String(peer));
   }
 
-  #fails(
+  #recordFailure(
     peer: number | null,
     address: string,
     said: string,
@@ -79,15 +82,15 @@ export class TlsTracker {
     const seen = countOccurrence(known?.seen, evidence);
     this.#last = known ?? { peer, address, seen, said, isOpen: false, reason: undefined };
     if (known) known.isOpen = true;
-    if (!known && all.size < most) all.set(key, this.#last);
+    if (!known && all.size < maxEntries) all.set(key, this.#last);
   }
 
-  #explains(cause: string, evidence: Evidence): void {
+  #addCause(cause: string, evidence: Evidence): void {
     const last = this.#last;
-    // Each exception says what the next one tells more exactly.
+    // Each cause is more specific than the one before.
     if (!last) return;
     if (last.isOpen) [last.said, last.isOpen] = ["", false];
-    if (last.said.length > longest) return;
+    if (last.said.length > maxTextLength) return;
     last.said += `\n${cause}`;
     last.reason = evidence;
   }

@@ -1,27 +1,27 @@
-/** When a server may have been off, as its log shows: a time without a line proves nothing but where a process begins after it. */
+/** Tracks when a server may have been down. A time without log lines counts only if a new process starts after it. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 
-/** A time, in ms since 1970. */
+/** A span of time, in ms since 1970. */
 export interface TimeSpan {
   readonly from: number;
   readonly to: number;
 }
 
-/** A broken log may have any number of starts; more than this are not kept. */
-const most = 1000;
+/** Limits the memory used for a damaged log. */
+const maxAbsences = 1000;
 
 export class UptimeTracker {
   readonly #absences: TimeSpan[] = [];
   #lastMs = Number.POSITIVE_INFINITY;
-  /** Before it last began to look for a leader. */
+  /** The silence before the last LOOKING line. */
   #calm: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // Where only votes show it, it has said by then that it looks.
+      // A start that is inferred from votes is noticed only after the LOOKING line.
       const away = entry.isUnsaid ? (this.#calm ?? before) : before;
-      if (away.to > away.from && this.#absences.length < most) this.#absences.push(away);
+      if (away.to > away.from && this.#absences.length < maxAbsences) this.#absences.push(away);
     }
     if (entry.kind === "state" || entry.kind === "start") {
       this.#calm = entry.kind === "state" && entry.state === "LOOKING" ? before : undefined;
@@ -29,7 +29,7 @@ export class UptimeTracker {
     this.#lastMs = ms;
   }
 
-  /** What is left of a time without those in which it may have been off. */
+  /** Returns the parts of a span in which the server was not down. */
   within({ from, to }: TimeSpan): TimeSpan[] {
     let left = to > from ? [{ from, to }] : [];
     for (const away of this.#absences) {
