@@ -20,7 +20,6 @@ import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import type { CommandContext } from "../terminal/context.ts";
-import { createContext } from "../terminal/context.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/log-notices.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
@@ -87,13 +86,7 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
   checkConflicts(options);
   const io = await mountLogArchives(args, options.config, withLogNotices(context));
   const notices = new LogNotices(context);
-  // Notices about the `--config` file are printed in the language of the environment, whatever `--lang` says.
-  const { logs, isRefused } = await openLogFiles(
-    args,
-    { ...options, command: "trace" },
-    createContext(io, undefined),
-    notices,
-  );
+  const { logs, isRefused } = await openLogFiles(args, { ...options, command: "trace" }, { ...context, io }, notices);
   if (logs.alone.length > 0) {
     notices.printError(formatStandaloneNotice(logs.alone, context.language));
     return isRefused ? exitCode.badInput : exitCode.negative;

@@ -483,3 +483,10 @@ describe("logs that end in the middle of an election", () => {
     ]);
   });
 });
+
+test("notices about the --config file are in the language of --lang", async () => {
+  const config = join(output, "reconfig.cfg");
+  writeFileSync(config, `${readFileSync(join(folder, "leader-crash/zoo-1.cfg"), "utf8")}\nreconfigEnabled=true\n`);
+  const { err } = await trace("leader-crash/zookeeper-1.log", "--config", config, "--list", "--lang", "zh-CN");
+  expect(err.split("\n").find((line) => line.includes("reconfigEnabled"))).toMatch(/\p{Script=Han}/u);
+});
