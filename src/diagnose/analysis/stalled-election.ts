@@ -1,28 +1,321 @@
-/**
- * Elections that a server which does not answer holds up (ZOOKEEPER-2164): up to 3.5.7, and in 3.6.0, whoever calls it sends
- * no votes to others meanwhile. One follows before the other leads, gives up, and it begins anew.
- */
+/** Finds servers that are still LOOKING when the logs end, and why. */
 
+import { defaultTiming } from "../../scenario/model/defaults.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { versionOf } from "../evidence/config/zoo-cfg.ts";
+import { maxFragmentLines } from "../evidence/server-log/fragments.ts";
 import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import { type Facts, graceMs } from "../facts/facts.ts";
-import { isServerGone } from "../facts/leadership.ts";
+import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
+import {
+  determineLeadership,
+  isServerGone,
+  lastLogs,
+  responsesOfServingPeers,
+  serversPossiblyServingElsewhere,
+} from "../facts/leadership.ts";
+import type { Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/finding-helpers.ts";
+import type { ConnectCause } from "../model/findings/connections.ts";
+import type { LeftOutCause, MissingCause } from "../model/findings/replication.ts";
+import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
+import { isKnownSid } from "../model/server-id.ts";
+import { loopbackPattern } from "../parse/own-host.ts";
 
-/** So often it is called at least, each time until the time for an answer is over. */
-const fewCalls = 2;
+/** Returns why a server cannot be reached, according to the servers that tried. */
+function findUnreachableCause(
+  peer: number,
+  looking: readonly ServerLog[],
+): ConnectCause | "unresolved" | "tls" | undefined {
+  return looking.flatMap(({ unreachable }) => unreachable.get(peer)?.cause ?? [])[0];
+}
 
-/** Those that find no leader that stays though they would be a quorum, since they wait for another one; else none. */
-export function findServersStalledByPeer(current: readonly ServerLog[], about: Facts): ServerLog[] {
-  const { members } = about;
-  const up = current.filter(
-    (log) => !log.exit && !isServerGone(log.sid, about) && members.participants.includes(log.sid),
+/** A healthy election takes less than this, in ms. */
+const electionMs = 1000;
+
+/** Servers that start together find each other and agree within this time, in ms. */
+const startupElectionMs = 5000;
+
+/** A LOOKING server that is not waiting logs something at least this often, in ms. */
+const quietMs = 2000;
+
+/** Returns `no-quorum` if there is no leader, or else `left-out` for each server that has not joined it. */
+export function findStalledElections(facts: Facts): Finding[] {
+  const { endMs, members } = facts;
+  const current = lastLogs(facts.logs);
+  const [waiting, ...others] = findServersStalledByPeer(current, facts);
+  if (waiting) return [toNoQuorumFinding([waiting, ...others], current, facts)];
+  const searching = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
+  // If there is a leader, a looking server may find it at any moment. Without one, no client is served.
+  const forMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
+  const looking = searching.filter((log) => forMs(log) >= graceMs);
+  const voters = searching
+    .filter(
+      (log) => forMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
+    )
+    .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
+  // A removed server may still be following one that is now LOOKING, because nobody contacts it any more.
+  const serving = current.filter(
+    ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.lacks(sid),
   );
-  if (up.some(({ service, isRecent }) => service.isDone || isRecent) || !up.some((log) => isInVain(log, about)))
+  const leading = serving.filter(({ state }) => state === "LEADING");
+  const shown =
+    (leading.find(({ service }) => service.isDone) ?? leading[0])?.sid ?? findAnnouncedLeader(searching, facts);
+  const isAnswered = responsesOfServingPeers(facts).length > 0;
+  const leader = shown ?? (isAnswered ? (determineLeadership(facts).leader ?? undefined) : undefined);
+  const isLed = leader !== undefined || isAnswered || serving.some(({ state }) => state === "FOLLOWING");
+  if (isLed) {
+    const idle = leader === undefined ? [] : leading.filter((log) => leadsWithoutQuorum(log, facts));
+    return [
+      ...looking.map((log) => toLeftOutFinding(log, leader ?? null, facts)),
+      ...idle.map((log) => toIdleLeaderFinding(log, leader ?? null, endMs)),
+    ];
+  }
+  const observers = looking.filter(({ sid }) => members.has(sid) && !members.participants.includes(sid));
+  const strangers = looking.filter(({ sid }) => isVoteless(sid, facts));
+  const [first, ...rest] = [voters, observers, strangers].find(({ length }) => length > 0) ?? [];
+  const found = first && toNoQuorumFinding([first, ...rest], current, facts);
+  // A quorum that has only just formed may still elect a leader.
+  const isNew = found && hasQuorum(found) && quorumPresentMs(searching, found.looking, facts) < startupElectionMs;
+  return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
+}
+
+type NoQuorum = FindingOf<"no-quorum">;
+
+function hasQuorum({ support }: NoQuorum): boolean {
+  return support.have >= support.need;
+}
+
+/** Returns whether the log begins with the server's start, and ends before all servers can be expected to be up. */
+function isNewlyStarted({ start, until, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
+  return until - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
+}
+
+/** Returns whether servers that have only just started would complete the quorum. */
+function isCompletedByNewcomers(
+  { looking }: NoQuorum,
+  current: readonly ServerLog[],
+  { members, endMs }: Facts,
+): boolean {
+  const isNew = ({ start, until, exit, isStarting }: ServerLog) =>
+    !exit && endMs - until < graceMs && (isStarting || endMs - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs);
+  const { have, need } = members.supportOf([...looking, ...sidsOf(current.filter(isNew))]);
+  return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
+}
+
+/** Returns how long these servers have been enough for a quorum, in ms. */
+function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
+  const cameAt = (sid: number) =>
+    searching.find((log) => log.sid === sid)?.looking?.since.ms ??
+    Math.min(...searching.flatMap(({ looking }) => looking?.heard.get(sid) ?? []));
+  const times = sortUnique(sids.map(cameAt));
+  const until = Math.max(...searching.map((log) => log.until));
+  const full = times.find((ms) => {
+    const { have, need } = members.supportOf(sids.filter((sid) => cameAt(sid) <= ms));
+    return have >= need;
+  });
+  return until - (full ?? until);
+}
+
+/** Returns whether the server was also queried and did not serve. Then even a log that ends early shows why. */
+function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
+  const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
+  const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
+  return unreachable.size > 0 && answers.some((answer) => isIdle(answer) && isOwn(answer.sid));
+}
+
+function toNoQuorumFinding(
+  voters: readonly [ServerLog, ...ServerLog[]],
+  current: readonly ServerLog[],
+  facts: Facts,
+): NoQuorum {
+  const { members } = facts;
+  const sids = findPresentVoters(voters, facts);
+  const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
+  const missing = members.participants
+    .filter((sid) => !sids.includes(sid))
+    // If one of them was heard at that address, it runs on the same host or behind a local proxy.
+    .map((sid) => ({
+      sid,
+      why: sids.length === 1 && isLocal(sid, voters) ? "local" : whyMissing(sid, voters, current),
+    }));
+  const support = members.supportOf(sids);
+  // A leader without a quorum has not found the others either.
+  const seen = voters.flatMap(({ looking, longest }) => {
+    const own = looking ?? longest;
+    return own ? [singleOccurrence(own.since)] : [];
+  });
+  const waits = voters.flatMap(({ looking: own }) => (own?.timeouts ? [singleOccurrence(own.timeouts.last)] : []));
+  const refused = failedConnectionsTo(voters, missing);
+  const until = Math.max(...voters.map((log) => log.until));
+  const ms = until - Math.min(...seen.map((one) => one.first.ms ?? until));
+  const perhaps = serversPossiblyServingElsewhere(
+    missing.map(({ sid }) => sid),
+    facts,
+  );
+  const strangers = sortUnique(sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, facts))));
+  const unlisted = facts.lists.outsiders.filter(({ sid }) => strangers.includes(sid));
+  const isStatic = unlisted.some(({ version }) => version === 0n);
+  const voteless = strangers.length === 0 ? {} : { voteless: { sids: strangers, isStatic } };
+  const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
+  const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
+  // One line is enough for all removed servers. It was logged long before.
+  const said = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
+  const evidence = [...finding.evidence.slice(0, 2), ...said, ...finding.evidence.slice(2)].slice(0, 4);
+  return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
+}
+
+/** Returns whether a running server is not a member, according to its leader or a dynamic configuration. */
+function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
+  if (!isKnownSid(sid) || members.has(sid)) return false;
+  return (
+    lists.lacks(sid) || configs.some((one) => versionOf(one) > 0n && one.servers.size > 0 && !one.servers.has(sid))
+  );
+}
+
+/** Returns whether a log covers the end of the input. One that ends earlier was cut, or its server died. */
+function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
+  // A LOOKING server logs nothing while it waits, and each wait is twice the previous one.
+  return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
+}
+
+/** Returns the failed or unanswered connections to the missing servers: first one per looking server, then the rest. */
+function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
+  const all = voters.map(({ unreachable, looking }) =>
+    missing.flatMap(
+      ({ sid, why }) => unreachable.get(sid)?.seen ?? (why === "mute" ? looking?.dropped.get(sid) : undefined) ?? [],
+    ),
+  );
+  return [...all.flatMap((seen) => seen.slice(0, 1)), ...all.flatMap((seen) => seen.slice(1))];
+}
+
+/** Returns the looking servers and the voters that they hear, whose logs may be missing. */
+function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
+  const heard = looking.flatMap((log) =>
+    [...(log.looking ?? log).heard.keys()].filter((peer) => !log.unreachable.has(peer)),
+  );
+  const present = new Set([...looking.map(({ sid }) => sid), ...heard]);
+  return members.participants.filter((sid) => present.has(sid));
+}
+
+/** Returns the leader that the looking servers hear about, unless it is gone or LOOKING itself. */
+function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
+  const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
+  return looking.flatMap(({ toldLeader }) => toldLeader ?? []).find(leads);
+}
+
+/** Returns whether the server is contacted on the looking servers' own host, and the connection is refused. */
+function isLocal(sid: number, looking: readonly ServerLog[]): boolean {
+  // If it was heard at that address before, no proxy is missing.
+  if (looking.some(({ heard }) => heard.has(sid))) return false;
+  const calls = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
+  return calls.length > 0 && calls.every(({ cause, address }) => cause === "refused" && loopbackPattern.test(address));
+}
+
+function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {
+  if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
+  const isMute = looking.some(({ looking: own }) => own?.dropped.has(sid));
+  return findUnreachableCause(sid, looking) ?? (isMute ? "mute" : hearsThem(sid, looking, logs) ? "unheard" : "silent");
+}
+
+/** Returns whether the server heard a looking one, which then waited without getting a reply. */
+function hearsThem(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
+  const own = logs.find((log) => log.sid === sid);
+  return looking.some((log) => {
+    const { first = Number.POSITIVE_INFINITY, last = 0 } = own?.heard.get(log.sid) ?? {};
+    const sinceMs = log.looking?.since.ms ?? first;
+    return last >= sinceMs && log.until - Math.max(first, sinceMs) >= graceMs;
+  });
+}
+
+function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): Finding {
+  const since = log.looking?.since ?? log.first;
+  const removed = facts.lists.outsiders.filter(({ sid }) => log.unreachable.has(sid));
+  const removals = removed.map(({ record }) => evidenceOf(record));
+  const answers = responsesOfServingPeers(facts).map(({ evidence }) => evidence);
+  const lines = [log.looking?.timeouts?.last, since, ...removals, ...answers];
+  const seen = lines.flatMap((line) => (line ? [singleOccurrence(line)] : []));
+  const why: LeftOutCause | undefined =
+    removed.length > 0
+      ? { is: "old-list", removed: sortUnique(sidsOf(removed)) }
+      : (explainByVotes(log, leader, facts) ?? explainByWait(log, leader, facts));
+  const ms = log.looking ? lookingDurationMs(log.looking) : 0;
+  return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
+}
+
+/** Returns whether a server was elected and has had no quorum since, while another leader has one. */
+function leadsWithoutQuorum({ sid, service, foundMs, until, last }: ServerLog, facts: Facts): boolean {
+  const { leader, isSeen } = determineLeadership(facts);
+  // If the other leader's log starts later, only its followers show that it led all along.
+  if (service.isDone || !isSeen || leader === sid || !Number.isFinite(foundMs)) return false;
+  const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.service.terms.at(-1)?.from.ms ?? []) : []));
+  const isOfSame = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
+  return (facts.logs.some(isOfSame) ? facts.endMs : until) - Math.max(foundMs, ...terms) >= graceMs;
+}
+
+function toIdleLeaderFinding({ sid, last, foundMs }: ServerLog, leader: number | null, endMs: number): Finding {
+  return findingFromLogs("error", [sid], [singleOccurrence(last)], {
+    kind: "left-out",
+    leader,
+    ms: endMs - foundMs,
+    why: { is: "leads" },
+  });
+}
+
+/**
+ * Explains why a server cannot join a leader that it hears: the supporters report different rounds, or they are too
+ * few and others are LOOKING too.
+ */
+function explainByVotes(
+  { sid: own, looking }: ServerLog,
+  leader: number | null,
+  { members }: Facts,
+): LeftOutCause | undefined {
+  if (!looking || leader === null) return undefined;
+  const led = [...looking.found].filter(([, one]) => one.leader === leader);
+  const rounds = led.map(([sid, { round }]) => ({ sid, round })).sort((a, b) => a.sid - b.sid);
+  const sids = sidsOf(rounds);
+  const { have, need, guessed } = members.supportOf(sids);
+  if (have >= need) return new Set(rounds.map(({ round }) => round)).size > 1 ? { is: "rounds", rounds } : undefined;
+  const isContested = [...looking.heard.keys()].some((sid) => !looking.found.has(sid));
+  if (guessed || !isContested || !sids.includes(leader)) return undefined;
+  const unheard = members.participants.filter((sid) => sid !== own && !looking.heard.has(sid));
+  return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
+}
+
+/** Detects that the server last asked its peers before this leader was elected, and is still waiting. */
+function explainByWait(
+  { looking }: ServerLog,
+  leader: number | null,
+  { logs, endMs }: Facts,
+): LeftOutCause | undefined {
+  const ledMs = Math.max(...logs.flatMap((log) => (log.sid === leader ? log.foundMs : [])), Number.NEGATIVE_INFINITY);
+  const askedMs = looking?.timeouts?.last.ms ?? ledMs;
+  // Each wait is twice the previous one.
+  const waitMs = Math.min(2 * (looking?.longestWaitMs ?? 0), defaultTiming.maxNotificationInterval);
+  const isWaiting = askedMs < ledMs && askedMs + waitMs > endMs;
+  return isWaiting ? { is: "waits", asksInMs: askedMs + waitMs - endMs } : undefined;
+}
+
+/** The silent server must have timed out at least this often. */
+const minTimeouts = 2;
+
+/**
+ * Returns the servers that would be a quorum, but find no stable leader because they wait for one that does not
+ * answer. Up to 3.5.7 and in 3.6.0, a server sends no votes while it connects (ZOOKEEPER-2164).
+ */
+function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
+  const { members } = facts;
+  const up = current.filter(
+    (log) => !log.exit && !isServerGone(log.sid, facts) && members.participants.includes(log.sid),
+  );
+  if (up.some(({ service, isRecent }) => service.isDone || isRecent) || !up.some((log) => isStuck(log, facts)))
     return [];
   const silent = members.participants.filter((sid) =>
     up.some(({ unreachable }) => {
       const calls = unreachable.get(sid);
-      return calls?.cause === "timeout" && calls.seen.count >= fewCalls;
+      return calls?.cause === "timeout" && calls.seen.count >= minTimeouts;
     }),
   );
   const others = members.participants.filter((sid) => !silent.includes(sid));
@@ -31,8 +324,8 @@ export function findServersStalledByPeer(current: readonly ServerLog[], about: F
   return silent.length > 0 && have >= need && !guessed ? up : [];
 }
 
-/** Whether it has looked for a leader, or led without followers, for longer than that takes. */
-function isInVain({ looking, state, foundMs, service }: ServerLog, { endMs }: Facts): boolean {
+/** Returns whether a server has been LOOKING, or leading without followers, for longer than is normal. */
+function isStuck({ looking, state, foundMs, service }: ServerLog, { endMs }: Facts): boolean {
   if (looking) return lookingDurationMs(looking) >= graceMs || service.neverSynchronised !== undefined;
   return state === "LEADING" && endMs - foundMs >= graceMs;
 }

@@ -1,64 +1,106 @@
-/** What a file shows and the log of its server says, too, as one finding. */
+/** Combines findings that describe one fault. */
 
 import { sortUnique } from "../../trace/cluster/sids.ts";
-import type { Finding } from "../model/finding.ts";
-import type { DatabaseProblem } from "../model/findings/startup.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { Facts } from "../facts/facts.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { ofKind } from "../model/finding-helpers.ts";
+import type { RuleSet } from "./rule-set.ts";
 
-/** With the lines of both; where the log tells that it is over, the file may be wrong again. */
-export function withFiles(findings: readonly Finding[]): Finding[] {
-  const shown = findings.filter(({ first, severity }) => first === null && severity === "error");
-  const joined = new Set<Finding>();
-  const all = findings.map((one) => {
-    if (one.first === null || one.past) return one;
-    const same = shown.filter((other) => isOfOneServer(one, other) && isSame(one, other));
-    if (same.length === 0) return one;
-    for (const other of same) joined.add(other);
-    const sids = sortUnique(new Set([one, ...same].flatMap((other) => other.sids)));
-    const evidence = [...same.flatMap((other) => other.evidence).slice(0, 3), ...one.evidence].slice(0, 4);
-    // A file may show more: which logs are empty, or where a wrong id comes from.
-    const parts: readonly object[] = [...same, one, { sids, evidence }];
+/** Merges a finding from a log with those from files that show the same fault. If the log says that it is over, the file may be wrong again. */
+export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
+  const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
+  const absorbed = new Set<Finding>();
+  const all = findings.map((logged) => {
+    const { isSameFault } = rules.of(logged);
+    if (!isSameFault || logged.first === null || logged.past) return logged;
+    const same = inFiles.filter(
+      (one) => one.kind === logged.kind && mayBeSameServer(logged, one) && isSameFault(logged, one),
+    );
+    if (same.length === 0) return logged;
+    for (const one of same) absorbed.add(one);
+    const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
+    const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
+    // A file may show more than the log: which transaction logs are empty, or where a wrong id comes from.
+    const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
-  return all.filter((one) => !joined.has(one));
+  return all.filter((one) => !absorbed.has(one));
 }
 
-function isOfOneServer(one: Finding, other: Finding): boolean {
-  return one.sids.length === 0 || other.sids.length === 0 || one.sids.some((sid) => other.sids.includes(sid));
+/** Reports each "server-trait" once for the same servers, with the lines of all sources that show it. */
+export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet): Finding[] {
+  const keyed = findings.map((finding, index) => {
+    const { kind, severity, sids } = finding;
+    return {
+      finding,
+      key: rules.hasTag(finding, "server-trait") && sids.length > 0 ? `${kind} ${severity} ${sids}` : String(index),
+    };
+  });
+  return groupBy(keyed, ({ key }) => key).map((group) => {
+    const [{ finding }] = group;
+    return group.length === 1
+      ? finding
+      : { ...finding, evidence: group.flatMap((one) => one.finding.evidence).slice(0, 4) };
+  });
 }
 
-/** Files that are told by their epochs; all others are damaged, and a log may call that by another name. */
-const ofEpochs: ReadonlySet<DatabaseProblem> = new Set(["current-epoch", "accepted-epoch", "no-snapshot"] as const);
-
-function isSame(one: Finding, other: Finding): boolean {
-  if (one.kind === "database" && other.kind === "database")
-    return one.problem === other.problem || !(ofEpochs.has(one.problem) || ofEpochs.has(other.problem));
-  if (one.kind === "myid-not-number" && other.kind === "myid-not-number")
-    return withoutNumber(one.found) === withoutNumber(other.found);
-  return one.kind === "myid-missing" && other.kind === "myid-missing";
+/** Applies each rule's own `merge`. */
+export function mergeByRule(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
+  return findings.flatMap((finding) => {
+    const { merge } = rules.of(finding);
+    return merge ? (merge(finding, ofKind(finding.kind, findings), facts) ?? []) : finding;
+  });
 }
 
-/** Pods of one set have one name, but for their numbers. */
-function withoutNumber(found: string): string {
-  return found.trim().replace(/(?<=\D)\d+$/, "");
+/** Reports the same mistake in several configurations, or the same failure of several servers, as one finding. */
+export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Finding[] {
+  return groupBy(findings, (finding) => repeatKey(finding, rules)).map((group) => {
+    const [first] = group;
+    if (group.length === 1) return first;
+    const sids = sortUnique(group.flatMap((one) => one.sids));
+    const evidence = firstNewLines(group).slice(0, 4);
+    // With several servers, the count and the last line are those of the first server.
+    const logged = sids.length > 1 ? first.count : group.reduce((sum, one) => sum + one.count, 0);
+    const count = first.first ? logged : group.length;
+    const last = sids.length > 1 ? first.last : (group.at(-1)?.last ?? null);
+    const merged = { ...first, sids, evidence, last, count };
+    if (!("keys" in merged)) return merged;
+    return { ...merged, keys: [...new Set(group.flatMap((one) => ("keys" in one ? one.keys : [])))] };
+  });
 }
 
-/** Lines of a configuration with which a server does not start. */
-const ofLines: ReadonlySet<Finding["kind"]> = new Set([
-  ...(["bad-server-line", "misread-value", "misread-key", "misplaced-line", "setting-missing", "id-twice"] as const),
-  "members-differ",
-]);
-/** What a server says of them. */
-const complaints: ReadonlySet<Finding["kind"]> = new Set([
-  ...(["invalid-config", "aborted", "myid-missing", "not-in-list"] as const),
-]);
+/** Returns a key made of what a finding says, without where. Findings from logs stay separate unless they are "ensemble-wide". */
+function repeatKey(finding: Finding, rules: RuleSet): string {
+  const { sids, evidence, count, first, last, ...detail } = finding;
+  if (first !== null && !rules.hasTag(finding, "ensemble-wide"))
+    return `${first.file}:${first.line} ${detail.kind} ${sids}`;
+  const { perFileFields = [] } = rules.of(finding);
+  return JSON.stringify({ ...detail, ...Object.fromEntries(perFileFields.map((field) => [field, ""])) });
+}
 
-/** Such lines with the one in which a server complains of them, where no other can be meant. */
-export function withComplaints(findings: readonly Finding[], explained: readonly Finding[]): Finding[] {
-  const wrong = findings.filter(({ kind, first }) => first === null && ofLines.has(kind));
-  const said = explained.flatMap(({ kind, first }) => (first && complaints.has(kind) ? [first] : []));
-  const [complaint] = said;
+/** If exactly one configuration line is wrong, adds the log line in which a server complains about its configuration. */
+export function quoteStartupComplaint(
+  findings: readonly Finding[],
+  explained: readonly Finding[],
+  rules: RuleSet,
+): Finding[] {
+  const wrong = findings.filter((one) => one.first === null && rules.hasTag(one, "config-line"));
+  const complaint = explained.find((one) => one.first && rules.hasTag(one, "startup-complaint"))?.first;
   if (wrong.length !== 1 || !complaint) return [...findings];
   return findings.map((one) =>
     one === wrong[0] ? { ...one, evidence: [...one.evidence.slice(0, 3), complaint] } : one,
   );
+}
+
+function mayBeSameServer(one: Finding, other: Finding): boolean {
+  return one.sids.length === 0 || other.sids.length === 0 || one.sids.some((sid) => other.sids.includes(sid));
+}
+
+/** Returns each finding's first line that no earlier one has. One file may show what the logs of several starts say. */
+function firstNewLines(group: readonly Finding[]): Evidence[] {
+  const lines: Evidence[] = [];
+  const isNew = ({ file, line }: Evidence) => !lines.some((one) => one.file === file && one.line === line);
+  for (const { evidence } of group) lines.push(...evidence.filter(isNew).slice(0, 1));
+  return lines;
 }

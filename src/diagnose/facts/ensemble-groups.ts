@@ -2,11 +2,10 @@
 import type { LogRecord } from "../../logs/model/record.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { findDuplicateLogs } from "../copies.ts";
 import { ServerLog } from "../evidence/server-log/server-log.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";
-import { rolledLogStem } from "../rolled.ts";
-import { findDuplicateServerLogs } from "../starting.ts";
+import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
+import { rolledLogStem } from "./rolled-logs.ts";
 
 /** What a log is counted with: those of one ensemble have the same. */
 type Way = (file: string) => string;

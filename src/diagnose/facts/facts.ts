@@ -12,13 +12,21 @@ import type { HostObservations, Observations } from "../evidence/readers.ts";
 import type { FailureCounts } from "../evidence/server-log/failure-counts.ts";
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
 import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import type { StatusResponse } from "../evidence/status/status-response.ts";
-import type { Members } from "../members.ts";
 import type { Assumed } from "../model/diagnosis.ts";
 import type { Common, Detail, Evidence, Severity } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import { isKnownSid } from "../model/server-id.ts";
+import type { Members } from "./membership.ts";
+
+/** The last lines of a log, and its server if that is known. */
+export interface LogTail {
+  readonly file: string;
+  readonly tail: TailBuffer;
+  readonly sid: number | undefined;
+}
 
 /** Everything that findings are made from. */
 export interface Facts extends Observations {
@@ -58,6 +66,10 @@ export interface Facts extends Observations {
   readonly machines: HostObservations;
   /** Servers of which a log is here, and says nothing of elections. */
   readonly quiet: readonly number[];
+  /** The ends of the logs that say nothing about elections. */
+  readonly logsWithoutElections: readonly LogTail[];
+  /** The ends of all other logs. */
+  readonly logTails: readonly LogTail[];
   /** Whether lines are left out of some log, so that what is not there may have happened. */
   readonly isExcerpt: boolean;
   /** The last moment that any log shows, in ms since 1970. */

@@ -8,8 +8,8 @@ import type { StatusResponse } from "../evidence/status/status-response.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import type { Evidence } from "../model/finding.ts";
 import { isKnownSid } from "../model/server-id.ts";
-import { findChangedAddress } from "../moved.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
+import { findChangedAddress } from "./changed-addresses.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { findServerAbsence, wasLookingWhileUnreachable } from "./liveness.ts";
 

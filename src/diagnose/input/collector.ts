@@ -6,9 +6,7 @@ import { MonotonicClock } from "../../logs/time/monotonic-clock.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import { findDuplicateLogs } from "../copies.ts";
-import { withComplaints } from "../engine/merge.ts";
-import { sortFindings } from "../engine/order.ts";
+import { findCheckableManifests } from "../analysis/pod-names.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
 import { type ExpiredSession, readExpiredSessions } from "../evidence/clients/expired-sessions.ts";
 import { selectActiveConfigs } from "../evidence/config/zoo-cfg.ts";
@@ -21,26 +19,22 @@ import { summarizeTail, type TailBuffer } from "../evidence/server-log/tail-summ
 import { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import { assignResponsesToServers, readStatusResponses } from "../evidence/status/four-letter-words.ts";
 import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { findDuplicateLogs, findDuplicateServerLogs } from "../facts/duplicate-logs.ts";
 import { groupLogsByEnsemble } from "../facts/ensemble-groups.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { determineLeadership, isServerGone } from "../facts/leadership.ts";
+import { determineMembers, findLatestMemberList, type Members } from "../facts/membership.ts";
+import { beginsProcess, continuesLog, repeatsPreviousFile } from "../facts/rolled-logs.ts";
 import { collectServerNames } from "../facts/server-names.ts";
-import type { Member, Members } from "../members.ts";
-import { determineMembers, findLatestMemberList } from "../members-by.ts";
+import { identifyNonServingLeader, mergeHostAliases } from "../facts/status-by-server.ts";
 import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
+import type { Member } from "../model/member.ts";
 import { isKnownSid, placeholderSid } from "../model/server-id.ts";
-import { withMuteLeader } from "../mute-leader.ts";
-import { runRules } from "../pipeline.ts";
-import { findCheckableManifests } from "../pod-names.ts";
+import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
 import { envVariablesBySetting } from "../report/env-variable-names.ts";
 import { findLeaderChanges } from "../report/leader-changes.ts";
 import { decideVerdict } from "../report/verdict.ts";
-import { beginsProcess, continuesLog, repeatsPreviousFile } from "../rolled.ts";
-import { harmlessFindings } from "../rules/general/harmless.ts";
-import { errorsInLogsWithoutElections } from "../rules/general/unknown-error.ts";
-import { withOneName } from "../same-servers.ts";
-import { findDuplicateServerLogs } from "../starting.ts";
 import { ConfigStore } from "./config-store.ts";
 
 /** The ids in what stands before messages. */
@@ -247,27 +241,26 @@ export class Collector {
       ...besides,
       isFromWindows: this.#isFromWindows,
       machines,
-      answers: withMuteLeader(withOneName(answers, this.given.configs, machines.addresses), this.given.configs),
+      answers: identifyNonServingLeader(
+        mergeHostAliases(answers, this.given.configs, machines.addresses),
+        this.given.configs,
+      ),
       elections,
       quiet: this.#quietOnes,
+      logsWithoutElections: this.#quiet,
+      logTails: this.#tails,
       isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
       endMs: this.#endMs,
     };
     const servers = sidsOf(logs).filter((sid) => isKnownSid(sid) && !misnamed.has(sid));
-    const { causes, explained } = ensembles ? { causes: [], explained: [] } : runRules(about);
-    const told = (found: Finding[]) =>
-      sortFindings(found)
+    const linked = ensembles ? runRulesOnMixedLogs(about) : runRules(about);
+    const select = (sorted: Finding[]) =>
+      sorted
         .filter((one) => isTold(one, () => lasts(one, about)))
         .map(this.#renamed, this)
         .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
     const service = determineLeadership(about);
-    const isWell = causes.every(({ severity }) => severity === "note");
-    const unknown = isWell && !service.isSeen ? errorsInLogsWithoutElections(this.#quiet) : [];
-    // What happened to its session a client's own log tells.
-    const isHarmless = isWell && !ensembles && unknown.length === 0 && this.#clients.length === 0;
-    const worries = isHarmless ? harmlessFindings([...this.#quiet, ...this.#tails], service.isSeen, causes) : [];
-    const followed = told(explained);
-    const findings = withComplaints(told([...causes, ...unknown, ...worries]), followed);
+    const { findings, explained } = arrangeForReport(linked, select);
     const quiet = this.#quiet.map(({ tail }) => tail);
     const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
     const telling = new Set([
@@ -306,7 +299,7 @@ export class Collector {
         elections: elections.length,
       },
       findings,
-      explained: followed,
+      explained,
       changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers)),
     };
   }

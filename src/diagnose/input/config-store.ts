@@ -16,8 +16,8 @@ import type { DataFile } from "../evidence/data-dir/data-files.ts";
 import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.ts";
 import type { EmbeddedFile } from "../evidence/document/embedded-files.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
-import type { Member } from "../members.ts";
-import { findLatestMemberList } from "../members-by.ts";
+import { findLatestMemberList } from "../facts/membership.ts";
+import type { Member } from "../model/member.ts";
 import { type EnsembleRecords, selectEnsembleConfigs } from "./configs-by-ensemble.ts";
 
 export class ConfigStore {

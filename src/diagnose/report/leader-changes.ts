@@ -1,7 +1,7 @@
 /** How long service was gone, and who leads since. */
 
 import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
-import { isReelection } from "../elections.ts";
+import { isReelection } from "../facts/reelections.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 
 /**

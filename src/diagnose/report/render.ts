@@ -1,10 +1,10 @@
 import type { Block } from "../../render/blocks.ts";
 import { sanitize } from "../../text/sanitize.ts";
-import { ensembleWideKinds } from "../engine/order.ts";
 import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/server-id.ts";
+import { rules } from "../rules/index.ts";
 import type { DiagnoseMessages } from "./en/index.ts";
 import { replaceSettingsWithVariables } from "./env-variable-names.ts";
 
@@ -88,14 +88,12 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
   const cure = replaceSettingsWithVariables(told, variables);
   const { evidence, first, last, count, sids, severity } = finding;
   const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
-  const others = namesFirst.has(finding.kind) ? sids.slice(1) : [];
+  const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
+  const others = namesFirst ? sids.slice(1) : [];
   const seen = first?.at && last?.at ? words.seen(...timesOf(first.at, last.at), count) : "";
   const texts = [words.weight(severity, seen, others), words.effect(effect), ...words.cure(cure).split("\n")];
   return [{ kind: "heading", text: what }, ...lines, ...texts.map((text): Block => ({ kind: "entry", text }))];
 }
-
-/** Findings that are told of the first server alone: that others report the same is told behind. */
-const namesFirst: ReadonlySet<Finding["kind"]> = new Set([...ensembleWideKinds, "unreachable", "unresolved", "tls"]);
 
 /** Longest text of a line that is shown. */
 const maxText = 160;

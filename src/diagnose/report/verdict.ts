@@ -1,6 +1,7 @@
 /** What a diagnosis comes to: whether all is well, and where that cannot be said, why not. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
+import { findLeaderByOpenPort } from "../analysis/host-ports.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/readers.ts";
 import { maxFragmentLines } from "../evidence/server-log/fragments.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
@@ -9,7 +10,6 @@ import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { currentResponses, isServerGone, lastLogs } from "../facts/leadership.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
-import { findLeaderByOpenPort } from "../port-findings.ts";
 
 /**
  * Nothing wrong is not enough: what was given must show a leader that a quorum follows to the end. Configurations alone are

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes.ts";
 import { findRootCauses } from "../../../src/diagnose/engine/root-causes.ts";
-import { separateCausesFromEffects } from "../../../src/diagnose/explain.ts";
+import { rules } from "../../../src/diagnose/rules/index.ts";
 import { run } from "../../cli/fake-io.ts";
 import "../../seed.ts";
 import { samples } from "../support/samples.ts";
@@ -41,7 +42,7 @@ test("every mixture of findings that contains an error reports a problem", () =>
   const others = fc.array(fc.constantFrom(...samples), { minLength: 1, maxLength: 4 });
   const property = fc.property(error, others, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
     const findings = [first, ...rest].map((one) => ({ ...one }));
-    const { causes, explained } = separateCausesFromEffects(findings, leader);
+    const { causes, explained } = separateCausesFromEffects(findings, leader, rules);
     return causes.some(({ severity }) => severity !== "note") && causes.length + explained.length === findings.length;
   });
   fc.assert(property, { numRuns: 10_000 });

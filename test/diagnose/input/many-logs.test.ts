@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { findDuplicateLogs } from "../../../src/diagnose/copies.ts";
 import { ServerLog } from "../../../src/diagnose/evidence/server-log/server-log.ts";
-import { findDuplicateServerLogs } from "../../../src/diagnose/starting.ts";
+import { findDuplicateLogs, findDuplicateServerLogs } from "../../../src/diagnose/facts/duplicate-logs.ts";
 import type { LogRecord } from "../../../src/logs/model/record.ts";
 import { Timeline } from "../../../src/logs/timeline/timeline.ts";
 

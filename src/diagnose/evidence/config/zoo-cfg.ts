@@ -7,8 +7,8 @@ import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-n
 import { type Property, readProperties } from "../../../parsers/properties.ts";
 import { splitLines } from "../../../text/lines.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
-import type { Member } from "../../members.ts";
 import type { Evidence } from "../../model/finding.ts";
+import type { Member } from "../../model/member.ts";
 import { invisibleCharacters, stripTrailingComment } from "../../parse/java-text.ts";
 import type { LineContext } from "../document/document.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";

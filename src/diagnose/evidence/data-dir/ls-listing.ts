@@ -1,7 +1,5 @@
 /** Transaction logs without a byte, as a full disk leaves them: lists of files show which, and the server only that there is one. */
 
-import type { Facts } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 import type { DataFile } from "./data-files.ts";
 import { parseDataFileName } from "./data-files.ts";
@@ -30,20 +28,4 @@ export function findEmptyTransactionLogs(document: Document): DataFile[] {
     newest = { ...data, isEmpty: size === "0", evidence };
   }
   return found;
-}
-
-/** What a server says of its data, and the empty log that it is: one finding. */
-export function withEmptyLogs(findings: readonly Finding[], { dataFiles }: Facts): Finding[] {
-  const isOfLog = (one: Finding) => one.kind === "database" && one.problem === "cut-short" && one.first !== null;
-  const told = findings.filter(isOfLog);
-  const shown = findings.filter((one) => one.kind === "database" && one.empty !== undefined && one.first === null);
-  if (told.length !== 1 || shown.length === 0 || dataFiles.length === 0) return [...findings];
-  const empty = shown.flatMap((one) => (one.kind === "database" ? (one.empty ?? []) : []));
-  const evidence = shown.flatMap((one) => one.evidence);
-  return findings.flatMap((one) => {
-    if (shown.includes(one)) return [];
-    return told.includes(one)
-      ? [{ ...one, evidence: [...one.evidence, ...evidence].slice(0, 4), empty } as Finding]
-      : [one];
-  });
 }

@@ -1,24 +1,33 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode, StatusResponse } from "../../evidence/status/status-response.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 
-/** What an answer says of how many znodes a server holds, and after which write. */
+export const znodesDifferRule: Rule<"znodes-differ"> = {
+  kind: "znodes-differ",
+  summary: "A server has a different number of znodes than its leader at the same zxid.",
+  severities: ["error"],
+  needs: ["status output"],
+  basis: "observed",
+  check: compareZnodeCounts,
+};
+
+/** A server's znode count, and the zxid at which it was taken. */
 interface Count extends Pick<StatusResponse, "sid" | "host" | "mode"> {
   readonly zxid: string;
   readonly nodes: NonNullable<StatusResponse["nodes"]>;
 }
 
-const members: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);
+const memberModes: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);
 
-/** Servers that hold more or fewer znodes than their leader after the same last write: their data are not the same. */
-export function znodeCountFindings({ answers }: Facts): Finding[] {
+function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
   const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): Count[] =>
-    nodes && zxid !== null && members.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
+    nodes && zxid !== null && memberModes.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
   );
   return groupBy(counts, ({ zxid }) => zxid).flatMap((group) => {
-    const usual = usualOf(group);
+    const usual = referenceCount(group);
     const odd = group.filter(({ nodes }) => nodes.count !== usual.nodes.count);
     return groupBy(odd, countOf).map((alike) => {
       const [{ nodes, zxid }] = alike;
@@ -31,8 +40,8 @@ export function znodeCountFindings({ answers }: Facts): Finding[] {
   });
 }
 
-/** That of the leader, or one that most have. */
-function usualOf(group: readonly [Count, ...Count[]]): Count {
+/** Returns the leader's count, or else the most common one. */
+function referenceCount(group: readonly [Count, ...Count[]]): Count {
   const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);
   return group.find(({ mode }) => mode === "leader") ?? alike[0]?.[0] ?? group[0];
 }

@@ -1,14 +1,32 @@
-/** Lines that look like trouble, and are none of the servers: told where a log has nothing else to say. */
-
 import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { maxFragmentLines } from "../../evidence/server-log/fragments.ts";
-import type { TailBuffer } from "../../evidence/server-log/tail-summary.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles, type LogTail } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
 import type { Harmless } from "../../model/findings/clients.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 
-const texts: readonly (readonly [Harmless, RegExp])[] = [
+export const harmlessRule: Rule<"harmless"> = {
+  kind: "harmless",
+  summary: "Lines that look like trouble but are harmless, in a short log that shows nothing else.",
+  severities: ["note"],
+  needs: ["server logs"],
+  basis: "observed",
+  stage: "late",
+  check: (facts, { reported }) => {
+    // A client's own log says better what happened to its session.
+    if (!areAllNotes(reported) || facts.clients.length > 0) return [];
+    return findHarmlessLines(
+      [...facts.logsWithoutElections, ...facts.logTails],
+      determineLeadership(facts).isSeen,
+      reported,
+    );
+  },
+};
+
+const patterns: readonly (readonly [Harmless, RegExp])[] = [
   // NIOServerCnxn.doIO, handleFailedRead from 3.6.
   [
     "hang-up",
@@ -22,41 +40,40 @@ const texts: readonly (readonly [Harmless, RegExp])[] = [
   ["command", /\(no session established for client\)/],
   // QuorumCnxManager.initiateConnection.
   ["early", /Cannot open channel to \d+ at election address/],
-  // QuorumPeer.start, AdminServerFactory, which go on; a stand-alone server ends.
+  // QuorumPeer.start and AdminServerFactory continue after this. A standalone server exits.
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/** One is no worry to anybody, unless somebody chose a few lines, and that is among them. */
-const many = 2;
+/** A single line worries nobody, unless it is one of a few that the user picked. */
+const minRepeats = 2;
 
 /**
- * @param logs those in which nothing is wrong, with the server of each where that is known
- * @param isSeen whether a leader is shown with its quorum: then a single line worries nobody
- * @param told what else is told: whatever one of these shows by such a line is no mere look
+ * Skips lines that a reported finding quotes. `isSeen` says whether a leader with a quorum is shown; then a single
+ * line is skipped too.
  */
-export function harmlessFindings(
-  logs: readonly { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[],
+function findHarmlessLines(
+  logs: readonly LogTail[],
   isSeen: boolean,
-  told: readonly Finding[],
-): Finding[] {
-  const shown = new Set(told.flatMap(({ evidence }) => evidence.map(({ file, line }) => `${file}:${line}`)));
+  reported: readonly Finding[],
+): FindingOf<"harmless">[] {
+  const shown = new Set(reported.flatMap(({ evidence }) => evidence.map(({ file, line }) => `${file}:${line}`)));
   const seen = logs.flatMap(({ file, tail, sid }) => {
     const lines = tail.isWhole ? tail.text.split(/\r?\n/) : [];
     return lines.flatMap((line, at) => {
-      const what = texts.find(([, pattern]) => pattern.test(line))?.[0];
+      const what = patterns.find(([, pattern]) => pattern.test(line))?.[0];
       const evidence = evidenceAt(file, at, line);
       return what ? [{ what, sid, evidence }] : [];
     });
   });
   const isChosen =
     !isSeen && logs.every(({ tail }) => tail.isWhole && tail.text.split("\n").length <= maxFragmentLines);
-  return groupBy(seen, ({ what }) => what).flatMap((group): Finding[] => {
+  return groupBy(seen, ({ what }) => what).flatMap((group): FindingOf<"harmless">[] => {
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // Who is called in a longer log may have been there before, and gone.
-    const isTold = isChosen || what === "admin" || (what !== "early" && group.length >= many);
+    // In a longer log, the unreachable peer may have been up before, and gone since.
+    const shouldReport = isChosen || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
-    return !isTold || isShown ? [] : [{ ...finding, count: group.length }];
+    return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];
   });
 }

@@ -1,25 +1,51 @@
-/** Errors that no rule knows: where nothing else is found they are told as they are, also of a server that serves. */
 import { failurePatterns } from "../../../logs/messages/index.ts";
 import { persistentErrorPattern } from "../../../logs/messages/persistent-errors.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { isZooKeeperLine, type LastError, type TailBuffer } from "../../evidence/server-log/tail-summary.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { EarlierFindings, Rule } from "../../engine/rule.ts";
+import { isZooKeeperLine, type LastError } from "../../evidence/server-log/tail-summary.ts";
+import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
-/** What concerns single clients, or comes of a server that stops: a learner says "Failed connect to" of a leader that is gone. */
-const ofOthers =
-  /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
-/** Errors of which nothing comes: of quotas, of what is closed, and of one server line. */
-const idle =
-  /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |only one server specified/;
+export const unknownErrorRule: Rule<"unknown-error"> = {
+  kind: "unknown-error",
+  summary:
+    "An error that no rule knows, with its innermost exception. It is reported only if nothing else is found. For " +
+    "a server that serves, only errors since it last found a leader count, if they are near the end of its log.",
+  severities: ["warning", "note"],
+  needs: ["server logs"],
+  basis: "observed",
+  stage: "late",
+  check: findUnknownErrors,
+};
+
+function findUnknownErrors(facts: Facts, { all, reported }: EarlierFindings): FindingOf<"unknown-error">[] {
+  const hasLeader = determineLeadership(facts).isSeen;
+  const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
+  const found = [...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
+  const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
+  return isUnexplained ? [...found, ...errorsInLogsWithoutElections(facts.logsWithoutElections)] : found;
+}
+
 /**
- * The same while a server serves: what a connection between servers, or to a client, ends with, and what ZooKeeper itself
- * goes on after; sockets, threads that stop, JMX.
+ * Errors about single clients, or from a server that stops. A learner logs "Failed connect to" for a leader that is
+ * gone.
  */
-const whileServing: readonly RegExp[] = [
+const unrelatedErrors =
+  /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
+
+/** Errors without consequences: about quotas, about closing resources, and about a single server line. */
+const harmlessErrors =
+  /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |only one server specified/;
+
+/**
+ * Errors that are harmless while a server serves: closed connections, stopping threads, JMX, and others that ZooKeeper
+ * recovers from.
+ */
+const harmlessWhileServing: readonly RegExp[] = [
   /^Exception while (?:sending packets|connecting to quorum learner|submitting quorum connection)|^No queue of incoming messages/,
   /^Unable to (?:access socket|insert )|^Failed to send last message|^BufferUnderflowException|^(?:Got a short|Read only \d+ bytes)/,
   /^(?:connectToLeader|initLimit) exceeded|^Failed connect to |^Unexpected (?:exception causing shutdown|interruption)|^Next packet was supposed|^Unhandled scenario for peer|^LearnerHandler is too far behind/,
@@ -27,15 +53,17 @@ const whileServing: readonly RegExp[] = [
   /^Error (?:sending data|serializing|cancelling)|^IO exception while sending|^IOException : |^FIXMSG|^channelRead\(\)/,
   /^Unexpected (?:null set for )?remote address|^Unexpected exception during unregister|^Problems while registering|dispose\(\) failed/,
 ];
-/** Only who asked for it has something of it. */
-const ofRequest =
+
+/** Errors that only affect the client that sent the request. */
+const requestErrors =
   /^(?:Failed|Unable) to process|^Uncaught exception in authWriteRequest|^Invalid OpCode|^Missing AuthenticationProvider/;
-const ofClosing =
+
+const closingExceptions =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
 
-/** Of each log after which its server did not come to serve, the first of the last errors that nobody knows. */
-export function unknownErrorFindings({ logs, tallies }: Facts): Finding[] {
-  // One that runs by itself serves, and says nothing of it.
+/** Reports the first unknown error at the end of each log whose server never served. */
+function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
+  // A standalone server serves without logging that it does.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, service }) => {
     const first = service.isDone ? undefined : lastErrors.find(isUnknown);
@@ -52,27 +80,29 @@ export function unknownErrorFindings({ logs, tallies }: Facts): Finding[] {
   });
 }
 
-/** So many different ones of a server are told; whatever else there is has the same cause, or is one of many troubles. */
-const mostOfServer = 3;
+/** Maximum number of different errors per server. Further ones probably have the same cause. */
+const maxPerServer = 3;
 
-/** Errors of servers that had a leader by then, or led, and went on: those of a start, or an election, are over. */
-export function errorsWhileServing({ logs, tallies }: Facts): Finding[] {
+/** Finds errors that servers logged after they joined a quorum. Errors during startup or an election are over. */
+function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, foundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
     const late = errors.filter((one) => (one.said.ms ?? 0) >= foundMs);
     const isKnown = (line: number) => late.some(({ said }) => said.line === line);
-    // Of the end of a log all are known, of the rest those that last.
+    // All errors at the end of a log are known. From the rest, only the lasting ones are kept.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver ? [] : [{ said: first, reason: cause === "" ? null : cause, isOurs: true }];
     });
     const own = [...lasting, ...late];
-    const unknown = own.filter((one) => isUnknown(one) && !whileServing.some((known) => known.test(one.said.text)));
-    return groupBy(unknown, wordsOf)
-      .slice(0, mostOfServer)
+    const unknown = own.filter(
+      (one) => isUnknown(one) && !harmlessWhileServing.some((known) => known.test(one.said.text)),
+    );
+    return groupBy(unknown, messageKey)
+      .slice(0, maxPerServer)
       .flatMap((group) => group.map((one) => ({ sid, ...one })));
   });
-  return groupBy(seen, wordsOf).map((group) => {
+  return groupBy(seen, messageKey).map((group) => {
     const [{ said, reason }] = group;
     const detail = {
       kind: "unknown-error",
@@ -81,27 +111,26 @@ export function errorsWhileServing({ logs, tallies }: Facts): Finding[] {
       serves: true,
     } as const;
     const lines = group.map((one) => singleOccurrence(one.said));
-    return findingFromLogs(ofRequest.test(said.text) ? "note" : "warning", sidsOf(group), lines, detail);
+    return findingFromLogs(requestErrors.test(said.text) ? "note" : "warning", sidsOf(group), lines, detail);
   });
 }
 
-/** What it says, whatever it says that of: ids and numbers differ from line to line. */
-function wordsOf({ said, reason }: LastError): string {
+/** Returns the message without ids and numbers, which differ from line to line. */
+function messageKey({ said, reason }: LastError): string {
   return `${said.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
 }
 
-/** Where a line has its level, and where its message begins. */
-const level = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\[[^\]]*\])?[^\]]*\]\s*)?(?:- )?/;
-const thrown = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
+/** Matches an error line up to the start of its message. */
+const errorLevel = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\[[^\]]*\])?[^\]]*\]\s*)?(?:- )?/;
 
-/** The first error of a short log in which nothing is known. */
-export function errorsInLogsWithoutElections(
-  quiet: readonly { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[],
-): Finding[] {
-  return quiet.flatMap(({ file, tail, sid }): Finding[] => {
+const exceptionLine = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
+
+/** Reports the first unknown error of each short log that has no known message. */
+export function errorsInLogsWithoutElections(quiet: readonly LogTail[]): FindingOf<"unknown-error">[] {
+  return quiet.flatMap(({ file, tail, sid }): FindingOf<"unknown-error">[] => {
     const lines = tail.isWhole ? tail.text.split("\n") : [];
     const errors = lines.flatMap((line, at) =>
-      level.test(line) && isZooKeeperLine(line) ? [errorAt(at, lines, file)] : [],
+      errorLevel.test(line) && isZooKeeperLine(line) ? [errorAt(at, lines, file)] : [],
     );
     const first = errors.find(isUnknown);
     if (!first) return [];
@@ -111,17 +140,18 @@ export function errorsInLogsWithoutElections(
   });
 }
 
-/** The error in a line, and the innermost exception below it. */
+/** Returns the error in a line, with the innermost exception below it. */
 function errorAt(at: number, lines: readonly string[], file: string): LastError {
-  const next = lines.findIndex((line, below) => below > at && level.test(line));
-  const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => thrown.exec(line)?.[1] ?? []);
-  const text = lines[at]?.replace(level, "").trim() ?? "";
+  const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
+  const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);
+  const text = lines[at]?.replace(errorLevel, "").trim() ?? "";
   return { said: evidenceAt(file, at, text), reason: below.at(-1) ?? null, isOurs: true };
 }
 
 function isUnknown({ said, reason, isOurs }: LastError): boolean {
   if (!isOurs) return false;
   if (classifyDiskError(reason ?? "")) return true;
-  if (ofOthers.test(said.text) || idle.test(said.text) || ofClosing.test(reason ?? "")) return false;
+  if (unrelatedErrors.test(said.text) || harmlessErrors.test(said.text) || closingExceptions.test(reason ?? ""))
+    return false;
   return !failurePatterns.some((one) => one !== persistentErrorPattern && one.parse(said.text, "") !== undefined);
 }

@@ -1,10 +1,44 @@
-/** Servers that have the addresses of others mixed up: only the logs of those tell, where each says where it listens. */
 import { sortUnique } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
+
+export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
+  kind: "addresses-exchanged",
+  summary:
+    "A server has the addresses of two others swapped, according to the logs in which those say where they listen.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findSwappedAddresses,
+  explains: [
+    {
+      kinds: [
+        "unreachable",
+        "one-way",
+        "left-out",
+        "no-quorum",
+        "never-synchronised",
+        "cannot-follow",
+        "leader-silent",
+        "follower-silent",
+        "quorum-lost",
+        "leader-lost",
+        "follower-returns",
+        "repeated-elections",
+        "not-serving",
+        "server-down",
+        "partition",
+        "ends-at-once",
+      ],
+      because: "Votes and connections go to the wrong server.",
+      when: (effect, cause) => includesAll([...cause.sids, ...cause.peers], effect.sids),
+    },
+  ],
+};
 
 interface Place {
   readonly name: string;
@@ -18,54 +52,40 @@ interface Listener extends Place {
 }
 
 /** "zk1/10.0.0.1:3888", "/10.0.0.1:3888", "10.0.0.1:3888". */
-const written = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
+const addressPattern = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
 
-/** @param address of several the first counts */
-function placeOf(address: string): Place | undefined {
-  const [, name = "", number = "", port = ""] = written.exec(address.split("|")[0] ?? "") ?? [];
+/** If there are several addresses, the first counts. */
+function parsePlace(address: string): Place | undefined {
+  const [, name = "", number = "", port = ""] = addressPattern.exec(address.split("|")[0] ?? "") ?? [];
   return number === "" || isWildcard(number) ? undefined : { name, number, port };
 }
 
-/** Whether both are one place: addresses are given anew, so that one with another name is not. */
+/** Addresses get reassigned, so the same address under another host name is a different place. */
 function isSame(one: Place, other: Place): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
   return one.number === other.number && one.port === other.port;
 }
 
-/** What comes of it: votes and connections go to the wrong server, and followers to one that does not lead. */
-const consequences: ReadonlySet<Finding["kind"]> = new Set([
-  ...(["unreachable", "one-way", "left-out", "no-quorum", "never-synchronised", "cannot-follow"] as const),
-  ...(["leader-silent", "follower-silent", "quorum-lost", "leader-lost", "follower-returns"] as const),
-  ...(["repeated-elections", "not-serving", "server-down", "partition", "ends-at-once"] as const),
-]);
-
-/** Whether a finding is about servers that are called, or call, at each other's addresses. */
-export function isCausedBySwappedAddresses(one: Finding, other: Finding): boolean {
-  if (other.kind !== "addresses-exchanged" || !consequences.has(one.kind)) return false;
-  const all = [...other.sids, ...other.peers];
-  return one.sids.every((sid) => all.includes(sid));
-}
-
-/** One finding for each server that calls others where, by their own logs, somebody else listens. */
-export function swappedAddressFindings({ logs, tallies }: Facts): Finding[] {
+/** Returns one finding for each server that contacts peers at addresses where other servers listen. */
+function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
   const listeners = new Map<number, Listener>();
   for (const seen of tallies.of("listens")) {
-    const place = placeOf(seen.args["address"] ?? "");
+    const place = parsePlace(seen.args["address"] ?? "");
     if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
   }
-  return logs.flatMap(({ sid, called }): Finding[] => {
+  return logs.flatMap(({ sid, called }): FindingOf<"addresses-exchanged">[] => {
     const wrong = [...called].flatMap(([peer, { address, evidence }]) => {
-      const place = placeOf(address);
+      const place = parsePlace(address);
       const own = listeners.get(peer);
       if (!place || (own && isSame(place, own))) return [];
       const at = [...listeners.values()].find((one) => one.sid !== peer && one.sid !== sid && isSame(place, one));
       return at ? [{ peer, at, own, evidence }] : [];
     });
-    // Addresses are given anew: where only one is that of another server, that one may have it since.
+    // Addresses get reassigned, so a single match may just be a server that has that address now.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // Where one of the two has no log, it must be called elsewhere, too: else one address stands there twice.
+    // If one of the two has no log, it must be contacted elsewhere too. Otherwise one address is simply listed twice.
     const isElsewhere = (at: Listener) => {
-      const place = placeOf(called.get(at.sid)?.address ?? "");
+      const place = parsePlace(called.get(at.sid)?.address ?? "");
       return place !== undefined && !isSame(place, at);
     };
     const halves = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isElsewhere(at));

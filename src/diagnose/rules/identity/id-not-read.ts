@@ -1,32 +1,48 @@
-/** Servers that run with another id than their myid file has: who starts reads it, and nobody later. */
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
-import { classifyBindError } from "../../ending.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/config/myid.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence, Finding } from "../../model/finding.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
+
+export const idNotReadRule: Rule<"id-not-read"> = {
+  kind: "id-not-read",
+  summary:
+    "A server runs with a different id than its myid file has. It has not been restarted since the change, or it " +
+    "reads another file.",
+  severities: ["error", "note"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findUnreadIds,
+};
 
 const halfYearMs = 183 * 86_400_000;
 
-/** One log and one file with different ids: which of both is right their times and the name of the host tell. */
-export function unreadIdFindings(about: Facts): Finding[] {
-  const { myids, logs, myidTimes } = about;
+/**
+ * A server reads its myid file only at startup. The timestamps and the host name show whether the log or the file is
+ * right.
+ */
+function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
+  const { myids, logs, myidTimes } = facts;
   const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
-  return given.flatMap((myid): Finding[] => {
-    const log = ownLogOf(myid, given.length, about);
+  return given.flatMap((myid): FindingOf<"id-not-read">[] => {
+    const log = ownLogOf(myid, given.length, facts);
     if (!log || log.sid < 0 || log.sid === myid.id || logs.some(({ sid }) => sid === myid.id)) return [];
     const { id: file = -1, host = "", evidence } = myid;
     const written = myidTimes.length === 1 ? myidTimes[0] : undefined;
     const isLater = written && isWrittenAfter(written, log);
-    const isListed = isHostOf(host, file, about);
-    const [foreign] = about.tallies
+    const isListed = isHostOf(host, file, facts);
+    const [foreign] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // Where the address of its id is not that of its host, the file is right.
+    // If the address for the running id is not on this host, the file is right.
     const isRight = isLater || isListed || foreign !== undefined;
     const how = isLater === false ? "elsewhere" : isRight ? "changed" : "unknown";
-    const { isSeen, leader, following } = determineLeadership(about);
+    const { isSeen, leader, following } = determineLeadership(facts);
     const serves = isSeen && (leader === log.sid || following.includes(log.sid));
     const severity = !serves && how !== "unknown" ? "error" : "note";
     const lines = [log.start ?? log.first, evidence, ...(written && how !== "unknown" ? [written] : [])];
@@ -35,7 +51,10 @@ export function unreadIdFindings(about: Facts): Finding[] {
   });
 }
 
-/** The log of the server whose file it is: that of its host or folder, or the only one beside the only file. */
+/**
+ * Returns the log of the file's server: the one from the same host or folder, or the only log if there is only one
+ * file.
+ */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
   const folder = /^(.+)[/\\](?:data[/\\])?myid$/.exec(file)?.[1];
@@ -49,7 +68,7 @@ function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed 
   return others.length === 0 && (named.length === 1 || isOnly) ? own : undefined;
 }
 
-/** Whether server lines give a host that id. */
+/** Returns whether the server lines give the host this id. */
 function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   return (
     host !== "" &&
@@ -59,12 +78,12 @@ function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   );
 }
 
-/** Whether a file was written after a server started; undefined where nothing tells. */
+/** Returns whether a file was written after a server started, or undefined if that is unknown. */
 function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | undefined {
   const started = findTimestamps(start?.at ?? "")[0]?.stamp;
   if (!started || started.yearless !== undefined) return undefined;
   const year = /(?<!\d)(?:19|20)\d\d(?!\d)/.exec(started.at)?.[0] ?? "";
-  // As `ls` shows what is younger than half a year.
+  // `ls` omits the year for files that are less than half a year old.
   const inYear = (one: number) =>
     findTimestamps(text.replace(/\b([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d)(?!:)/, `$1 $2 $3:59 ${one}`))[0]?.stamp;
   const same = inYear(Number(year));

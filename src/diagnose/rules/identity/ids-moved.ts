@@ -1,14 +1,24 @@
-/** Myid files that are on another server than the one of their number: disks or volumes that changed places, or ids given by hand. */
-
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { classifyBindError } from "../../ending.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/config/myid.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence, Finding } from "../../model/finding.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
+
+export const idsMovedRule: Rule<"ids-moved"> = {
+  kind: "ids-moved",
+  summary: "A server has the id of another host.",
+  severities: ["error"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findMovedIds,
+};
 
 interface Place {
   readonly host: string;
@@ -16,21 +26,21 @@ interface Place {
   readonly evidence: Evidence;
 }
 
-export function movedIdFindings(about: Facts): Finding[] {
-  const { myids, tallies } = about;
-  const logged = loggedFindings(about);
+function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
+  const { myids, tallies } = facts;
+  const logged = findInLogs(facts);
   if (logged.length > 0) return logged;
-  if (determineLeadership(about).isSeen) return [];
+  if (determineLeadership(facts).isSeen) return [];
   const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
   const places = [
-    ...new Map(myids.flatMap((one) => placesOf(one, about).map((place) => [place.host, place]))).values(),
+    ...new Map(myids.flatMap((one) => placesOf(one, facts).map((place) => [place.host, place]))).values(),
   ];
   const moved = places.flatMap((place) => {
-    const wanted = idAt(place.host, about) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
+    const wanted = idAt(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
-  // An id that is there twice, or that no server line has, is told as that.
-  const isOwn = ({ id }: Place) => isListed(id, about) && places.filter((one) => one.id === id).length === 1;
+  // Other rules report an id that is duplicated or not in any server line.
+  const isOwn = ({ id }: Place) => isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isOwn)) return [];
   const sids = sortUnique(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
   const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
@@ -42,21 +52,21 @@ function isListed(id: number, { configs }: Facts): boolean {
   return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
 }
 
-/** Servers whose logs name another host than the server line of their id does, as on a copy of a machine. */
-function loggedFindings(about: Facts): Finding[] {
-  const { tallies, logs, misnamed } = about;
+/** Finds servers whose logs name a different host than their server line does, as on a cloned machine. */
+function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
+  const { tallies, logs, misnamed } = facts;
   const ms = ({ last }: FailureCount) => last.ms ?? 0;
   const known = tallies
     .of("host-name")
-    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isListed(sid, about));
+    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isListed(sid, facts));
   const latest = groupBy(known, ({ args, stream }) => `${args["host"]} ${stream}`).map((group) =>
     group.reduce((one, other) => (ms(other) >= ms(one) ? other : one)),
   );
   const moved = latest.flatMap((tally) => {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
-    const wanted = idAt(host, about) ?? idCalledAt(host, about);
-    // All names of one machine may lead to the first of them.
+    const wanted = idAt(host, facts) ?? idCalledAt(host, facts);
+    // All names of one machine may resolve to the first of them.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.service.isDone);
     const isTwice = latest.some((one) => one !== tally && one.sid === id);
@@ -70,15 +80,15 @@ function loggedFindings(about: Facts): Finding[] {
   return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
 }
 
-/** Where a myid file is: as a terminal says, or by the folders above it. */
-function placesOf({ file, host = "", id, evidence }: MyidFile, about: Facts): Place[] {
+/** Returns the host of a myid file, from the shell prompt or from its folder names. */
+function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Place[] {
   if (id === undefined) return [];
   const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
-  const known = hosts.filter((one) => host !== "" || idAt(one, about) !== undefined).slice(-1);
+  const known = hosts.filter((one) => host !== "" || idAt(one, facts) !== undefined).slice(-1);
   return known.map((one) => ({ host: one, id, evidence }));
 }
 
-/** The id that server lines give a host, where all have the same one; a pod has a longer name there. */
+/** Returns the id that all server lines give a host. A pod has a longer name there. */
 function idAt(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   return idAmong(
@@ -87,7 +97,7 @@ function idAt(host: string, { configs }: Facts): number | undefined {
   );
 }
 
-/** The same by the addresses at which servers call each other. */
+/** Returns a host's id according to the addresses at which the servers contact each other. */
 function idCalledAt(host: string, { logs }: Facts): number | undefined {
   return idAmong(
     logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: place.replace(/:\d+$/, "") }))),
@@ -101,7 +111,7 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
   return ids.size === 1 ? [...ids][0] : undefined;
 }
 
-/** By custom a pod has its number and one; only where all pods together have these ids. */
+/** By convention, a pod's id is its number plus one. Only applies if the pods together have exactly those ids. */
 function idOfPod(host: string, places: readonly Place[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));
   const ids = new Set(places.map(({ id }) => id));

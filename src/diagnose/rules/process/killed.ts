@@ -1,24 +1,72 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import { isBlockedByRefusedReconfig } from "../../analysis/relations.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { workloadOf } from "../../evidence/document/workload-names.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
 import type { Killer, PodEnsemble } from "../../model/findings/processes.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 
-/** From these a server comes back by itself. */
-const passing: ReadonlySet<Killer> = new Set(["memory", "signal"]);
+export const killedRule: Rule<"killed"> = {
+  kind: "killed",
+  summary:
+    "Kubernetes, Docker, systemd or the kernel ended a server (out of memory, a liveness probe, SIGKILL), or Java " +
+    "crashed, as in an image for another CPU. Also a pod that restarts repeatedly (`CrashLoopBackOff`) or never " +
+    "ran: no node accepts it, its image cannot be pulled, its volume cannot be mounted, or its command is " +
+    "missing.",
+  severities: ["error", "warning", "note"],
+  needs: ["host output", "containers"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findKills,
+  // That a process keeps exiting says nothing about the cause.
+  rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
+  causedBy: [
+    {
+      kind: "reconfig-refused",
+      because: "The pod exits when its request to join is refused.",
+      when: (effect, cause) => effect.by === "itself" && isBlockedByRefusedReconfig(effect.sids, cause),
+    },
+    {
+      kind: "killed",
+      because: "The input shows what ended the process that keeps restarting.",
+      when: (effect, cause) => effect.by === "itself" && cause.by !== "itself" && includesAll(cause.sids, effect.sids),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The server's log or its start script shows why it crashed.",
+      when: (effect, cause) =>
+        ["crashed", "uncalled", "emulated"].includes(effect.by) &&
+        cause.kind !== "killed" &&
+        cause.kind !== "stand-alone",
+    },
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "A server with another fault fails its probes or exits.",
+      when: (effect, cause, context) =>
+        ["probe", "itself", "stopped"].includes(effect.by) &&
+        cause.kind !== "killed" &&
+        !context.hasTag(cause, "symptom-only"),
+    },
+  ],
+};
 
-/** Processes that were ended from outside, of each killer one finding. */
-export function killFindings(about: Facts): Finding[] {
-  const { kills, logs, answers } = about;
-  const { isSeen } = determineLeadership(about);
+/** A server comes back by itself after these. */
+const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
+
+/** Returns one finding for each way in which processes were ended. */
+function findKills(facts: Facts): FindingOf<"killed">[] {
+  const { kills, logs, answers } = facts;
+  const { isSeen } = determineLeadership(facts);
   const isBack = ({ by, name }: SystemKill) =>
-    passing.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
-  const told = kills.map((kill) => {
-    // What names nobody is of the one whose log stands beside it.
+    transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
+  const reported = kills.map((kill) => {
+    // A line that names no server is about the one whose log is in the same file.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -26,16 +74,16 @@ export function killFindings(about: Facts): Finding[] {
     const [{ sid = kill.sid } = {}, ...others] = own.length > 0 ? own : listed;
     return { ...kill, sid: others.length === 0 && sid !== undefined && isKnownSid(sid) ? sid : undefined };
   });
-  const isCrashed = told.some(({ by }) => by === "crashed");
-  const isEmulated = told.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
+  const isCrashed = reported.some(({ by }) => by === "crashed");
+  const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // What describes a pod does not tell of the others; a list of them does.
-  const podOf = ({ pod, name }: SystemKill) => pod ?? told.find((other) => other.pod?.name === name)?.pod;
+  // A pod's description says nothing about the other pods, but a pod list does.
+  const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
     return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
   };
-  return groupBy(told, (kill) => `${causeOf(kill)} ${isBack(kill)} ${placeOf(kill)}`).map((group) => {
+  return groupBy(reported, (kill) => `${causeOf(kill)} ${isBack(kill)} ${placeOf(kill)}`).map((group) => {
     const by = causeOf(group[0]);
     const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
     const sids = sortUnique(new Set(group.flatMap(({ sid }) => sid ?? [])));
@@ -43,7 +91,7 @@ export function killFindings(about: Facts): Finding[] {
     const evidence = group.flatMap((kill) => [...(isSaid && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
-    // Most programs run so, if slowly.
+    // Most programs do run under emulation, only slowly.
     const severity = by === "emulated" && !isCrashed ? "note" : isBack(group[0]) ? "warning" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
@@ -52,22 +100,22 @@ export function killFindings(about: Facts): Finding[] {
       restarts: restarts === 0 ? null : restarts,
       code,
       ...(unit !== undefined && others.length === 0 && { unit }),
-      pod: podIn(group),
-      // Whoever is shown to serve says more than a list of some other moment.
-      ensemble: isSeen ? null : ensembleOf(podOf(group[0]), about),
+      pod: firstPodName(group),
+      // Servers that are shown to serve count for more than a pod list from another moment.
+      ensemble: isSeen ? null : ensembleOf(podOf(group[0]), facts),
     });
   });
 }
 
-/** By the list of pods; where configurations name more that vote, they count too. */
+/** Uses the pod list. If the configurations name more voters, they count too. */
 function ensembleOf(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
   const ensemble = pod?.ensemble;
   const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;
   return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;
 }
 
-/** The first that is a pod, as kubectl wants it. */
-function podIn(kills: readonly SystemKill[]): string | null {
+/** Returns the first pod, as an argument for kubectl. */
+function firstPodName(kills: readonly SystemKill[]): string | null {
   const pod = kills.find((kill) => kill.pod)?.pod;
   return pod ? `${pod.name}${pod.namespace === "" ? "" : ` -n ${pod.namespace}`}` : null;
 }

@@ -1,21 +1,46 @@
-/** Servers that are gone when the logs end, though the others go on without them. */
+import { findServersReportedAbsent } from "../../analysis/absent-servers.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { findServerAbsence, type ServerAbsence } from "../../facts/liveness.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 
-/** For how long it must be gone, in ms. */
+export const serverDownRule: Rule<"server-down"> = {
+  kind: "server-down",
+  summary:
+    "A server is gone or was never there, and the others continue. It is a note unless no further server may fail " +
+    "and it has lasted a minute. It is also a note if only warnings are logged, because those do not show whether " +
+    "the server came back.",
+  severities: ["warning", "note"],
+  needs: ["server logs"],
+  basis: "absence",
+  stage: "dependent",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  check: (facts, earlier) => findMissingServers(facts, findServersReportedAbsent(earlier)),
+  servers: { absent: ({ until, sids }) => (until === null ? sids : []) },
+  causedBy: [
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "Another finding says why the server is gone.",
+      when: (effect, _cause, context) => effect.sids.every((sid) => context.cutOff.has(sid)),
+    },
+  ],
+};
+
+/** How long a server must be gone, in ms. */
 const lastingMs = 60_000;
 
-/** @param told servers of which something else says that they are away */
-export function serverDownFindings(about: Facts, told: ReadonlySet<number>): Finding[] {
-  const gone = about.members.participants.flatMap((sid) => {
-    const found = told.has(sid) ? undefined : findServerAbsence(sid, about);
+/** @param reported servers that another finding already reports as absent */
+function findMissingServers(facts: Facts, reported: ReadonlySet<number>): FindingOf<"server-down">[] {
+  const gone = facts.members.participants.flatMap((sid) => {
+    const found = reported.has(sid) ? undefined : findServerAbsence(sid, facts);
     return found ? [{ sid, ...found }] : [];
   });
-  const unsure = gone.flatMap(({ sid, since, until, seen }): Finding[] => {
+  const unsure = gone.flatMap(({ sid, since, until, seen }): FindingOf<"server-down">[] => {
     if (!until) return [];
-    const standing = about.members.standing([]);
+    const standing = facts.members.standing([]);
     return [
       findingFromLogs("note", [sid], seen, {
         kind: "server-down",
@@ -27,45 +52,48 @@ export function serverDownFindings(about: Facts, told: ReadonlySet<number>): Fin
   });
   return [
     ...unsure,
-    ...goneFindings(
+    ...reportGoneServers(
       gone.filter(({ until }) => !until),
-      about,
-      told,
+      facts,
+      reported,
     ),
   ];
 }
 
-function goneFindings(
+function reportGoneServers(
   gone: readonly (ServerAbsence & { readonly sid: number })[],
-  about: Facts,
-  told: ReadonlySet<number>,
-): Finding[] {
+  facts: Facts,
+  reported: ReadonlySet<number>,
+): FindingOf<"server-down">[] {
   if (gone.length === 0) return [];
-  const standing = about.members.standing([...new Set([...gone.map(({ sid }) => sid), ...told])]);
+  const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
   const { have, need } = standing.support;
-  const { leader } = determineLeadership(about);
-  // Without a quorum that is told, and more is not known.
+  const { leader } = determineLeadership(facts);
+  // Without a quorum, `no-quorum` reports it, and nothing more is known.
   if (have < need) return [];
-  const never = gone.filter(({ since }) => !since);
-  const each = together(gone.filter(({ since }) => since));
-  // Those that were never there are told as one.
-  const others = { sids: never.map(({ sid }) => sid), since: undefined, seen: never.flatMap(({ seen }) => seen) };
-  return [...each, ...(never.length > 0 ? [others] : [])].flatMap(({ sids, since, seen }): Finding[] => {
-    const lastedMs = about.endMs - (since?.ms ?? seen[0]?.first.ms ?? about.endMs);
-    // One that has only just gone may be on its way back: that matters where nobody leads since, which warnings alone do not tell.
-    const isServed = leader !== null || !about.logs.some(({ isFull }) => isFull);
-    const isNew = lastedMs < (isServed || about.logs.every((log) => !sids.includes(log.sid)) ? lastingMs : graceMs);
-    // Without a leader since then, whoever reads the logs asks for the one that went.
-    if (isNew && (isServed || since === undefined)) return [];
-    const severity = have === need && !isNew ? "warning" : "note";
-    return [
-      findingFromLogs(severity, sids, seen, { kind: "server-down", since: since?.at ?? null, until: null, standing }),
-    ];
-  });
+  const failure = gone.filter(({ since }) => !since);
+  const each = groupByDeparture(gone.filter(({ since }) => since));
+  // Servers that were never present are reported together.
+  const others = { sids: failure.map(({ sid }) => sid), since: undefined, seen: failure.flatMap(({ seen }) => seen) };
+  return [...each, ...(failure.length > 0 ? [others] : [])].flatMap(
+    ({ sids, since, seen }): FindingOf<"server-down">[] => {
+      const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
+      // A server that has just gone may be coming back. That only matters if there has been no leader since, which
+      // warnings alone do not show.
+      const isServed = leader !== null || !facts.logs.some(({ isFull }) => isFull);
+      const isNew = lastedMs < (isServed || facts.logs.every((log) => !sids.includes(log.sid)) ? lastingMs : graceMs);
+      // If there has been no leader since, the user will want to know which server went away.
+      if (isNew && (isServed || since === undefined)) return [];
+      const severity = have === need && !isNew ? "warning" : "note";
+      return [
+        findingFromLogs(severity, sids, seen, { kind: "server-down", since: since?.at ?? null, until: null, standing }),
+      ];
+    },
+  );
 }
 
-/** Those that went at the same time, as one. */
-function together(
+/** Groups servers that went away at the same time. */
+function groupByDeparture(
   gone: readonly (ServerAbsence & { readonly sid: number })[],
 ): (ServerAbsence & { readonly sids: readonly number[] })[] {
   const inOrder = gone.toSorted((a, b) => (a.since?.ms ?? 0) - (b.since?.ms ?? 0));

@@ -1,52 +1,208 @@
-/** Followers that do not get to the leader. */
-
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import { commonLeaderOf } from "../../analysis/leader-losses.ts";
+import { hasOtherAddress, isSilentAcrossPartition, leaderGaveUp } from "../../analysis/relations.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { isFragment } from "../../evidence/server-log/fragments.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
 import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from "../../facts/facts.ts";
-import { serversListedOnHost } from "../../facts/hosts.ts";
+import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { hasNewerDataThanLeader } from "../../lost-data.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding-helpers.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 import { isKnownSid } from "../../model/server-id.ts";
-import { findAlternativeAddress } from "../../other-address.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 
-/** One failed attempt is a leader that was gone by then; what waits for it in vain, or comes again, is more. */
-export function cannotFollowFindings(about: Facts): Finding[] {
-  const { logs, data, configs, myids, tallies } = about;
+export const cannotFollowRule: Rule<"cannot-follow"> = {
+  kind: "cannot-follow",
+  summary:
+    "A server cannot follow the elected leader: a blocked port, a host name that resolves differently elsewhere, " +
+    "a large snapshot, a lower epoch, or transactions missing from what the leader sends.",
+  severities: ["error"],
+  needs: ["server logs"],
+  rank: "symptom",
+  tags: ["blocks-leading"],
+  recovery: ["serving-at-end", "closing-status"],
+  check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
+  basis: ({ cause, reason, count, sids }) => {
+    // An excerpt may omit that the server had synchronized before, and one failure without an exception may be a stopped leader.
+    const isSingle = reason === "" && count <= sids.length;
+    return cause === "read-timeout" || cause === "closed" || isSingle ? "absence" : "observed";
+  },
+  servers: { involved: sidsAndLeader },
+  causedBy: [
+    {
+      kind: "no-quorum",
+      because: "The supposed leader is still LOOKING, and does not hear this server.",
+      when: (effect, cause) =>
+        cause.looking.includes(effect.leader ?? -1) &&
+        cause.missing.some(({ sid, why }) => why === "unheard" && effect.sids.includes(sid)),
+    },
+    {
+      kind: "partition",
+      because: "The leader is on the other side of the partition.",
+      when: (effect, cause) =>
+        leaderGaveUp.has(effect.cause) &&
+        isSilentAcrossPartition({ sids: effect.sids, peers: [effect.leader ?? -1] }, cause),
+    },
+    {
+      kind: "members-differ",
+      because: "The server has the wrong address for the leader.",
+      when: (effect, cause) =>
+        effect.cause === "unreachable" &&
+        effect.leader !== null &&
+        hasOtherAddress(effect.sids, [effect.leader], cause),
+    },
+    {
+      kind: "never-synchronised",
+      because: "The leader gave up because it had no quorum.",
+      when: (effect, cause) => leaderGaveUp.has(effect.cause) && effect.leader === cause.sids[0],
+    },
+    {
+      kind: "cannot-bind",
+      because: "The leader cannot listen on its quorum port.",
+      when: (effect, cause) =>
+        cause.port === "quorum" && (effect.leader === null || cause.sids.includes(effect.leader)),
+    },
+    {
+      kind: "firewalled",
+      because: "The leader is behind a firewall.",
+      when: (effect, cause) => effect.cause === "unreachable" && isLeaderBehindFirewall(effect.leader, cause),
+    },
+    {
+      kind: "follower-silent",
+      because: "The leader logs why it closed the connection.",
+      when: (effect, cause) => leaderGaveUp.has(effect.cause) && wasDroppedByLeader(effect, cause),
+    },
+    {
+      kind: "too-long",
+      because: "The leader sends a packet that is too long.",
+      when: (effect) => effect.cause === "too-long",
+    },
+    {
+      kind: "unresolved",
+      because: "The leader's name does not resolve for elections either.",
+      when: (effect, cause) =>
+        effect.cause === "unresolved" &&
+        cause.peers.includes(effect.leader ?? -1) &&
+        includesAll(cause.sids, effect.sids),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The leader exits each time it is elected.",
+      when: (effect, cause, context) =>
+        effect.cause === "closed" && cause.sids.some((sid) => sid === (effect.leader ?? context.leader)),
+    },
+    {
+      kind: "open-files",
+      because: "The leader cannot accept more connections.",
+      when: (effect, cause, context) => cause.sids.includes(effect.leader ?? context.leader ?? -1),
+    },
+  ],
+};
+
+/** Finds servers that refuse a leader whose epoch is lower than their own. */
+function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[] {
+  return groupBy(tallies.of("old-epoch"), ({ sid }) => String(sid)).map((group) =>
+    findingFromLogs("error", [group[0].sid], group, {
+      kind: "cannot-follow",
+      leader: null,
+      address: "",
+      cause: "leader-older",
+      newer: false,
+      wildcard: false,
+      observes: false,
+      reason: group[0].first.text,
+    }),
+  );
+}
+
+/** Compares a server's own zxid with that of the leader it cannot follow, or with the votes for that leader. */
+function hasNewerDataThanLeader(sid: number, leader: number | null, data: ReadonlyMap<number, ZxidTracker>): boolean {
+  if (leader === null) return false;
+  const own = data.get(sid);
+  const others = data.get(leader)?.held?.zxid ?? own?.voted.get(leader);
+  return own?.held !== undefined && others !== undefined && own.held.zxid > others;
+}
+
+/** A follower that is loading a snapshot may notice this much later that its leader is gone, in ms. */
+const busyMs = 600_000;
+
+/** Returns whether the leader dropped these followers before they synchronized, until about their last failure. */
+function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
+  const isOfLeader = one.leader === null || other.sids.includes(one.leader);
+  const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < busyMs;
+  return other.loading === true && isOfLeader && lasts && one.sids.every((sid) => other.followers.includes(sid));
+}
+
+/** "zk3/10.0.0.3:2888" */
+const resolved = /^([^/]+)\/([\d.]+):\d+$/;
+
+/**
+ * Returns a different address that the host name has elsewhere: where its server listens, in another host's
+ * /etc/hosts, or in another log.
+ */
+function findAlternativeAddress(
+  called: string,
+  sids: readonly number[],
+  facts: Facts,
+): { readonly name: string; readonly address: string; readonly evidence: Evidence } | undefined {
+  const [, name, own] = resolved.exec(called) ?? [];
+  if (name === undefined) return undefined;
+  const reported = facts.tallies
+    .of("listens")
+    .map(({ sid, args, last }) => ({ sid, at: args["address"] ?? "", evidence: last }));
+  const calls = facts.logs.flatMap(({ sid, unreachable }) =>
+    Array.from(unreachable.values(), ({ address, seen }) => ({ sid, at: address, evidence: seen.last })),
+  );
+  const logged = [...reported, ...calls].flatMap(({ sid, at, evidence }) => {
+    const [, other, address = ""] = resolved.exec(at) ?? [];
+    return other === name && !sids.includes(sid) ? [{ address, evidence }] : [];
+  });
+  const listed = facts.hostEntries.filter(
+    ({ host, names }) =>
+      names.includes(name) && host !== "" && !serversOnHost(host, facts).some((sid) => sids.includes(sid)),
+  );
+  const other = [...logged, ...listed].find(({ address }) => address !== own && !/^(?:127|0)\./.test(address));
+  return other && { name, address: other.address, evidence: other.evidence };
+}
+
+/** A single failure only means that the leader was gone by then. A timeout or a repeated failure counts. */
+function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
+  const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
     ...[...log.service.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // Somebody chose these lines; a leader that ends closes its connections.
+      // The user picked these lines. Closed connections do not count, because any leader that exits closes them.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
-    ...refusedIn(log),
+    ...findOngoingAttempts(log),
   ]);
-  const told = failed.filter(
+  const reported = failed.filter(
     ({ cause, reason, seen, isSure }) =>
       classifyDiskError(reason) === undefined &&
       (isSure || seen.count >= 2 || cause === "read-timeout" || cause === "leader-older"),
   );
-  return groupBy(told, ({ cause }) => cause).map((group) => {
+  return groupBy(reported, ({ cause }) => cause).map((group) => {
     const [{ cause, reason, address: sought }] = group;
-    const vain = cause === "unreachable" ? unreached(failed, about) : undefined;
-    if (vain) return vain;
+    const failure = cause === "unreachable" ? findUnreachableLeaders(failed, facts) : undefined;
+    if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
-    const [called, ...others] = serversListedOnHost(leaderHostOf(reason), about);
-    // Where it calls its leader says for sure who that is.
+    const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
+    // The address that the server contacts identifies the leader for certain.
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
     const wildcards = configs.filter((config) => isOwnWildcard(config, myids, configs));
     const tried = tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
-    const address = leaderAddress(cause, reason, sought ?? addressOf(leader, tried, logs));
-    const other = cause === "unreachable" ? findAlternativeAddress(address, sids, about) : undefined;
+    const address = leaderAddress(cause, reason, sought ?? findLeaderAddress(leader, tried, logs));
+    const other = cause === "unreachable" ? findAlternativeAddress(address, sids, facts) : undefined;
     const finding = findingFromLogs("error", sids, other ? [...seen, singleOccurrence(other.evidence)] : seen, {
       kind: "cannot-follow",
       ...{ leader, address },
@@ -55,17 +211,17 @@ export function cannotFollowFindings(about: Facts): Finding[] {
       newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
       wildcard: wildcards.length > 0,
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
-      // The line above an exception says nothing by itself.
+      // The message above an exception says nothing by itself.
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // An address that is none is what a server cannot use.
+    // Quote the line with the wildcard address, which a follower cannot use.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
   });
 }
 
-interface Failed {
+interface FailedFollow {
   readonly sid: number;
   readonly cause: FollowCause;
   readonly seen: Occurrence;
@@ -73,14 +229,14 @@ interface Failed {
   readonly leaders: ReadonlySet<number>;
 }
 
-/** Where whoever is elected cannot be reached it is none of these, but the way to all of them. */
-function unreached(failed: readonly Failed[], about: Facts): Finding | undefined {
+/** If every elected leader is unreachable, the fault is in the network and not in one of them. */
+function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
-  const deserted = sidsOf(about.logs.filter(({ service }) => service.neverSynchronised !== undefined));
+  const deserted = sidsOf(facts.logs.filter(({ service }) => service.neverSynchronised !== undefined));
   const elected = sortUnique(new Set([...all.flatMap(({ leaders }) => [...leaders]), ...deserted])).filter(isKnownSid);
-  if (elected.length < 2 || determineLeadership(about).isSeen) return undefined;
+  if (elected.length < 2 || determineLeadership(facts).isSeen) return undefined;
   const sids = all.map(({ sid }) => sid);
-  const tried = about.tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
+  const tried = facts.tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
   const ports = new Set(tried.flatMap(({ args }) => /:(\d+)$/.exec(args["address"] ?? "")?.[1] ?? []));
   const detail = {
     ...({ leader: null, address: "", cause: "unreachable", newer: false, wildcard: false, observes: false } as const),
@@ -92,26 +248,29 @@ function unreached(failed: readonly Failed[], about: Facts): Finding | undefined
   return findingFromLogs("error", sids, seen, { kind: "cannot-follow", ...detail });
 }
 
-/** Of the addresses that were tried the one that is the leader's, by its host. */
-function addressOf(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
+/** Returns the attempted address that is on the leader's host. */
+function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
   const hostIn = (address: string) => address.replace(/[/:].*$/, "");
   const hosts = logs.flatMap(({ hosts: known }) => (leader === null ? [] : (known.get(leader) ?? []))).map(hostIn);
   return all.findLast((address) => hosts.includes(hostIn(address))) ?? all.at(-1) ?? "";
 }
 
-/** Where the leader was sought, as the exception says it, or the last attempt; a name that does not resolve alone. */
+/**
+ * Returns the address from the exception, or else from the last attempt. For an unresolved name, returns only the
+ * name.
+ */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
   if (cause === "unresolved") return named.replace(/[/:].*$/, "");
   return cause === "unreachable" ? named.replace(/^\//, "") : "";
 }
 
-/** Longer than that, in ms, no leader takes to open its port for followers. */
+/** A leader opens its quorum port within this time, in ms. */
 const openingMs = 2000;
 
-/** Where a log ends before the attempts do, as what people paste often does. */
-function refusedIn(log: ServerLog) {
+/** Covers a log that ends before the attempts do, as pasted logs often do. */
+function findOngoingAttempts(log: ServerLog) {
   const { refused, leader, isDone } = log.service;
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
@@ -123,15 +282,13 @@ function refusedIn(log: ServerLog) {
   return [{ sid: log.sid, cause, seen: refused, reason, leader, leaders, address, isSure: true }];
 }
 
-/** The one that leads by its own log, where those that fail to follow do not say whom. */
+/** Returns the only server whose own log says that it leads, for followers that do not name their leader. */
 function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): number | null {
   const [leader, ...others] = sidsOf(logs.filter(({ sid, state }) => state === "LEADING" && !followers.includes(sid)));
   return leader !== undefined && isKnownSid(leader) && others.length === 0 ? leader : null;
 }
 
-/** The leader of all those of which it is known; null where there are several. */
-export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
-  const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
-  const [leader = null] = leaders;
-  return leaders.size === 1 ? leader : null;
+/** Returns whether the leader is behind a firewall that blocks other servers. */
+function isLeaderBehindFirewall(leader: number | null, { sids, callers }: FindingOf<"firewalled">): boolean {
+  return callers.length > 0 && (leader === null || sids.includes(leader));
 }

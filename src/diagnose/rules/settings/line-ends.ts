@@ -1,15 +1,24 @@
-/** That line ends of Windows do harm. */
+import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 
-export function lineEndFindings(about: Facts): Finding[] {
-  const { configs, strayFolders, isFromWindows } = about;
-  // Where logs have them, too, the files have been on Windows since.
+export const lineEndsRule: Rule<"line-ends"> = {
+  kind: "line-ends",
+  summary: "A configuration has Windows line endings, which `zkServer.sh` treats as part of each value.",
+  severities: ["warning", "note"],
+  needs: ["zoo.cfg", "host output"],
+  basis: "observed",
+  check: findWindowsLineEndings,
+};
+
+function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
+  const { configs, strayFolders, isFromWindows } = facts;
+  // If the logs have them too, the files were copied to Windows later.
   const lines = isFromWindows ? [] : configs.flatMap(({ windowsLine }) => windowsLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // Nobody may call the script: then no harm is done.
-  const severity = strayFolders.length === 0 && determineLeadership(about).isSeen ? "note" : "warning";
+  // If the script is never used, they do no harm.
+  const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

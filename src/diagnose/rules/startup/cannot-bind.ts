@@ -1,68 +1,151 @@
-/** Containers that are to listen on the address of their host, which is none of theirs. */
-
-import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/container-addresses.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import type { Collision } from "../../analysis/relations.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-setup.ts";
-import { type ConfigFile, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Evidence, Finding } from "../../model/finding.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
+import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
+import { classifyBindError } from "../../parse/bind-errors.ts";
 
-/** What is the container itself to whoever is in it. */
-export const containerLocalAddress = /^(?:localhost$|127\.|0\.0\.0\.0$|\[::1?\]$)/;
+export const cannotBindRule: Rule<"cannot-bind"> = {
+  kind: "cannot-bind",
+  summary:
+    "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use or forbidden " +
+    "to its user, the address is not its own, or its own name does not resolve.",
+  severities: ["error", "warning"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [
+    ...addHostAddressBindings(findListenerErrors(facts), facts),
+    ...findingsOf("cannot-bind", classifyExits, facts),
+  ],
+  servers: { absent: ({ port, sids }) => (port === "quorum" ? [] : sids) },
+  enrich: addPortOwner,
+  causedBy: [
+    {
+      anyOf: ["ids-moved", "id-not-read"],
+      because: "The server has the id of another host, and so tries that host's address.",
+      when: (effect, cause) => effect.why === "foreign" && showsSwappedIds(cause),
+    },
+    {
+      kind: "tls-differs",
+      because: "The listener fails because only some servers use TLS.",
+      when: (effect, cause, context) => effect.why === "other" && context.involves(cause, effect.sids),
+    },
+    { kind: "open-files", because: "The server cannot open another socket.", when: sharesServer },
+    {
+      kind: "port-collision",
+      because: "The configuration assigns the port twice.",
+      when: (effect, cause) => isPortAssignedTwice(effect, cause),
+    },
+    {
+      kind: "cannot-bind",
+      because: "The election port fails for the same reason as the quorum port.",
+      when: (effect, cause) =>
+        cause.port === "election" &&
+        effect.port === "quorum" &&
+        cause.why === effect.why &&
+        includesAll(cause.sids, effect.sids),
+    },
+  ],
+};
 
-/** Addresses that Docker gives to containers; a host may have one, too, but hardly with a 0 there. */
-const ofDocker = /^172\.(?:1[7-9]|2\d|3[01])\.0\./;
-
-/** Whether a server line is for another machine than the container itself. */
-export function isRemoteHost(host: string): boolean {
-  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !containerLocalAddress.test(host) && !ofDocker.test(host);
+/** Adds the process that holds a port which is in use, if a port listing shows it. */
+function addPortOwner(
+  finding: FindingOf<"cannot-bind">,
+  { machines }: Facts,
+  all: readonly Finding[],
+): FindingOf<"cannot-bind"> {
+  if (finding.why !== "in-use") return finding;
+  const port = Number(/:(\d+)$/.exec(finding.address)?.[1] ?? defaultPorts[finding.port]);
+  const owner = machines.listings
+    .flatMap(({ listeners }) => listeners)
+    .find((listener) => listener.port === port && listener.pid !== "");
+  if (!owner) return addStandaloneOwner(finding, all);
+  const holder = owner.program === "" ? `PID ${owner.pid}` : `${owner.program} (PID ${owner.pid})`;
+  return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
 }
 
-/** Who has the address of its host in its own server line. */
-export interface HostAddressBinding {
-  readonly sid: number;
-  /** "192.0.2.7:3888" */
-  readonly address: string;
-  readonly evidence: Evidence;
-}
-
-/** @returns those with a network of their own, of which ports of the host lead to them: others can have an address there */
-export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
-  return configs.flatMap((config) => {
-    const sid = findConfigOwner(config, myids, configs);
-    const own = sid === undefined ? undefined : config.servers.get(sid);
-    const [place] = own?.endpoints ?? [];
-    const isBound = isForwarding(config) && own?.endpoints.every(({ host }) => isRemoteHost(host));
-    if (!own || !place || !isBound) return [];
-    return [{ sid: own.id, address: `${place.host}:${place.electionPort}`, evidence: own.evidence }];
+/** Finds addresses on which a server could not listen. `duplicate-sid` reports those caused by a shared id. */
+function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
+  const { tallies, logs } = facts;
+  const double = new Set(
+    [...findDuplicateServerLogs(logs).flat(), ...findTwinsInOneLog(facts)].map(({ stream }) => stream),
+  );
+  const all = tallies.of("cannot-listen", "listener-left", "cannot-bind").filter(({ stream }) => !double.has(stream));
+  const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
+  const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
+  const nameless = new Set(all.filter(isUnresolved).map(placeOf));
+  // An unresolved name is one cause, however many servers have it. So is the address of another host.
+  const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
+  // Listeners that stop without a logged reason are also reported together.
+  const reported = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
+  const groups = groupBy(all, (tally) => {
+    const place = placeOf(tally);
+    if (nameless.has(place)) return portOf(tally);
+    return foreign.has(place) ? `foreign ${portOf(tally)}` : reported.has(place) ? place : "left";
+  });
+  return groups.map((group) => {
+    const address = group.map(({ args }) => args["address"] ?? "").find((one) => one !== "") ?? "";
+    const causes = group.map(({ cause }) => classifyBindError(cause));
+    const why = group.some(isUnresolved) ? "unresolved" : (causes.find((one) => one !== "other") ?? "other");
+    const detail = { kind: "cannot-bind", port: portOf(group[0]), address, inUse: why === "in-use", why } as const;
+    const swapped = why === "foreign" && isSwapped(group, logs);
+    const { setup } = containerSetup(facts, []);
+    if (why === "foreign" && setup && !setup.isIdSet)
+      return findingFromLogs("error", sidsOf(group), group, { ...detail, unset: setup.id });
+    const remedy = why === "foreign" ? findBindRemedy(facts) : undefined;
+    if (remedy) return findingFromLogs("error", sidsOf(group), group, { ...detail, ...remedy });
+    return findingFromLogs("error", sidsOf(group), group, swapped ? { ...detail, swapped } : detail);
   });
 }
 
-function isForwarding({ forwarded, isOpen, settings, servers }: ConfigFile): boolean {
-  return servers.size > 1 && !isOpen && (forwarded?.size ?? 0) > 0 && !settings.has("quorumListenOnAllIPs");
+/** Returns whether each log is named after another server, which suggests that its host is too. */
+function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
+  const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
+  const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
+  return named.every(({ sid, name }) => name !== sid && name !== undefined);
+}
+
+function isUnresolved({ cause, args }: FailureCount): boolean {
+  return /Unresolved address|UnknownHost/.test(cause) || (args["address"] ?? "").includes("<unresolved>");
 }
 
 /**
- * The same findings, with those of whom no log tells it: all that are set up so fail in the same way.
- *
- * @param findings addresses on which servers could not listen, as their logs say
+ * Adds the containers without a log to the logged failures, because all containers with this setup fail in the same
+ * way.
  */
-export function withHostBound(findings: readonly Finding[], about: Facts): Finding[] {
-  const remedy = findBindRemedy(about);
-  const bound = findHostAddressBindings(about);
+function addHostAddressBindings(
+  findings: readonly FindingOf<"cannot-bind">[],
+  facts: Facts,
+): FindingOf<"cannot-bind">[] {
+  const remedy = findBindRemedy(facts);
+  const bound = findHostAddressBindings(facts);
   const isSilent = ({ sid }: HostAddressBinding) =>
-    about.logs.every((log) => log.sid !== sid) && !about.quiet.includes(sid);
+    facts.logs.every((log) => log.sid !== sid) && !facts.quiet.includes(sid);
   const silent = bound.filter(isSilent);
   if (!remedy || bound.length === 0) return [...findings];
   const lines = bound.map(({ evidence }) => evidence);
-  const said = findings.find((one) => one.kind === "cannot-bind" && one.port === "election" && one.why === "foreign");
+  const said = findings.find((one) => one.port === "election" && one.why === "foreign");
   if (said) {
     const sids = sortUnique(new Set([...said.sids, ...silent.map(({ sid }) => sid)]));
     const evidence = [...lines.slice(0, 2), ...said.evidence].slice(0, 4);
     return findings.map((one) => (one === said ? { ...one, sids, evidence } : one));
   }
   const [first] = silent;
-  const serves = about.answers.some(({ mode }) => mode === "leader" || mode === "follower");
+  const serves = facts.answers.some(({ mode }) => mode === "leader" || mode === "follower");
   if (!first || silent.length < bound.length || serves) return [...findings];
   const sids = sortUnique(new Set(silent.map(({ sid }) => sid)));
   const detail = {
@@ -75,18 +158,49 @@ export function withHostBound(findings: readonly Finding[], about: Facts): Findi
   return [...findings, findingFromFiles("error", sids, lines, { ...detail, ...remedy })];
 }
 
-type Remedy = Pick<Extract<Finding, { kind: "cannot-bind" }>, "services" | "apart">;
+type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
 
-/** What containers can have in their server lines instead: names, where all of them are of one file; else 0.0.0.0 each for itself. */
-export function findBindRemedy(about: Facts): Remedy | undefined {
-  const setup = findCommonSetup(about, []);
-  const own = about.containers.filter(({ network }) => network !== undefined);
+/**
+ * Returns what to use in the server lines instead: service names if all containers are in one file, or else 0.0.0.0 in
+ * each server's own line.
+ */
+function findBindRemedy(facts: Facts): Remedy | undefined {
+  const setup = findCommonSetup(facts, []);
+  const own = facts.containers.filter(({ network }) => network !== undefined);
   if (!setup || own.length === 0) return undefined;
   const { list, id } = setup;
-  const wanted = Math.max(2, ...about.configs.map(({ servers }) => servers.size));
+  const wanted = Math.max(2, ...facts.configs.map(({ servers }) => servers.size));
   const together = groupBy(
     own.filter(({ network }) => network === "named"),
     ({ origin }) => origin,
   ).find((group) => group.length >= wanted);
   return together ? { services: { names: together.map(({ name }) => name), list, id } } : { apart: { list } };
+}
+
+/** Returns whether the configuration gives the failing port a second purpose. */
+function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }: Collision): boolean {
+  return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
+}
+
+/** Returns whether servers are shown to have other servers' ids, and therefore their addresses. */
+function showsSwappedIds(other: Finding): boolean {
+  return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
+}
+
+/** Used if the log does not say which port is in use. */
+const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
+
+/**
+ * If another log of the same server shows a standalone process, someone started it by hand with another configuration.
+ */
+function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
+  const loner = findings.find(
+    ({ kind, sids, first }) =>
+      kind === "stand-alone" &&
+      sids.some((sid) => one.sids.includes(sid)) &&
+      first?.file !== one.first?.file &&
+      (first?.ms ?? 0) <= (one.first?.ms ?? 0),
+  );
+  if (one.port !== "client" || !loner?.first) return one;
+  return { ...one, evidence: [...one.evidence.slice(0, 3), loner.first], loner: loner.first.file };
 }

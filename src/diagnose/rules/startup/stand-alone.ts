@@ -1,6 +1,8 @@
-/** Servers that run stand-alone, and what shows that they are to be of an ensemble. */
 import { looksLikeEnsemble } from "../../../deployment/compose-network.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isSameServer } from "../../analysis/relations.ts";
+import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ConnectString } from "../../evidence/clients/connect-strings.ts";
 import type { LoadedConfigPath } from "../../evidence/config/loaded-config-paths.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
@@ -8,37 +10,85 @@ import { isZooKeeperWorkload } from "../../evidence/document/workload-names.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { Evidence, Finding } from "../../model/finding.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 
-type StandAlone = Extract<Finding, { kind: "stand-alone" }>;
+export const standAloneRule: Rule<"stand-alone"> = {
+  kind: "stand-alone",
+  summary:
+    "A server reads no server lines, although it is meant to be part of an ensemble. It is a note if there is " +
+    "only one server.",
+  severities: ["error", "note"],
+  needs: ["server logs", "status output"],
+  basis: "observed",
+  tags: ["process-down", "server-trait"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [...findStandaloneByLogs(facts), ...findStandaloneByStatus(facts)],
+  causedBy: [
+    { kind: "no-server-list", because: "The containers have no server list." },
+    {
+      kind: "ignored-variable",
+      because: "The image ignores the variable with the server list.",
+      when: (_effect, cause) => !cause.wanted.endsWith("_ID"),
+    },
+    {
+      kind: "id-twice",
+      because: "All server lines have the same id, so only one counts.",
+      when: (_effect, cause) => cause.alone,
+    },
+    {
+      kind: "cannot-bind",
+      because: "A standalone process holds the port of the real server.",
+      when: (effect, cause) => cause.loner !== undefined && isSameServer(effect, cause),
+    },
+  ],
+};
 
-/** Servers without server lines: with a myid file, beside others, or with clients that have a list, they are meant to be an ensemble. */
-export function standaloneFindings(about: Facts): Finding[] {
-  const { tallies, myids, members, configs, logs, readConfigs } = about;
+function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
+  const { answers } = facts;
+  const alone = responsesInMode("standalone", facts);
+  if (alone.length === 0) return [];
+  // If other servers were queried too, this one is meant to be in their ensemble.
+  const meant =
+    alone.length > 1 ||
+    answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
+    new Set(answers.map(({ host, sid }) => sid ?? host)).size > 1;
+  const hosts = unidentifiedResponders(alone.filter(({ host }) => host !== ""));
+  return [findingFromResponses(meant ? "error" : "note", alone, { kind: "stand-alone", meant, hosts })];
+}
+
+type StandAlone = FindingOf<"stand-alone">;
+
+/**
+ * A server is meant to be in an ensemble if it has a myid file, if there are other servers, or if a client has a list
+ * of servers.
+ */
+function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
+  const { tallies, myids, members, configs, logs, readConfigs } = facts;
   const alone = tallies.of("stand-alone");
   if (alone.length === 0) return [];
   const streams = new Set(alone.map(({ stream }) => stream));
-  // Images want an id also of a server that is to run alone.
+  // Images require an id even for a standalone server.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
   const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
-  const list = callListIn(about);
-  const others = [...(list ? [list.evidence] : []), ...numberedIn(about)];
+  const list = longestConnectString(facts);
+  const others = [...(list ? [list.evidence] : []), ...findReplicaEvidence(facts)];
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => alone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // Beside others it may be theirs.
+  // If there are other logs, the configuration may belong to one of those servers.
   const isOwn = logs.every(({ stream }) => streams.has(stream));
-  const unread = read && given && isOwn ? { unread: unreadOf(given, read) } : {};
+  const unread = read && given && isOwn ? { unread: explainUnreadConfig(given, read) } : {};
   const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
   const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // One that runs alone has no id: where the next in the same text takes part in elections, that is another.
+  // A standalone server has no id. If the next process in the same text takes part in elections, it is another server.
   const isOther = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.saysState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
-  const sids = named.length === 0 && streams.size === 1 ? refusing(logs) : named;
+  const sids = named.length === 0 && streams.size === 1 ? findRefusingServer(logs) : named;
   const detail = {
     kind: "stand-alone",
     ...{ meant, hosts: [], ...unread },
@@ -48,8 +98,10 @@ export function standaloneFindings(about: Facts): Finding[] {
   return [findingFromLogs(meant ? "error" : "note", sids, seen, detail)];
 }
 
-/** The one that refuses the others, where there is but one: who runs alone opens no port for them, and logs no id. */
-function refusing(logs: readonly ServerLog[]): number[] {
+/**
+ * Returns the only server that refuses the others' connections. A standalone server opens no peer port and logs no id.
+ */
+function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([peer, { cause }]) => (cause === "refused" ? [peer] : [])),
   );
@@ -57,21 +109,23 @@ function refusing(logs: readonly ServerLog[]): number[] {
   return silent.length === 1 ? silent : [];
 }
 
-/** The longest list of servers that a client has. */
-function callListIn({ callLists }: Facts): ConnectString | undefined {
+function longestConnectString({ callLists }: Facts): ConnectString | undefined {
   return callLists.toSorted((a, b) => b.servers.length - a.servers.length)[0];
 }
 
-/** Where a list of pods or containers has several that are numbered, or a set is to have several. */
-function numberedIn({ answers, replicas }: Facts): Evidence[] {
+/** Returns lines that show several numbered pods or containers, or a StatefulSet with several replicas. */
+function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   const running = answers.filter(({ mode, sid }) => (mode === "running" || mode === "unready") && sid !== undefined);
   const isSeveral = looksLikeEnsemble([...new Set(running.map(({ host }) => host))], []);
   const sets = replicas.filter(({ set, count }) => count > 1 && (isZooKeeperWorkload(set) || /zoo|zk/i.test(set)));
   return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
 }
 
-/** Why server lines that are there are not those that a server reads. */
-function unreadOf({ file, shown, origin }: ConfigFile, { path }: LoadedConfigPath): NonNullable<StandAlone["unread"]> {
+/** Returns why the server does not read the server lines that were given. */
+function explainUnreadConfig(
+  { file, shown, origin }: ConfigFile,
+  { path }: LoadedConfigPath,
+): NonNullable<StandAlone["unread"]> {
   if (origin !== undefined) return { read: path, file, why: "kept" };
   const given = shown?.path || file;
   const nameOf = (one: string) => one.replace(/^.*[/\\]/, "");

@@ -1,22 +1,33 @@
-/** Servers whose logs end while they start, though the others go on. */
+import { findServersReportedAbsent } from "../../analysis/absent-servers.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/leadership.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 
-/** So long the others must go on, in ms: servers write all the time until they look for a leader. */
+export const startUnfinishedRule: Rule<"start-unfinished"> = {
+  kind: "start-unfinished",
+  summary: "A server's log ends during startup, while the other logs continue.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  stage: "dependent",
+  check: (facts, earlier) => findUnfinishedStarts(facts, findServersReportedAbsent(earlier)),
+};
+
+/** How long the other logs must continue, in ms. A starting server logs constantly until it is LOOKING. */
 const goesOnMs = 5000;
 
-/** @param told servers of which something else says that they are away */
-export function unfinishedStartFindings(about: Facts, told: ReadonlySet<number>): Finding[] {
-  const current = lastLogs(about.logs);
-  // Where none goes further they were all cut off there.
+/** @param reported servers that another finding already reports as absent */
+function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): FindingOf<"start-unfinished">[] {
+  const current = lastLogs(facts.logs);
+  // If no log gets further, they were all cut at that point.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
-  // Equally long logs were all cut by a number of lines.
+  // Logs of equal length were all cut to a number of lines.
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
-  return current.flatMap(({ sid, start, state, exit, until, last, isFull, isCut }): Finding[] => {
-    if (!start?.at || state !== undefined || exit || !isFull || isCut || told.has(sid)) return [];
-    if (about.endMs - until < goesOnMs) return [];
+  return current.flatMap(({ sid, start, state, exit, until, last, isFull, isCut }): FindingOf<"start-unfinished">[] => {
+    if (!start?.at || state !== undefined || exit || !isFull || isCut || reported.has(sid)) return [];
+    if (facts.endMs - until < goesOnMs) return [];
     const seen =
       last.line === start.line ? [singleOccurrence(start)] : [singleOccurrence(start), singleOccurrence(last)];
     return [findingFromLogs("warning", [sid], seen, { kind: "start-unfinished", since: start.at })];

@@ -1,15 +1,39 @@
-/** Servers that do not allow the commands by which others watch them. */
-
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { isRepeatedlyStopped } from "../../ending.ts";
+import { isRepeatedlyStopped } from "../../analysis/process-exits.ts";
+import { findingFromResponses, responsesInMode } from "../../analysis/status-responses.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-setup.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Finding, Severity } from "../../model/finding.ts";
+import type { Severity } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 
-/** What servers log themselves of such commands says the same. */
-export function refusedCommandFindings(about: Facts): Finding[] {
-  const { refusedCommands, configs, tallies } = about;
+export const commandBlockedRule: Rule<"command-blocked"> = {
+  kind: "command-blocked",
+  summary:
+    "The whitelist does not allow a four-letter word, according to the server or the caller. It is an error if a " +
+    "liveness probe uses the word, and the server is restarted for that.",
+  severities: ["error", "warning", "note"],
+  needs: ["server logs", "status output"],
+  basis: "observed",
+  check: (facts) => [
+    ...findRefusalsInLogs(facts),
+    ...findRefusalsByStatus(facts),
+    ...findRefusalsInClientOutput(facts),
+  ],
+};
+
+function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
+  const refused = responsesInMode("refused", facts);
+  const commands = [...new Set(refused.flatMap(({ command }) => command ?? []))];
+  return refused.length === 0
+    ? []
+    : [findingFromResponses("note", refused, { kind: "command-blocked", probed: false, commands })];
+}
+
+/** Skipped if a server's log reports the same. */
+function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
+  const { refusedCommands, configs, tallies } = facts;
   if (refusedCommands.length === 0 || tallies.of("command-blocked").length > 0) return [];
   const hosts = new Set(refusedCommands.map(({ host }) => host));
   const servers = configs.flatMap((config) => [...config.servers.values()]);
@@ -19,28 +43,28 @@ export function refusedCommandFindings(about: Facts): Finding[] {
   const commands = [...new Set(refusedCommands.flatMap((one) => one.commands))];
   const lines = refusedCommands.map(({ evidence }) => evidence);
   const probed = lines.some(({ text }) => /Liveness probe failed/.test(text));
-  const detail = { kind: "command-blocked", commands, probed, ...findWhitelistSetting(about, sids) } as const;
-  return [findingFromFiles(severityOf(probed, about), sids, lines, detail)];
+  const detail = { kind: "command-blocked", commands, probed, ...findWhitelistSetting(facts, sids) } as const;
+  return [findingFromFiles(severityOf(probed, facts), sids, lines, detail)];
 }
 
-/** Who serves does so, whatever those hear who watch it. */
-export function severityOf(probed: boolean, about: Facts): Severity {
+/** A server that serves does so whatever its monitoring is told. */
+function severityOf(probed: boolean, facts: Facts): Severity {
   if (probed) return "error";
-  return determineLeadership(about).isSeen ? "note" : "warning";
+  return determineLeadership(facts).isSeen ? "note" : "warning";
 }
 
-/** The variable by which containers are told what they allow, or the value of a chart, where these are known. */
-export function findWhitelistSetting(about: Facts, sids: readonly number[]): { readonly variable?: string } {
-  const isOfChart = about.objects.some(({ lines }) => lines.some((line) => /fourlwCommandsWhitelist/.test(line)));
-  const variable = isOfChart ? "fourlwCommandsWhitelist" : findCommonSetup(about, sids)?.commands;
+/** Returns the container variable or Helm value that sets the whitelist, if it is known. */
+function findWhitelistSetting(facts: Facts, sids: readonly number[]): { readonly variable?: string } {
+  const isOfChart = facts.objects.some(({ lines }) => lines.some((line) => /fourlwCommandsWhitelist/.test(line)));
+  const variable = isOfChart ? "fourlwCommandsWhitelist" : findCommonSetup(facts, sids)?.commands;
   return variable ? { variable } : {};
 }
 
-/** What liveness probes ask: where that is refused, a healthy server is restarted. */
-const probing: ReadonlySet<string> = new Set(["ruok", "srvr", "stat"]);
+/** The commands that liveness probes use. If one is refused, a healthy server gets restarted. */
+const probeCommands: ReadonlySet<string> = new Set(["ruok", "srvr", "stat"]);
 
-export function blockedCommandFindings(about: Facts): Finding[] {
-  const { tallies, kills, lives } = about;
+function findRefusalsInLogs(facts: Facts): FindingOf<"command-blocked">[] {
+  const { tallies, kills, lives } = facts;
   const blocked = tallies.of("command-blocked");
   if (blocked.length === 0) return [];
   const commands = [...new Set(blocked.map(({ args }) => String(args["command"])))].sort();
@@ -48,13 +72,13 @@ export function blockedCommandFindings(about: Facts): Finding[] {
   const isStopped =
     kills.some(({ by, sid }) => by === "probe" && (sid === undefined || sids.has(sid))) ||
     lives.some((one) => sids.has(one.sid) && isRepeatedlyStopped(one));
-  const probed = isStopped && commands.some((command) => probing.has(command));
+  const probed = isStopped && commands.some((command) => probeCommands.has(command));
   return [
-    findingFromLogs(severityOf(probed, about), [...sids], blocked, {
+    findingFromLogs(severityOf(probed, facts), [...sids], blocked, {
       kind: "command-blocked",
       commands,
       probed,
-      ...findWhitelistSetting(about, [...sids]),
+      ...findWhitelistSetting(facts, [...sids]),
     }),
   ];
 }

@@ -1,25 +1,35 @@
-/** Health checks and scanners that connect and hang up: ZooKeeper logs an exception for each, and takes no harm. */
-
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
 import type { ProbedPort } from "../../model/findings/clients.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 
-/** Whoever comes once may be a person, or a server that is just starting. */
-const manyTimes = 3;
+export const probedRule: Rule<"probed"> = {
+  kind: "probed",
+  summary: "Health checks connect to the quorum or election port and hang up. It is reported only if nothing is wrong.",
+  severities: ["note"],
+  needs: ["server logs"],
+  basis: "observed",
+  stage: "late",
+  // Next to a real fault, this note would only distract.
+  check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
+};
+
+/** A single connection may be a person, or a server that is starting. */
+const minProbes = 3;
 
 interface Probed extends Occurrence {
   readonly sid: number;
   readonly port: ProbedPort;
 }
 
-export function probeFindings({ tallies, logs }: Facts): Finding[] {
+function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // Without their stacks logs of warnings alone do not tell followers from strangers.
+  // Without stack traces, a log with only warnings cannot tell followers from other callers.
   const quorums = logs.flatMap(({ sid, service: { strangers }, saysState }) =>
     strangers && (saysState || strangers.areSure) ? [{ ...strangers, sid }] : [],
   );
@@ -27,7 +37,7 @@ export function probeFindings({ tallies, logs }: Facts): Finding[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const many = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    (group) => group.reduce((sum, { count }) => sum + count, 0) >= manyTimes,
+    (group) => group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";
   return groupBy(many.flat(), (one) => String(isOfClients(one))).map((group) => {

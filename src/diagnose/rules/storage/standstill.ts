@@ -1,23 +1,33 @@
-/** Servers that stand for minutes in reading or writing their data, or in shutting down: meanwhile they neither vote nor serve. */
-
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/fragments.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 
-/** Shorter times are usual with much data, in ms. */
-const longMs = 60_000;
+export const standstillRule: Rule<"standstill"> = {
+  kind: "standstill",
+  summary: "A server spends minutes reading or writing its data, or shutting down, and is missing meanwhile.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  tags: ["blocks-leading"],
+  check: findStandstills,
+  basis: ({ dataMs }) => (dataMs === null ? "absence" : "observed"),
+  servers: { cutOff: ({ sids }) => sids },
+};
 
-export function standstillFindings({ logs }: Facts): Finding[] {
-  return logs.flatMap((log): Finding[] => {
+/** Shorter times are normal with a lot of data. */
+const minStandstillMs = 60_000;
+
+function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
+  return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, standstill, hasGaps } = log;
     const { data, leaving } = standstill;
-    // Of a piece the lines between may be missing: there its data must show it.
+    // An excerpt may omit the lines in between, so the data messages must show the delay.
     const isWhole = !hasGaps && (data !== undefined || !isFragment(log));
-    const own = leaving && isWhole && leaving.ms >= longMs ? leaving : undefined;
-    const longest = own ?? (data && data.ms >= longMs ? data : undefined);
+    const own = leaving && isWhole && leaving.ms >= minStandstillMs ? leaving : undefined;
+    const longest = own ?? (data && data.ms >= minStandstillMs ? data : undefined);
     if (!longest) return [];
-    const lines = [...(own ? [own.from] : []), ...(data && data.ms >= longMs ? [data.to] : [longest.to])];
+    const lines = [...(own ? [own.from] : []), ...(data && data.ms >= minStandstillMs ? [data.to] : [longest.to])];
     const detail = { kind: "standstill", ms: longest.ms, dataMs: data?.ms ?? null, left: own !== undefined } as const;
     return [
       findingFromLogs(own ? "error" : "warning", isKnownSid(sid) ? [sid] : [], lines.map(singleOccurrence), detail),

@@ -1,0 +1,30 @@
+/** Finds containers that are told to listen on their host's address, which they do not have. */
+
+import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
+import type { Facts } from "../facts/facts.ts";
+import type { Evidence } from "../model/finding.ts";
+import { isRemoteHost } from "../parse/own-host.ts";
+
+/** A container whose own server line has the address of its host. */
+export interface HostAddressBinding {
+  readonly sid: number;
+  /** "192.0.2.7:3888" */
+  readonly address: string;
+  readonly evidence: Evidence;
+}
+
+/** Considers only containers that have their own network, with host ports forwarded to them. */
+export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
+  return configs.flatMap((config) => {
+    const sid = findConfigOwner(config, myids, configs);
+    const own = sid === undefined ? undefined : config.servers.get(sid);
+    const [place] = own?.endpoints ?? [];
+    const isBound = isForwarding(config) && own?.endpoints.every(({ host }) => isRemoteHost(host));
+    if (!own || !place || !isBound) return [];
+    return [{ sid: own.id, address: `${place.host}:${place.electionPort}`, evidence: own.evidence }];
+  });
+}
+
+function isForwarding({ forwarded, isOpen, settings, servers }: ConfigFile): boolean {
+  return servers.size > 1 && !isOpen && (forwarded?.size ?? 0) > 0 && !settings.has("quorumListenOnAllIPs");
+}

@@ -1,0 +1,56 @@
+/** Finds clients that cannot reach servers which are running. Neither log shows that on its own. */
+
+import { findTimestamps } from "../../logs/time/timestamp.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
+import type { Facts } from "../facts/facts.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { areAllNotes, type FindingOf } from "../model/finding-helpers.ts";
+
+export function isCutOffFromHealthyServers(
+  client: FindingOf<"client-log">,
+  facts: Facts,
+  reported: readonly Finding[],
+): boolean {
+  // A server accepts connections with or without a leader.
+  const shouldConnect =
+    findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
+  return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
+}
+
+type ClientLogFinding = FindingOf<"client-log">;
+
+/** Returns the client ports on which the servers listen, according to their logs. */
+export function loggedClientPorts({ tallies }: Facts): number[] {
+  const ports = tallies.of("client-port").map(({ args }) => Number(/\d+$/.exec(args["address"] ?? "")?.[0]));
+  return sortUnique(new Set(ports));
+}
+
+function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { tallies }: Facts): boolean {
+  const [line] = evidence;
+  if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
+  const bound = tallies.of("client-port").map(({ last }) => last);
+  // A client that tried before the servers listened may have connected since.
+  return bound.length > 0 && bound.every((one) => isAfter(line, one));
+}
+
+/** Returns the servers' ports if the client is refused at a different one. A silent port may still have a listener. */
+export function findUnusedPorts({ servers, trouble }: ClientLogFinding, listens: readonly number[]): readonly number[] {
+  const called = servers.flatMap((one) => /:(\d+)$/.exec(one)?.[1] ?? []);
+  const isOther = trouble === "refused" && called.length > 0 && !called.some((port) => listens.includes(Number(port)));
+  return isOther ? listens : [];
+}
+
+function isServed(facts: Facts): boolean {
+  return determineLeadership(facts).isSeen || facts.tallies.of("stand-alone").length > 0;
+}
+
+/** Compares line numbers within one file, and timestamps across files if both lines have one. */
+function isAfter(line: Evidence, bound: Evidence): boolean {
+  if (line.file === bound.file) return line.line > bound.line;
+  const [one, other] = [line.at, bound.at].map((at) => findTimestamps(at ?? "")[0]?.stamp);
+  return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
+}
+
+/** A follower lags only briefly. Clients that are rejected for longer have seen data that is gone or is elsewhere. */
+export const maxLagMs = 60_000;

@@ -1,0 +1,268 @@
+/** Finds election connections that could not be opened, and groups them by cause. */
+
+import { defaultTiming } from "../../scenario/model/defaults.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import { isFragment } from "../evidence/server-log/fragments.ts";
+import type { ServerLog, Unreachable } from "../evidence/server-log/server-log.ts";
+import { findingsOf } from "../facts/cache.ts";
+import { findChangedAddress, lastListenLine, resolvedAddress } from "../facts/changed-addresses.ts";
+import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
+import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
+import { currentResponses, determineLeadership, lastLogs } from "../facts/leadership.ts";
+import type { Finding } from "../model/finding.ts";
+import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
+import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
+import { describeKeyStoreError, findCertificateRefusals } from "./certificates.ts";
+import { isServing } from "./silent-peers.ts";
+import { findStalledElections } from "./stalled-election.ts";
+
+/** Returns `unreachable`, `unresolved`, `tls` and `key-store` findings. */
+export function connectionFindings(facts: Facts): Finding[] {
+  return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
+}
+
+/** Returns the failed connections that are worth reporting. `no-quorum` reports servers that are simply missing from an election. */
+export function findLastingFailures(facts: Facts): FailedConnection[] {
+  const missing = new Set(
+    findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
+  );
+  const failed = facts.logs.flatMap((log) =>
+    [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
+  );
+  return failed.filter((one) => !isCertificateRefusal(one) && isLasting(one, facts, missing));
+}
+
+/** Returns what port settings, firewall output and `ping` show about the hosts of servers that cannot be reached. */
+export function firewallHints(
+  sids: readonly number[],
+  facts: Facts,
+): Pick<FindingOf<"unreachable">, "open" | "unwalled" | "pinged"> {
+  const { pings, firewalls } = facts.machines;
+  const unprotected = firewalls
+    .filter(({ isOn, isStopped }) => !isOn && !isStopped)
+    .flatMap(({ host }) => serversOnHost(host, facts));
+  const replies = sids.map(
+    (sid) => pings.findLast(({ target }) => serversOnHost(target, facts).includes(sid))?.answers,
+  );
+  const [first] = replies;
+  const areAlike = first !== undefined && replies.every((reply) => reply === first);
+  return {
+    ...(sids.length > 0 && { open: peerPorts(sids, facts) }),
+    ...(sids.length > 0 && includesAll(unprotected, sids) && { unwalled: true }),
+    ...(areAlike && { pinged: first ? "all" : "none" }),
+  };
+}
+
+/** Returns the port on which a peer listens, and its log line, if others use a different port on the same host. */
+function findMismatchedPort(
+  peer: number,
+  called: string,
+  facts: Pick<Facts, "tallies">,
+): { readonly port: number; readonly seen: FailureCount } | undefined {
+  const seen = lastListenLine(peer, facts);
+  const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
+  const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(called) ?? [];
+  // If the address is the same, nothing in between maps the ports.
+  const isThere = name !== undefined && name === calledName && address === calledAddress;
+  return seen && isThere && port !== calledPort ? { port: Number(port), seen } : undefined;
+}
+
+/** Returns the line in which a peer logs that it listens on exactly the address that others use. */
+function findListenLine(peer: number, called: string, facts: Pick<Facts, "tallies">): FailureCount | undefined {
+  const seen = lastListenLine(peer, facts);
+  return resolvedAddress.test(called) && seen?.args["address"] === called ? seen : undefined;
+}
+
+/** How long a peer may be away while the others serve before it is reported, in ms. */
+const minAbsenceMs = 60_000;
+
+/** A LOOKING server contacts all others at least this often, in ms. A server with a leader contacts none. */
+const maxRetryMs = defaultTiming.maxNotificationInterval;
+
+/** QuorumCnxManager.cnxTO, in ms. */
+const connectTimeoutMs = 5000;
+
+interface FailedConnection extends Unreachable {
+  readonly log: ServerLog;
+  readonly peer: number;
+}
+
+/** Returns whether one side rejects the other's certificate, which is reported separately. */
+function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
+  return cause === "tls" && findCertificateRefusals(log).some(({ to }) => to === peer);
+}
+
+/**
+ * Groups peers that the same servers cannot reach, or servers that cannot reach each other, whichever gives fewer
+ * groups.
+ */
+function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
+  // A TLS failure shows that the peer is running, with or without its log.
+  const how = ({ log, peer, cause, address, seen }: FailedConnection) =>
+    `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
+  const whoTries = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
+  const byTrying = groupBy(failed, (one) => `${how(one)} ${whoTries(one.peer)}`);
+  const byAll = groupBy(failed, (one) => `${how(one)} ${sortUnique([one.peer, ...whoTries(one.peer)])}`);
+  return byAll.length < byTrying.length ? byAll : byTrying;
+}
+
+/** Failures of the network or of DNS, whether or not a server runs there. */
+const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
+
+/** Returns whether the failure lasted longer than a server takes to start, and continued to the end. */
+function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, missing: ReadonlySet<number>): boolean {
+  // The peer was removed.
+  if (facts.lists.lacks(peer) && !facts.members.has(peer)) return false;
+  // The peer had not started yet.
+  if (cause === "refused" && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
+  const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
+  // An unidentified server was heard later, and may be this peer.
+  const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
+  const away = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
+  if (cause === "tls") return true;
+  const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
+  // Excerpts from two servers that cannot reach each other show no more than this. Refusals are normal during a start.
+  const isCut =
+    isFragment(log) && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
+  // If the peer is missing from an election, report the name that does not resolve.
+  if (cause === "unresolved") return isCut || seen.count >= 3 || missing.has(peer);
+  const runs = isPeerRunning(log, peer, facts);
+  // `no-quorum` reports once for all peers that are not running.
+  if (missing.has(peer) && !runs) return false;
+  if (runs && lasted < graceMs) return false;
+  // The line in which the peer is heard again may be missing, but the peer's own log shows that it is back.
+  if (!runs && !isCut && isBack(peer, seen.last.ms ?? 0, facts)) return false;
+  if (!log.isFull && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
+  // A user who cuts a log at this line means this line. Refusals do not count, because they are normal during a start.
+  const isLastWord = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
+  return isCut || isLastWord || lasted >= graceMs || away >= minAbsenceMs;
+}
+
+/** Returns whether a server logged anything, or was heard, after a time in ms since 1970. */
+function isBack(sid: number, ms: number, { logs }: Facts): boolean {
+  return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
+}
+
+/** Returns when the first failed attempt began. A timeout is logged only when it expires. */
+function firstAttemptMs({ seen, cause }: Pick<Unreachable, "seen" | "cause">): number {
+  return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
+}
+
+/** Returns whether the peer is shown to have been running while it could not be reached. */
+function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): boolean {
+  const { logs } = facts;
+  const calls = unreachable.get(peer);
+  const [from, to] = calls ? [firstAttemptMs(calls), calls.seen.last.ms ?? 0] : [0, 0];
+  if (isServing(peer, facts) && quorumSinceMs(facts) <= to) return true;
+  return logs.some((log) => {
+    const began = Math.max((log.start ?? log.first).ms ?? 0, from);
+    return log.sid === peer && !log.exit && Math.min(log.until, to) - began >= graceMs;
+  });
+}
+
+/** glibc's text for EAI_AGAIN. A name that does not exist is "not known" instead. */
+const dnsTimeout = /Temporary failure in name resolution/;
+
+function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnection[]], facts: Facts): Finding {
+  const [{ peer, cause, address, log }] = group;
+  const sids = group.map((one) => one.log.sid);
+  const seen = group.map((one) => one.seen);
+  const peers = sortUnique(group.map((one) => one.peer));
+  const standing = facts.members.standing(peers);
+  if (cause === "unresolved") {
+    const hosts = [...new Set(group.map((one) => hostOf(one.address)))];
+    // Docker and Kubernetes give the same error for a container that is not running.
+    const unanswered =
+      hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
+      seen.every(({ last }) => dnsTimeout.test(last.text));
+    const detail = { peer, host: hostOf(address), peers, hosts, unanswered, standing };
+    return findingFromLogs("error", sids, seen, { kind: "unresolved", ...detail });
+  }
+  if (cause === "tls") {
+    const said = seen.map(({ first }) => first.text).join(" ");
+    const reason = describeKeyStoreError(said, log.stream, facts);
+    if (reason !== null) return findingFromLogs("error", sids, seen, { kind: "key-store", reason });
+    const problem = classifyTlsError(said);
+    return findingFromLogs("error", sids, seen, {
+      kind: "tls",
+      peer,
+      peers,
+      address,
+      problem,
+      certificate: null,
+      standing,
+    });
+  }
+  const runs = isPeerRunning(log, peer, facts);
+  const { have, need, guessed } = standing.support;
+  const severity = (have < need && !guessed) || runs ? "error" : "warning";
+  const moved = findChangedAddress(peer, address, facts);
+  const detail = {
+    kind: "unreachable",
+    peer,
+    peers,
+    address,
+    cause,
+    peerRuns: runs,
+    movedTo: moved,
+    standing,
+  } as const;
+  const own = cause === "refused" && runs ? findListenLine(peer, address, facts) : undefined;
+  if (own) {
+    const finding = findingFromLogs(severity, sids, seen, { ...detail, fronted: true });
+    return { ...finding, evidence: [...finding.evidence.slice(0, 3), own.last] };
+  }
+  const other = cause === "refused" && peers.length === 1 ? findMismatchedPort(peer, address, facts) : undefined;
+  if (!other) return findingFromLogs(severity, sids, seen, detail);
+  const finding = findingFromLogs(severity, sids, seen, { ...detail, port: other.port });
+  return { ...finding, evidence: [...finding.evidence.slice(0, 3), other.seen.last] };
+}
+
+/** Returns "no-such-host.invalid" for "no-such-host.invalid/<unresolved>:23803". */
+function hostOf(address: string): string {
+  return address.replace(/\/.*$/, "").replace(/:\d+$/, "");
+}
+
+/**
+ * Finds the separate line that 3.4 to 3.6 log for an unresolved name. One such line is enough in an excerpt or at the
+ * end of a log.
+ */
+export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
+  const { tallies, members, logs } = facts;
+  const known = new Set(reported.filter(({ cause }) => cause === "unresolved").map(({ address }) => hostOf(address)));
+  const isMeant = ({ stream, last }: FailureCount) =>
+    logs.some((log) => {
+      const isLastWord = log.state === "LOOKING" && log.until - (last.ms ?? 0) < graceMs;
+      return log.stream === stream && (isFragment(log) || isLastWord);
+    });
+  const own = tallies
+    .of("unresolved")
+    .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isMeant(one)));
+  const byHost = groupBy(own, ({ args }) => String(args["host"]));
+  // Names that the same servers cannot resolve have one cause.
+  return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
+    const hosts = groups.map(([{ args }]) => String(args["host"]));
+    const listed = hosts.map((host) => serversListedOnHost(host, facts));
+    const peers = listed.every(({ length }) => length === 1) ? sortUnique(new Set(listed.flat())) : [];
+    return findingFromLogs("error", sidsOf(groups[0]), groups.flat(), {
+      kind: "unresolved",
+      peer: peers[0] ?? null,
+      host: hosts[0] ?? "",
+      peers,
+      hosts,
+      unanswered: false,
+      standing: members.standing(peers),
+    });
+  });
+}
+
+/** Returns when the final leader got its quorum. Before that, its followers may have been down. */
+function quorumSinceMs(facts: Facts): number {
+  const { leader } = determineLeadership(facts);
+  const term = lastLogs(facts.logs)
+    .find(({ sid }) => sid === leader)
+    ?.service.terms.at(-1);
+  return term?.from.ms ?? Number.NEGATIVE_INFINITY;
+}

@@ -1,0 +1,113 @@
+/** Finds hosts on which nothing listens at a server's port, or only at an address that others cannot use. */
+
+import type { PortListing } from "../evidence/hosts/listening-ports.ts";
+import { type Facts, findingFromFiles } from "../facts/facts.ts";
+import {
+  clientPorts,
+  electionPorts,
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../facts/hosts.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+
+const loopbackAddress = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;
+
+export function checkListeningPorts(facts: Facts): Finding[] {
+  const { listings } = facts.machines;
+  const isSeveral = facts.members.sids.length > 1 || new Set(listings.map(({ host }) => host)).size > 1;
+  const reported = listings.flatMap((listing): Finding[] => {
+    const { host, listeners, shows, evidence } = listing;
+    const sids = serversOnHost(host, facts);
+    const hosts = unidentifiedHosts([{ host, sids }]);
+    // The host is not in the server list, so whatever runs there is not ours.
+    if (
+      isHostServing(host, sids, facts) ||
+      (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
+    )
+      return [];
+    const elections = electionPorts(sids, facts);
+    const own = listeners.filter(({ port }) => elections.includes(port));
+    const local = own.filter(({ address }) => loopbackAddress.test(address));
+    if (
+      local.length > 0 &&
+      local.length === own.length &&
+      !isOneHost(facts) &&
+      !hostsSeveralServers(listing, elections)
+    ) {
+      const addresses = local.map(({ address, port }) => `${address}:${port}`);
+      return [
+        findingFromFiles(
+          "error",
+          sids,
+          local.map((one) => one.evidence),
+          { kind: "loopback", addresses },
+        ),
+      ];
+    }
+    const reached = own.length > 0 ? findExternalAddresses(listing, own, sids, facts) : [];
+    if (reached.length > 0) {
+      const addresses = own.map(({ address, port }) => `${address}:${port}`);
+      const lines = own.map((one) => one.evidence);
+      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached })];
+    }
+    const clients = clientPorts(sids, facts);
+    const isUp = listeners.some(({ port }) => clients.includes(port));
+    const away = (isUp ? elections : clients).filter(
+      (port) => shows(port) && !listeners.some((one) => one.port === port),
+    );
+    if (own.length > 0 || away.length === 0 || (isUp && !isSeveral)) return [];
+    const lines = isUp ? rowsAt(listing, clients) : [evidence];
+    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: away, isUp })];
+  });
+  return reported;
+}
+
+const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
+
+/** Returns the addresses at which others reach a host, if its server does not listen on them. */
+function findExternalAddresses(
+  { host }: PortListing,
+  own: PortListing["listeners"],
+  sids: readonly number[],
+  { machines, logs }: Facts,
+): string[] {
+  const places = own.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
+  if (places.some((place) => anyAddress.test(place))) return [];
+  const cards = machines.addresses.filter((one) => one.host === host && one.name === host);
+  const outer = cards.filter(({ isInner }) => !isInner).map(({ address }) => address);
+  if (outer.length > 0 && places.every((place) => cards.some((one) => one.isInner && one.address === place)))
+    return [...new Set(outer)];
+  const called = logs.flatMap(({ unreachable }) =>
+    [...unreachable].flatMap(([sid, { address, cause }]) =>
+      cause === "refused" && sids.includes(sid) ? (/(\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1] ?? []) : [],
+    ),
+  );
+  // The host may have moved since.
+  const isOwn = called.every((address) => outer.includes(address));
+  return isOwn && !called.some((address) => places.includes(address)) ? [...new Set(called)] : [];
+}
+
+/** Returns whether more servers listen for elections on the host, on ports such as 3889, 3890 or 13888. */
+function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
+  const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
+  return listeners.some(({ port, address }) => isNear(port) && loopbackAddress.test(address));
+}
+
+function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[] {
+  return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
+}
+
+/** Returns the only host with an open quorum port, since only a leader listens there. */
+export function findLeaderByOpenPort(facts: Facts): string | null {
+  const { listings } = facts.machines;
+  const open = listings.filter(({ host, listeners }) => {
+    const elections = electionPorts(serversOnHost(host, facts), facts);
+    const ports = peerPorts(serversOnHost(host, facts), facts).filter((port) => !elections.includes(port));
+    return listeners.some(({ port }) => ports.includes(port));
+  });
+  const [first, ...more] = new Set(open.map(({ host }) => host));
+  return listings.length > 1 && more.length === 0 && first ? first : null;
+}

@@ -1,0 +1,115 @@
+/** Finds leaders and followers that lost each other after an election. */
+
+import type { Support } from "../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../trace/cluster/sids.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { Finding } from "../model/finding.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+import { isKnownSid } from "../model/server-id.ts";
+import { parseSyncedSids } from "../parse/java-errors.ts";
+
+/** Returns the number of servers in a quorum, or 0 if unknown weights decide that. */
+export function quorumSize({ members }: Facts): number {
+  const { need, guessed } = members.supportOf([]);
+  return guessed === "weights" ? 0 : need;
+}
+
+/** Returns `partition` if each side kept some servers, or else `leader-silent` and `quorum-lost`. */
+export function findLeaderLosses(facts: Facts): Finding[] {
+  const need = quorumSize(facts);
+  const { logs, members } = facts;
+  const lost = logs.flatMap(({ sid, service }) => (service.quorumLost ? [{ sid, ...service.quorumLost }] : []));
+  const silent = logs.flatMap(({ sid, service }): SilentLeader[] =>
+    service.leaderSilent ? [inferLeader({ sid, ...service.leaderSilent }, lost)] : [],
+  );
+  const parted = lost.flatMap((one) => {
+    const kept = parseSyncedSids(one.reason) ?? [];
+    const left = silent.filter(({ leader }) => leader === one.sid);
+    const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
+    // A paused leader loses all its followers, which is not a partition.
+    const isParted = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
+    return isParted && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
+  });
+  const apart = new Set<unknown>(parted.flatMap(({ one, left }) => [one, ...left]));
+  return [
+    ...parted.map(({ one, kept, left }) => {
+      const others = sidsOf(left);
+      const groups = [kept, others];
+      const halved = groups.map((group) => members.supportOf(group)).every(lacksQuorum);
+      const isLasting = halved && determineLeadership(facts).leader === null;
+      const detail = { kind: "partition", leader: one.sid, groups, halved } as const;
+      return findingFromLogs(isLasting ? "error" : "warning", [...kept, ...others], [one, ...left], detail);
+    }),
+    ...toLeaderSilentFinding(
+      silent.filter((one) => !apart.has(one)),
+      lost,
+      facts,
+    ),
+    ...lost
+      .filter((one) => !apart.has(one))
+      .map((one) => {
+        const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
+        return findingFromLogs("warning", [one.sid], [one], detail);
+      }),
+  ];
+}
+
+function lacksQuorum({ have, need, guessed }: Support): boolean {
+  return have < need && !guessed;
+}
+
+interface LostQuorum extends Occurrence {
+  readonly sid: number;
+  readonly reason: string;
+}
+
+interface SilentLeader extends Occurrence {
+  readonly sid: number;
+  readonly leader: number | null;
+}
+
+function isNear({ last }: Occurrence, other: Occurrence): boolean {
+  return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
+}
+
+/** If a follower's log does not name its leader, uses the server that lost its quorum at that time. */
+function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
+  const [only, ...others] = lost.filter(
+    (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
+  );
+  return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
+}
+
+/** With a `syncLimit` this low, running servers get dropped. */
+const shortSyncLimit = 2;
+
+function toLeaderSilentFinding(
+  silent: readonly SilentLeader[],
+  lost: readonly LostQuorum[],
+  { configs }: Facts,
+): Finding[] {
+  if (silent.length === 0) return [];
+  const sids = silent.map(({ sid }) => sid);
+  const leader = commonLeaderOf(silent);
+  const isObserved = silent.every(({ last }) => /^Exception when observing/.test(last.text));
+  const own = lost.filter((one) => one.sid === leader && silent.some((other) => isNear(one, other)));
+  const isAlone = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
+  const ticks = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []).map(({ value }) => Number(value))[0];
+  const finding = findingFromLogs("warning", sids, [...silent, ...(isAlone ? own : [])], {
+    kind: "leader-silent",
+    leader,
+    ...(isObserved && { observed: true as const }),
+    ...(isAlone && { alone: true as const }),
+    ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
+  });
+  // All followers report the same losses.
+  return [isAlone ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
+}
+
+/** Returns the leader that all entries with a known leader share, or null if there are several. */
+export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
+  const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
+  const [leader = null] = leaders;
+  return leaders.size === 1 ? leader : null;
+}

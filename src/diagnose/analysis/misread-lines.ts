@@ -1,0 +1,140 @@
+/** Finds zoo.cfg lines that the server reads differently than a person does (QuorumPeerConfig.parseProperties). */
+
+import { parseServerAddress } from "../../deployment/server-address.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../facts/facts.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/finding-helpers.ts";
+import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-text.ts";
+import { checkEachConfig } from "./configs.ts";
+
+export function findMisreadLines(facts: Facts): Finding[] {
+  return checkEachConfig(facts, (config, sids) => {
+    const allowsWhitespace = toleratesWhitespace(config, facts);
+    const mistakes = config.lines.flatMap(
+      (line) => findMistake(line, config) ?? (allowsWhitespace ? undefined : findSpaceNextToPort(line, config)) ?? [],
+    );
+    return groupMistakes(mistakes).map((finding) => ({ ...finding, sids }));
+  });
+}
+
+const numberKeys = [
+  ...["tickTime", "initLimit", "syncLimit", "clientPort", "secureClientPort", "observerMasterPort", "electionAlg"],
+  ...["clientPortListenBacklog", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout"],
+  ...["connectToLearnerMasterLimit", "autopurge.snapRetainCount", "autopurge.purgeInterval"],
+  ...["quorum.cnxn.threads.size", "multiAddress.reachabilityCheckTimeoutMs"],
+];
+
+const booleanKeys = [
+  ...["quorumListenOnAllIPs", "syncEnabled", "standaloneEnabled", "reconfigEnabled", "sslQuorum", "portUnification"],
+  ...["localSessionsEnabled", "localSessionsUpgradingEnabled", "multiAddress.enabled", "quorum.auth.enableSasl"],
+  ...["quorum.auth.learnerRequireSasl", "quorum.auth.serverRequireSasl"],
+];
+
+const pathKeys = ["dataDir", "dataLogDir", "dynamicConfigFile"];
+
+type ExpectedValue = FindingOf<"misread-value">["want"];
+
+const knownKeys = [...numberKeys, ...booleanKeys, ...pathKeys, "clientPortAddress", "peerType"];
+
+interface Mistake {
+  readonly key: string;
+  readonly evidence: Evidence;
+  readonly what:
+    | { readonly kind: "misread-key"; readonly read: string }
+    | {
+        readonly kind: "misread-value";
+        readonly read: string;
+        readonly want: ExpectedValue;
+        readonly comment: boolean;
+      }
+    | { readonly kind: "misplaced-line" };
+}
+
+/** Returns one finding per type of mistake, which is usually repeated in other lines. */
+function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
+  return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
+    // A server still starts with a wrong path, so prefer a mistake that prevents it from starting.
+    const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
+    const keys = [...new Set(group.map((one) => one.key))];
+    const evidence = group.map((one) => one.evidence);
+    return findingFromFiles("error", [], evidence, { key, keys, ...what });
+  });
+}
+
+/** Returns a key that is equal for lines with the same mistake. */
+function mistakeType(what: Mistake["what"]): string {
+  if (what.kind === "misread-value") return what.comment ? "comment" : /^["'“]/.test(what.read) ? "quotes" : what.want;
+  // A visible misspelling is a separate mistake from an invisible character.
+  return what.kind === "misread-key" ? (/^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen") : "";
+}
+
+function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | undefined {
+  const { key, value, raw } = line;
+  const evidence = { ...line.evidence, text: raw };
+  const meant = findIntendedKey(key) ?? misspeltServer(key, value);
+  if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
+  // Visible characters are clearer as they were typed.
+  const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
+  const comment = hasTrailingComment(value);
+  const misread = (want: ExpectedValue): Mistake => ({
+    key,
+    evidence,
+    what: { kind: "misread-value", read, want, comment },
+  });
+  if (numberKeys.includes(key) && !/^[+-]?\d{1,10}$/.test(value)) return misread("number");
+  if (booleanKeys.includes(key) && !/^(?:true|false)$/i.test(value)) return misread("switch");
+  // Quotes, or backslashes that Java removes.
+  if (pathKeys.includes(key) && (comment || /^["'“]/.test(value) || /^[A-Za-z]:[^\\/]/.test(value)))
+    return misread("path");
+  const isOfServer = /^(?:server|group|weight)\./.test(key);
+  if (isOfServer && settings.has("dynamicConfigFile")) return { key, evidence, what: { kind: "misplaced-line" } };
+  return comment && (isOfServer || knownKeys.includes(key)) ? misread("text") : undefined;
+}
+
+/** `:3888 `, `:3888 ;2181`, `; 2181` */
+const spaceNextToPort = /\d[ \t\f]+(?:[;|]|$)|[;|][ \t\f]+\w/;
+
+/**
+ * Since 3.5, whitespace next to a port is part of the port, because QuorumMaj and QuorumHierarchical do not trim the
+ * value.
+ */
+function findSpaceNextToPort(
+  { key, value, raw, evidence }: ConfigLine,
+  { servers, origin }: ConfigFile,
+): Mistake | undefined {
+  const isRead = /^(?:group|weight)\.\d+$/.test(key) || servers.has(Number(/^server\.(\d+)$/.exec(key)?.[1]));
+  if (origin !== undefined || !isRead || !spaceNextToPort.test(raw)) return undefined;
+  return { key, evidence, what: { kind: "misread-value", read: value, want: "port", comment: false } };
+}
+
+/**
+ * Returns whether such whitespace is probably harmless: 3.4 accepts it, and a terminal may have added it. A server's
+ * complaint overrides this.
+ */
+function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
+  if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))
+    return false;
+  const isOld = /\b3\.4\.\d+\b/.test(`${file} ${settings.get("dataDir")?.value}`);
+  return isOld || shown !== undefined || logs.length > 0;
+}
+
+/** Recognizes `sever.2=zk2:2888:3888`. Only server lines have such a value and a number. */
+function misspeltServer(key: string, value: string): string | undefined {
+  const id = /^(?!group|weight)[a-z]+\.?(\d{1,3})$/i.exec(key)?.[1];
+  return id !== undefined && key !== `server.${id}` && parseServerAddress(value) ? `server.${id}` : undefined;
+}
+
+/** Returns the setting that a key would be without its invisible characters or wrong case. */
+function findIntendedKey(key: string): string | undefined {
+  const plain = key
+    .normalize("NFKC")
+    .replace(/[\p{Cf}\p{Z}]/gu, "")
+    .replace(/[=:].*$/, "");
+  if (plain === key) {
+    const near = knownKeys.find((name) => name.toLowerCase() === key.toLowerCase());
+    return near === key ? undefined : near;
+  }
+  return knownKeys.includes(plain) || /^(?:server|group|weight)\.\d+$/.test(plain) ? plain : undefined;
+}

@@ -1,0 +1,248 @@
+/** Classifies each exit of a server process once. Every exit is reported, even if its cause is not a known one. */
+
+import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { ExitCause } from "../model/findings/processes.ts";
+import { unknownSid } from "../model/server-id.ts";
+import { classifyBindError } from "../parse/bind-errors.ts";
+import {
+  classifyDiskError,
+  exceptionMessageOf,
+  isDataError,
+  isPortError,
+  isUnreadableDataError,
+} from "../parse/java-errors.ts";
+import { classifyAbort, classifySettingError } from "../parse/startup-errors.ts";
+import { fullTextOf, notInPeerList } from "./startup-failures.ts";
+import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
+
+/** Connection errors, and exceptions of clients and their libraries, which need not come from a server. */
+const unrelatedExceptions =
+  /\b(?:Connect|Socket\w*|NoRouteToHost|EOF|Keeper|Interrupted|ClosedChannel)Exception\b|KeeperErrorCode|^(?!javax?\.|sun\.|org\.apache\.(?:zookeeper|jute)\.|org\.eclipse\.jetty\.|io\.(?:netty|prometheus)\.)/;
+
+/** Classifies stack traces that were pasted without their log. */
+export function classifyStackTraces(facts: Facts): Finding[] {
+  const isDown = facts.kills.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
+  return facts.thrown
+    .filter(
+      ({ from, evidence }) =>
+        from === "start" || (from === "untold" && isDown && !unrelatedExceptions.test(evidence.text)),
+    )
+    .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
+}
+
+/** Returns the streams of the processes whose startup failure this file explains. */
+function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
+  const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
+  const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
+  return new Set([...byMain, ...known].map(({ stream }) => stream));
+}
+
+/** A watchdog lets a process run at least this long before it restarts it, in ms. */
+const minProbeIntervalMs = 20_000;
+
+export const minExits = 3;
+
+const installationProblems = ["jars", "old-java"] as const;
+
+/** Exceptions that only a bug causes, so the user cannot fix them. */
+const bugExceptions =
+  /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
+
+/** A script's error for a configuration file that it cannot find. */
+const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
+
+/** Exits that a missing configuration can cause: of the script, or of the server that it starts anyway. */
+const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
+
+/** Exits that `startup-failures.ts` always reports. */
+const startupExits: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
+
+/** Exits that are skipped if `startup-failures.ts` knows their cause. */
+const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
+
+/** Exits for which only the exception below the message gives a reason. */
+const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
+
+export function classifyExits(facts: Facts): Finding[] {
+  const diagnosed = streamsWithStartupFinding(facts);
+  const isReported = ({ signature }: ProcessEnd, stream: number) =>
+    startupExits.has(signature) || (diagnosed.has(stream) && genericExits.has(signature));
+  return facts.lives.flatMap((lives) =>
+    [...lives.ends.values()].flatMap((end) =>
+      isReported(end, lives.stream) ? [] : [toExitFinding(lives, end, facts)],
+    ),
+  );
+}
+
+function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Finding {
+  const finding = { ...classifyExit(lives, end, facts), count: end.seen.count };
+  // An exit that happened once or twice and is over is less severe.
+  return end.isHealed && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
+}
+
+/** Classifies an exit of which only an exception and its cause are known. */
+function exitFindingFromException(said: Evidence, reason: string, facts: Facts): Finding {
+  const end = { seen: singleOccurrence(said), signature: "aborted", said, reason, code: null, isHealed: false };
+  return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
+}
+
+/** The thread that starts the server. If it dies, the server never runs. */
+const mainThread = /^Thread Thread\[(?:#\d+,)?main,/;
+
+function classifyExit(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
+  const isStart = end.signature === "thread-died" && mainThread.test(end.said?.text ?? "");
+  return classifyExitCause(lives, isStart ? { ...end, signature: "aborted" } : end, facts);
+}
+
+function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
+  const { sid } = lives;
+  const spoken = end.said
+    ? {
+        said: end.said,
+        reason: end.reason ?? (exitsWithoutReason.has(end.signature) ? findDetachedDiskError(end.seen, facts) : null),
+      }
+    : lastErrorOf(lives, facts);
+  const said = spoken.said?.text ?? "";
+  const reason = spoken.reason ?? said;
+  const seen = end.said || !spoken.said ? [end.seen] : [singleOccurrence(spoken.said), end.seen];
+  const text = exceptionMessageOf(reason);
+  // The JVM failed to open an agent's port, so the server never ran.
+  if (end.signature === "no-jvm" && /BindException|Port already in use/.test(reason)) {
+    return findingFromLogs("error", [sid], seen, { kind: "aborted", reason: text, problem: "agent-port" });
+  }
+  if (isOutOfMemory(reason)) return findingFromLogs("error", [sid], seen, { kind: "out-of-memory", reason: text });
+  const problem = end.signature === "invalid-config" ? undefined : classifyDiskError(reason);
+  if (problem) {
+    const isRead = end.signature === "aborted" && isUnreadableDataError(reason);
+    return toDiskFinding([sid], seen, reason, isRead ? "unreadable" : problem, survivesThread(lives, end, facts));
+  }
+  if (/key ?store|trust ?store|KeyManager|TrustManager|SSLContext/i.test(`${said} ${reason}`)) {
+    return findingFromLogs("error", [sid], seen, { kind: "key-store", reason: text });
+  }
+  if (
+    /AdminServer/.test(said) ||
+    /BindException|Failed to bind|already allocated|Ports are not available|Could not start ZK at requested port/.test(
+      reason,
+    ) ||
+    (isPortError(reason) && classifyBindError(reason) === "denied")
+  ) {
+    const port = /AdminServer/.test(said) ? "admin" : /MetricsProvider/.test(said) ? "metrics" : "client";
+    const detail = bindDetail(port, `${reason} ${said}`);
+    const address = detail.address || (port === "client" ? clientAddressOf(lives, facts) : "");
+    return findingFromLogs("error", [sid], seen, { ...detail, address });
+  }
+  const lacking = missingConfigExits.has(end.signature) ? missingConfig.exec(reason)?.[1] : undefined;
+  if (lacking) {
+    return findingFromLogs("error", [sid], seen, {
+      ...{ kind: "invalid-config", reason: `${lacking} file is missing`, problem: "no-file" },
+    });
+  }
+  if (end.signature === "invalid-config") {
+    return findingFromLogs("error", [sid], seen, {
+      kind: "invalid-config",
+      reason: text,
+      problem: classifySettingError(text),
+    });
+  }
+  // A standalone server logs no separate line for this (ZooKeeperServer.loadData).
+  const isOfStart = end.signature === "aborted" || end.signature === "packet-error";
+  if (isOfStart && isDataError(`${said} ${reason}`))
+    return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
+  if (end.signature === "aborted" || end.signature === "no-jvm" || end.signature === "script-failed") {
+    const program = findPidOwner(reason, facts);
+    const problem = classifyAbort(reason);
+    const unfit = facts.unfitImages.find(({ file }) => seen.some(({ first }) => first.file === file));
+    const detail = {
+      kind: "aborted",
+      reason: text,
+      problem,
+      ...(problem === "sources" && unfit && { unfit: { image: unfit.image, path: unfit.path } }),
+      ...(program && { program }),
+    } as const;
+    return findingFromLogs("error", [sid], seen, detail);
+  }
+  const thread = end.signature === "thread-died" && end.code === null;
+  const why = spoken.reason === null ? null : text;
+  return findingFromLogs("error", [sid], seen, {
+    ...{
+      kind: "ended",
+      code: end.code,
+      said: spoken.said?.text ?? null,
+      reason: why,
+      thread,
+      flaw: classifyFlaw(reason),
+    },
+  });
+}
+
+/** Returns the other program that has the process id which `zkServer.sh` mistakes for a running server. */
+function findPidOwner(reason: string, { programs }: Facts): string | undefined {
+  const pid = /already running as process (\d+)/.exec(reason)?.[1];
+  const name = programs.findLast((one) => one.pid === pid)?.name;
+  return name === undefined || /^(?:QuorumPeerMain|ZooKeeperServerMain)$/.test(name) ? undefined : name;
+}
+
+function classifyFlaw(reason: string): ExitCause | null {
+  if (/ but next pending txn /.test(reason)) return "out-of-step";
+  return (
+    installationProblems.find((one) => one === classifyAbort(reason)) ?? (bugExceptions.test(reason) ? "bug" : null)
+  );
+}
+
+/** Threads end one after another, so a process must continue this long to count as surviving, in ms. */
+const minSurvivalMs = 3000;
+
+/** Returns whether the process continues without the thread that died. It then follows, but writes nothing. */
+function survivesThread({ stream }: Pick<ProcessTracker, "stream">, { seen }: ProcessEnd, { logs }: Facts): boolean {
+  const endMs = seen.last.ms ?? 0;
+  return logs.some(
+    (log) =>
+      log.stream === stream &&
+      log.state !== undefined &&
+      !log.exit &&
+      log.until - endMs > minSurvivalMs &&
+      (log.start?.ms ?? 0) < endMs,
+  );
+}
+
+/** Returns the address on which a server was about to listen for clients. */
+function clientAddressOf({ stream }: Pick<ProcessTracker, "stream">, { tallies }: Facts): string {
+  const last = tallies.of("client-port").findLast((one) => one.stream === stream)?.last.text ?? "";
+  return /binding to port (\S+)/.exec(last)?.[1] ?? "";
+}
+
+function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
+  const [, adminPort] = /AdminServer on address .*?port (\d+)/.exec(reason) ?? [];
+  const address =
+    adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
+  const why = classifyBindError(reason);
+  // A port that Docker may not publish is not a setting of the server.
+  if (why === "denied" && /listen tcp/.test(reason))
+    return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
+  return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;
+}
+
+function isOutOfMemory(reason: string): boolean {
+  return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
+}
+
+/** Returns the error that led to the end of a log, if no known message says why it ended. */
+function lastErrorOf(
+  { stream }: Pick<ProcessTracker, "stream">,
+  { logs }: Facts,
+): { said: Evidence | null; reason: string | null } {
+  const own = logs.find((log) => log.stream === stream);
+  return own?.lastErrors[0] ?? { said: null, reason: null };
+}
+
+/** Returns whether a process was restarted repeatedly, at intervals that suggest a watchdog. */
+export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
+  return startIntervals(restarts).filter((gap) => gap >= minProbeIntervalMs).length >= minExits;
+}
+
+/** Returns the time between consecutive starts, in ms. */
+function startIntervals(starts: readonly ProcessStart[]): number[] {
+  return starts.slice(1).map(({ evidence }, at) => (evidence.ms ?? 0) - (starts[at]?.evidence.ms ?? 0));
+}

@@ -1,0 +1,193 @@
+/** Finds running servers that do not hear each other's votes. */
+
+import { defaultTiming } from "../../scenario/model/defaults.ts";
+import { sortUnique } from "../../trace/cluster/sids.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import {
+  type LookingPeriod,
+  longerPeriod,
+  longestSendGapMs,
+  longestSilence,
+  lookingDurationMs,
+} from "../evidence/server-log/looking-period.ts";
+import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
+import { determineLeadership, isServerGone, lastLogs } from "../facts/leadership.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/finding-helpers.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+
+/** A server only drops this many connections to a larger sid without a reply if that peer cannot connect back. */
+export const minDropped = 3;
+
+/** Two dropped connections are enough if they are further apart than connecting back takes. */
+function isOften(dropped: Occurrence | undefined): dropped is Occurrence {
+  if (!dropped) return false;
+  const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
+  return dropped.count >= minDropped || (dropped.count > 1 && apartMs >= graceMs);
+}
+
+/** Finds peers that were running but not heard during a server's longest LOOKING period. */
+export function findSilentPeers(facts: Facts): Finding[] {
+  const pairs = findSilentPairs(facts);
+  const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
+  return [...findPartition(pairs, facts), ...each];
+}
+
+/** Finds two sides whose servers hear each other, but none of the other side. */
+function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
+  const mutual = pairs.filter((one) => one.kind === "one-way" && one.mutual);
+  const isSilent = (a: number, b: number) => mutual.some(({ sids }) => sids.includes(a) && sids.includes(b));
+  const sides: number[][] = [];
+  for (const sid of sortUnique(mutual.flatMap(({ sids }) => sids))) {
+    const own = sides.filter((side) => side.some((other) => !isSilent(sid, other)));
+    for (const side of own) sides.splice(sides.indexOf(side), 1);
+    sides.push([...own.flat(), sid]);
+  }
+  if (sides.length !== 2 || sides.some((side) => side.length < 2)) return [];
+  const halved = sides.map((side) => facts.members.supportOf(side)).every((one) => one.have < one.need && !one.guessed);
+  const seen = mutual.flatMap(({ evidence }) => evidence.slice(0, 1).map(singleOccurrence));
+  return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
+}
+
+/** Combines one server's findings about several peers. */
+function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
+  const [first] = group;
+  if (group.length === 1) return first;
+  const peers = sortUnique(group.flatMap((one) => one.peers));
+  const sids = [...new Set(group.flatMap((one) => one.sids))];
+  const evidence = group.flatMap((one) => one.evidence.slice(0, 1));
+  const count = group.reduce((sum, one) => sum + one.count, 0);
+  const rest = first.evidence.slice(1);
+  return { ...first, sids, peers, count, evidence: [...new Set([...evidence, ...rest])].slice(0, 4) };
+}
+
+type Silence = FindingOf<"one-way" | "wildcard-address">;
+
+function findSilentPairs(facts: Facts): Silence[] {
+  const pairs = facts.logs.flatMap((log) => {
+    const looking = longerPeriod(log.longest, log.looking);
+    if (!looking || looking.hearsUnknown || lookingDurationMs(looking) < graceMs) return [];
+    // Observers send no votes, so their messages are not logged.
+    return facts.members.participants.flatMap((peer) => {
+      const silence = findSilence(peer, log, looking, facts);
+      return silence ? [{ log, looking, peer, silence }] : [];
+    });
+  });
+  const reported = new Set<string>();
+  return pairs.flatMap(({ log, looking, peer, silence }): Silence[] => {
+    const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);
+    // Report mutual silence only once.
+    if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
+    reported.add(`${log.sid} ${peer}`);
+    const seen = looking.timeouts ?? singleOccurrence(looking.since);
+    const dropped = looking.dropped.get(peer);
+    if (isOften(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
+      const own = findWildcardLines(log.sid, facts);
+      const detail = { kind: "wildcard-address", peer, peers: [peer], proven: own.length > 0 } as const;
+      return [
+        {
+          ...findingFromLogs("error", [log.sid], [dropped, ...own.map(singleOccurrence)], detail),
+          count: dropped.count,
+        },
+      ];
+    }
+    if (isKnownBlocked(peer, log.sid, facts)) return [];
+    const sids = mutual ? [log.sid, peer] : [log.sid];
+    const detail = {
+      kind: "one-way",
+      peer,
+      peers: [peer],
+      mutual,
+      silentMs: looking.heard.has(peer) ? silence.to - silence.from : null,
+      isHeard: isHeardBy(peer, log.sid, silence, facts),
+      longestWaitMs: looking.longestWaitMs,
+    } as const;
+    // The last wait is the longest.
+    return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
+  });
+}
+
+/**
+ * Returns the period in which a peer was running but not heard, although no connection was refused. Returns undefined
+ * if that is normal.
+ */
+function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
+  const silence = longestSilence(looking, peer);
+  const { from, to } = silence;
+  // A connection can only be dropped after it was opened, so the peer is there.
+  const isDropped = isOften(looking.dropped.get(peer)) && !log.unreachable.has(peer);
+  if (peer === log.sid || to - from < graceMs) return undefined;
+  if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
+  // A LOOKING peer that was heard before sends nothing new until its own wait is over.
+  const isFirst = (looking.heard.get(peer) ?? to) >= to;
+  // A peer that has a leader sends nothing until it is asked.
+  const waitMs = Math.max(longestRetryMs(peer, facts), looking.answered.has(peer) ? looking.longestWaitMs : 0);
+  return isFirst || to - from > waitMs + graceMs / 10 ? silence : undefined;
+}
+
+/**
+ * Returns how long a server may wait between two attempts, according to its log. Without a log, returns ZooKeeper's
+ * maximum.
+ */
+function longestRetryMs(sid: number, { logs }: Facts): number {
+  const own = logs.filter((log) => log.sid === sid);
+  // Each wait is twice the previous one. If no wait is logged, the next is longer than all earlier ones together.
+  const waits = own.flatMap(({ longest, looking }) =>
+    [longest, looking].map((one) =>
+      one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,
+    ),
+  );
+  return own.length === 0 ? defaultTiming.maxNotificationInterval : Math.max(...waits);
+}
+
+function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
+  const { logs } = facts;
+  const own = lastLogs(logs).find(({ sid }) => sid === peer);
+  const presences = logs.filter(({ sid }) => sid === peer).map(({ presence }) => presence);
+  const isUp = (first: number, last: number) =>
+    presences
+      .reduce(
+        (left, presence) => left.flatMap((one) => presence.within(one)),
+        [{ from: Math.max(first, from), to: Math.min(last, to) }],
+      )
+      .some((one) => one.to - one.from >= graceMs);
+  const serves = isServing(peer, facts);
+  return logs.some((other) => {
+    if (other.sid === peer) {
+      return isUp(other.first.ms ?? 0, serves && other === own ? Math.max(other.until, to) : other.until);
+    }
+    const heard = other.sid === log.sid ? undefined : other.heard.get(peer);
+    return heard !== undefined && isUp(heard.first, heard.last);
+  });
+}
+
+/** A server that serves with a quorum until the end may have nothing to log. */
+export function isServing(sid: number, facts: Facts): boolean {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
+}
+
+/** Returns whether the silent peer heard the server during that time. */
+function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
+  return logs.some((log) => {
+    const heard = log.sid === peer ? log.heard.get(sid) : undefined;
+    return heard !== undefined && heard.first < to && heard.last > from;
+  });
+}
+
+/** Returns whether the silent peer itself logs that it cannot open a connection. */
+function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {
+  return logs.some((log) => log.sid === peer && log.unreachable.has(sid));
+}
+
+/** Returns the configuration lines that give a server 0.0.0.0 as its own address. */
+function findWildcardLines(sid: number, { configs, myids }: Facts): Evidence[] {
+  return configs.flatMap((config) => {
+    const own = config.servers.get(sid);
+    if (!own || findConfigOwner(config, myids, configs) !== sid) return [];
+    return own.endpoints.every(({ host }) => isWildcard(host)) ? [own.evidence] : [];
+  });
+}

@@ -1,0 +1,127 @@
+/** Finds servers that do not start, or that start with the wrong id. */
+
+import type { Setup } from "../../deployment/images.ts";
+import { findCommonSetup } from "../evidence/config/container-setup.ts";
+import { showsMissingMyid } from "../evidence/config/myid.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../facts/facts.ts";
+import type { Finding } from "../model/finding.ts";
+import { evidenceAt } from "../model/occurrence.ts";
+import { classifyBindError } from "../parse/bind-errors.ts";
+import { classifyDiskError, isUnreadableDataError } from "../parse/java-errors.ts";
+import { decodeAsLatin1 } from "../parse/java-text.ts";
+import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
+
+/**
+ * Finds processes with the same id whose logs were concatenated. The second finds the port in use, or each hears no
+ * other server. A clock that was set back looks the same, but only briefly.
+ */
+export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
+  const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
+  const isDeaf = (stream: number) => logs.some((log) => log.stream === stream && log.looking && log.heard.size === 0);
+  return lives.filter(
+    ({ twins, twinMs, stream }) =>
+      twins.length > 0 && (taken.some((tally) => tally.stream === stream) || (twinMs >= graceMs && isDeaf(stream))),
+  );
+}
+
+export const notInPeerList = /My id (-?\d+) not in the peer list/;
+
+/** Returns the variables from which these servers get their ids, if they are containers. */
+export function containerSetup(facts: Facts, sids: readonly number[]): { readonly setup?: Setup } {
+  const setup = findCommonSetup(facts, sids);
+  return setup ? { setup } : {};
+}
+
+export function fullTextOf({ first, cause }: FailureCount): string {
+  return `${first.text} ${cause}`;
+}
+
+/** Matches a Windows path whose backslashes Java has removed, such as "C: oolszk-data\myid" for C:\tools\zk-data. */
+const pathWithoutBackslashes = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing/i;
+
+/**
+ * Finds ids that cannot be read. `process-exits.ts` covers the other reasons for which QuorumPeerMain.main gives up.
+ */
+export function checkMyids(facts: Facts): Finding[] {
+  const { tallies, myids, configs } = facts;
+  const bad = myids.filter(({ id, text }) => id === undefined && !showsMissingMyid(text));
+  const lacking = myids.filter(({ text }) => showsMissingMyid(text) && isOfDataDir(text, configs));
+  const ofPods = facts.objects.flatMap(({ file, lines, sets }) =>
+    sets.flatMap(({ wrongId, idVariable }) => {
+      if (!wrongId) return [];
+      const line = evidenceAt(file, wrongId.line - 1, lines[wrongId.line - 1]);
+      const detail = { found: wrongId.text, field: wrongId.field, variable: idVariable ?? "" };
+      return [findingFromFiles("error", [], [line], { kind: "myid-not-number", ...detail })];
+    }),
+  );
+  return [
+    ...ofPods,
+    ...tallies.of("myid-missing", "myid-not-number").map((tally) => toMyidFinding(tally, facts)),
+    ...lacking.map(({ evidence }) => findingFromFiles("error", [], [evidence], { kind: "myid-missing", cut: false })),
+    ...bad.map(({ text, evidence }) =>
+      findingFromFiles("error", [], [evidence], { kind: "myid-not-number", found: decodeAsLatin1(text) }),
+    ),
+  ];
+}
+
+/** Returns whether the missing myid file was looked for in the server's `dataDir`, as far as that is known. */
+function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
+  const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
+  const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
+  return folder === undefined || folders.length === 0 || folders.includes(folder);
+}
+
+/** The folders in which the common images write the myid file. */
+const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
+
+/** Returns the variable from which a container gets its id, if one is set. */
+function idVariableOf(sid: number, facts: Facts): { readonly variable?: string } {
+  const { setup } = containerSetup(facts, [sid]);
+  const [ofPods] = facts.objects.flatMap(({ sets }) => sets.flatMap(({ idVariable }) => idVariable ?? []));
+  const variable = setup?.isIdSet ? setup.id : ofPods;
+  return variable === undefined ? {} : { variable };
+}
+
+function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
+  const { sid, signature, args } = tally;
+  if (signature === "myid-missing")
+    return findingFromLogs("error", [sid], [tally], {
+      ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
+      ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
+      // If the path is unknown or is the image's own, the variable is not the problem.
+      ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
+    });
+  // Java reads "null" from an empty file.
+  const said = String(args["id"]);
+  // Plain digits would be a valid id, so an invisible byte-order mark was lost when the log was copied.
+  const id = /^\ufeff?\d{1,18}$/.test(said) ? decodeAsLatin1(`\ufeff${said.replace("\ufeff", "")}`) : said;
+  return findingFromLogs("error", [sid], [tally], {
+    ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...idVariableOf(sid, facts) },
+  });
+}
+
+export function findLoadFailures(facts: Facts): Finding[] {
+  const { tallies } = facts;
+  // If only errors were logged or copied, the exception is missing.
+  const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
+  const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
+  return [...tallies.of("database"), ...gaps].map((tally) => {
+    const { sid } = tally;
+    // Up to 3.4, a separate line says what is wrong with a file.
+    const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
+    // A user who retypes the line may put the exception after it.
+    const behind = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
+    const cause = tally.cause || (behind ?? findDetachedDiskError(tally, facts) ?? damaged[0]?.first.text ?? "");
+    if (tally.signature === "log-gap") {
+      const said = tally.first.text;
+      return toDatabaseFinding(tally, [tally], { said, reason: said }, facts);
+    }
+    const disk = classifyDiskError(cause);
+    if (disk) {
+      return toDiskFinding([sid], [tally], cause, isUnreadableDataError(cause) ? "unreadable" : disk, false);
+    }
+    return toDatabaseFinding(tally, [...damaged, tally], { said: cause, reason: cause }, facts);
+  });
+}

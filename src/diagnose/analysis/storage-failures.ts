@@ -1,0 +1,42 @@
+/** Builds the findings for data that cannot be loaded and disks that cannot be written. */
+
+import { type Facts, findingFromLogs } from "../facts/facts.ts";
+import type { Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/finding-helpers.ts";
+import type { DiskProblem } from "../model/findings/replication.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
+
+/** `said` is the text of all exceptions, because the outer one may say more than its cause. */
+export function toDatabaseFinding(
+  { sid, stream }: { readonly sid: number; readonly stream: number },
+  seen: readonly Occurrence[],
+  { said, reason }: { readonly said: string; readonly reason: string },
+  { tallies }: Facts,
+): Finding {
+  // No other server has a copy of a standalone server's data.
+  const isAlone = tallies.of("stand-alone").some((one) => one.stream === stream);
+  return findingFromLogs("error", [sid], seen, {
+    kind: "database",
+    problem: classifyDatabaseError(said),
+    reason: exceptionMessageOf(reason),
+    ...(isAlone && { alone: true }),
+  });
+}
+
+/** @param runs whether the server keeps running and retries */
+export function toDiskFinding(
+  sids: readonly number[],
+  seen: readonly Occurrence[],
+  cause: string,
+  problem: DiskProblem,
+  runs: boolean,
+): FindingOf<"disk-failed"> {
+  const detail = { full: problem === "full", problem, reason: exceptionMessageOf(cause), runs };
+  return findingFromLogs("error", sids, seen, { kind: "disk-failed", ...detail });
+}
+
+/** If the lines were sorted, the disk error is somewhere else in the log. */
+export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
+  return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;
+}

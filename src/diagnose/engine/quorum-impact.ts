@@ -1,0 +1,41 @@
+/** Computes what the reported faults together mean for the quorum. */
+
+import type { Facts } from "../facts/facts.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import type { Finding } from "../model/finding.ts";
+import type { RuleSet } from "./rule-set.ts";
+
+/** Gives every finding the same view of the remaining ensemble: a server counts as absent whichever finding reports it. */
+export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
+  const { leader, isSeen, following } = determineLeadership(facts);
+  const { participants } = facts.members;
+  const serves = (sid: number) => isSeen && (sid === leader || following.includes(sid));
+  const stateWithout = (without: readonly number[]) => {
+    const elsewhere = serversPossiblyServingElsewhere(without, facts);
+    const leaderElsewhere = isSeen && leader !== null && elsewhere.includes(leader) ? leader : null;
+    return { ...facts.members.standing(without), elsewhere, leader: leaderElsewhere };
+  };
+  const reported = new Set(findings.flatMap(rules.absent));
+  const absent = participants.filter((sid) => reported.has(sid));
+  const withoutAbsent = stateWithout(absent);
+  // A server whose election port is unreachable may still be following.
+  const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
+  const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
+  const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
+  // If a server cannot reach those that serve, it is the one that is missing.
+  const isIsolated = (finding: Finding) =>
+    !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
+  return findings.map((finding) => {
+    if (finding.kind === "cannot-bind" && finding.port === "client" && finding.inUse && finding.sids.some(serves))
+      return { ...finding, severity: "warning", serves: true };
+    if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
+      return { ...finding, leader };
+    // A server without a pod is not running, so it cannot belong to another quorum.
+    if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
+    if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
+    return {
+      ...finding,
+      standing: isIsolated(finding) ? onlyServing : finding.sids.every(serves) ? withoutGone : withoutAbsent,
+    };
+  });
+}

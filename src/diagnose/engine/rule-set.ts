@@ -1,0 +1,59 @@
+/** Looks up what the rules say about a finding. */
+
+import type { Finding } from "../model/finding.ts";
+import type { Kind } from "../model/finding-helpers.ts";
+import type { Basis, Rank, Recovery, Rule, Tag } from "./rule.ts";
+
+/** A rule of unknown kind. The engine only passes it findings of its own kind, which the compiler cannot verify. */
+export type AnyRule = Rule<Kind, Finding>;
+
+export class RuleSet {
+  /** In the order of the registry, which breaks ties in the report. */
+  readonly all: readonly AnyRule[];
+  readonly #byKind: Readonly<Record<Kind, AnyRule>>;
+
+  constructor(rules: { readonly [K in Kind]: Rule<K> }) {
+    this.#byKind = rules as unknown as Record<Kind, AnyRule>;
+    this.all = Object.values(this.#byKind);
+  }
+
+  of({ kind }: Pick<Finding, "kind">): AnyRule {
+    return this.#byKind[kind];
+  }
+
+  readonly hasTag = (finding: Pick<Finding, "kind">, tag: Tag): boolean =>
+    this.of(finding).tags?.includes(tag) ?? false;
+
+  recoversBy(finding: Finding, recovery: Recovery): boolean {
+    return this.of(finding).recovery?.includes(recovery) ?? false;
+  }
+
+  basis(finding: Finding): Basis {
+    const { basis } = this.of(finding);
+    return typeof basis === "function" ? basis(finding) : basis;
+  }
+
+  rank(finding: Finding): Rank {
+    const { rank = "server" } = this.of(finding);
+    return typeof rank === "function" ? rank(finding) : rank;
+  }
+
+  /** Returns the servers that a finding is about, including the peers that it names. */
+  involved(finding: Finding): readonly number[] {
+    return this.of(finding).servers?.involved?.(finding) ?? finding.sids;
+  }
+
+  /** Returns the servers that a finding says are gone or unreachable. */
+  readonly absent = (finding: Finding): readonly number[] => {
+    // `server-down` is the only note about a server that is still gone.
+    if (finding.severity === "note" && finding.kind !== "server-down") return [];
+    // If it is only a warning, the server has served again since.
+    if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
+    return this.of(finding).servers?.absent?.(finding) ?? [];
+  };
+
+  /** Returns the servers that a finding says are absent, or running but not heard. */
+  cutOff(finding: Finding): readonly number[] {
+    return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
+  }
+}

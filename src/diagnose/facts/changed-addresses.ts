@@ -1,0 +1,23 @@
+/** Compares the address on which a server listens with the one at which others look for it. */
+
+import { isWildcard } from "../evidence/config/zoo-cfg.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import type { Facts } from "./facts.ts";
+
+/** Matches "zk1/10.0.0.1:3888": a host name, its address and a port. */
+export const resolvedAddress = /^([^/]+)\/([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
+
+/** Returns the last line in which a server logs its election address. */
+export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">): FailureCount | undefined {
+  const own = tallies.of("listens").filter((one) => one.sid === sid);
+  return own.sort((a, b) => (a.last.ms ?? 0) - (b.last.ms ?? 0)).at(-1);
+}
+
+/** Returns the address on which a peer listens, if others resolve its host name differently, or else null. */
+export function findChangedAddress(peer: number, called: string, facts: Pick<Facts, "tallies">): string | null {
+  const latest = lastListenLine(peer, facts)?.args["address"] ?? "";
+  const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];
+  const [, calledName, calledAddress] = resolvedAddress.exec(called) ?? [];
+  const isElsewhere = name !== undefined && name === calledName && address !== calledAddress;
+  return isElsewhere && !isWildcard(address) && !address.startsWith("127.") ? latest : null;
+}

@@ -1,0 +1,69 @@
+/** Finds logs that are copies of each other, and different logs that claim the same server id. */
+
+import { sortUnique } from "../../trace/cluster/sids.ts";
+import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
+
+/** Two logs of one server may overlap by this much if one continues the other, in ms. */
+const overlapMs = 1000;
+
+/** Returns pairs of logs that claim the same server id at the same time. */
+export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
+  const spans = logs.map((log, at) => ({ log, at, begins: log.first.ms ?? 0, ends: log.last.ms ?? 0 }));
+  const pairs: [number, number][] = [];
+  // In the order of their beginnings, a log can only overlap those that have not ended yet.
+  let running: typeof spans = [];
+  for (const span of spans.sort((a, b) => a.begins - b.begins)) {
+    if (span.ends - span.begins <= overlapMs) continue;
+    running = running.filter(({ ends }) => ends - span.begins > overlapMs);
+    for (const { log, at } of running) {
+      if (log.sid === span.log.sid) pairs.push([Math.min(at, span.at), Math.max(at, span.at)]);
+    }
+    running.push(span);
+  }
+  pairs.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  return pairs.map(([one, other]) => [logs[one] as ServerLog, logs[other] as ServerLog]);
+}
+
+/** Two processes cannot have this many lines in common with the same milliseconds. */
+const minSharedLines = 5;
+
+/** Finds logs that repeat another log of the same server. The shorter one counts as the copy. */
+export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
+  const kept: ServerLog[] = [];
+  /** By line: the positions in `kept` of the logs that have it. A copy shares a line with its original. */
+  const byLine = new Map<string, number[]>();
+  const bySize = [...logs].sort((a, b) => b.records - a.records);
+  return bySize.flatMap((copy) => {
+    const lines = [`${copy.first.at} ${copy.first.text}`, ...copy.lines];
+    const sharing = new Set<number>();
+    for (const line of lines) for (const at of byLine.get(line) ?? []) sharing.add(at);
+    const candidates = copy.lines.size === 0 ? kept : sortUnique([...sharing]).map((at) => kept[at] as ServerLog);
+    const of = candidates.find((other) => isCopy(copy, other));
+    if (of) return [{ copy, of }];
+    for (const line of lines) {
+      const positions = byLine.get(line);
+      if (positions) positions.push(kept.length);
+      else byLine.set(line, [kept.length]);
+    }
+    kept.push(copy);
+    return [];
+  });
+}
+
+function isCopy(one: ServerLog, other: ServerLog): boolean {
+  if (one.sid !== other.sid) return false;
+  if (areInterleaved(one, other)) return false;
+  // With timestamps in whole seconds, servers that start together write the same lines.
+  if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
+  if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
+  let common = 0;
+  for (const line of one.lines) if (other.lines.has(line)) common++;
+  return common >= Math.min(minSharedLines, one.lines.size);
+}
+
+/** Returns whether the lines of both logs are interleaved in one file, as those of two containers are. */
+function areInterleaved(one: ServerLog, other: ServerLog): boolean {
+  const isOne = one.first.file === other.first.file;
+  return isOne && one.first.line < other.last.line && other.first.line < one.last.line;
+}

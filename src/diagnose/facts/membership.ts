@@ -1,0 +1,85 @@
+/** Determines who belongs to the ensemble, and what is left of it when some servers are missing. */
+
+import type { MemberTracker } from "../../logs/membership/member-tracker.ts";
+import { type Support, supportOf } from "../../trace/cluster/quorum.ts";
+import type { TraceServer } from "../../trace/format/events.ts";
+import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/config/zoo-cfg.ts";
+import type { ServerLog } from "../evidence/server-log/server-log.ts";
+import type { QuorumState } from "../model/findings/quorum-state.ts";
+import type { Member } from "../model/member.ts";
+import { isKnownSid } from "../model/server-id.ts";
+
+/** The ensemble, as far as it is known. */
+export class Members {
+  readonly #all: readonly TraceServer[];
+
+  constructor(members: Iterable<Member>) {
+    const all = [...members].map((member) => ({ ...member, zxid: 0n, epoch: 0, electionEpoch: 0 }));
+    this.#all = all.sort((a, b) => a.sid - b.sid);
+  }
+
+  get sids(): readonly number[] {
+    return this.#all.map(({ sid }) => sid);
+  }
+
+  get participants(): readonly number[] {
+    return this.#all.filter(({ role }) => role === "participant").map(({ sid }) => sid);
+  }
+
+  has(sid: number): boolean {
+    return this.sids.includes(sid);
+  }
+
+  /** Returns how close these servers are to a quorum. */
+  supportOf(sids: Iterable<number>): Support {
+    return supportOf({ servers: this.#all }, sids);
+  }
+
+  /** Returns what is left of the ensemble without these servers. */
+  standing(without: readonly number[]): QuorumState {
+    const left = this.participants.filter((sid) => !without.includes(sid));
+    return { without, left, support: this.supportOf(left), elsewhere: [], leader: null };
+  }
+}
+
+/** What the logs say about the members, for when no configuration lists them. */
+interface LoggedMembership {
+  /** From the server lines that logs repeat. */
+  readonly echoed: ReadonlyMap<number, Member>;
+  readonly lists: MemberTracker;
+  readonly logs: readonly ServerLog[];
+  /** Servers whose logs say nothing about elections. */
+  readonly quiet: readonly number[];
+  readonly isWeighted: boolean;
+}
+
+/** Returns the largest of the member lists with the latest version. */
+export function findLatestMemberList(configs: readonly ConfigFile[]): ConfigFile | undefined {
+  const listed = selectActiveConfigs(configs).filter(({ servers }) => servers.size > 0);
+  return listed.sort((a, b) => Number(versionOf(b) - versionOf(a)) || b.servers.size - a.servers.size)[0];
+}
+
+/** Uses a configuration, or else the server lines in logs, or else every server that appears in logs. */
+export function determineMembers(
+  list: ConfigFile | undefined,
+  { echoed, lists, logs, quiet, isWeighted }: LoggedMembership,
+): Members {
+  const { outsiders } = lists;
+  // If members were removed since, the leader has a later list.
+  const without = (members: readonly Member[], version: bigint) =>
+    members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
+  if (list) return new Members(without(membersOf(list), versionOf(list)));
+  const unsaid = isWeighted ? ["weight"] : [];
+  if (echoed.size > 0)
+    return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unsaid })));
+  const named = new Set([...logs.flatMap(({ sid, named: others }) => [sid, ...others]).filter(isKnownSid), ...quiet]);
+  const removed = new Set([...outsiders.map(({ sid }) => sid), ...logs.flatMap(({ uncalled }) => uncalled)]);
+  // No server connects to an observer.
+  const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
+  // An excerpt names only some of the members, and ensembles of two are rare.
+  const isSure = named.size > 2 && logs.some(({ callsAll }) => callsAll);
+  const inferred = isSure || isWeighted ? unsaid : ["role"];
+  const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);
+  const roleOf = (sid: number) => (observes(sid) ? "observer" : (lists.roleOf(sid) ?? "participant"));
+  return new Members(seen.map((sid) => ({ sid, role: roleOf(sid), inferred })));
+}

@@ -1,0 +1,13 @@
+/** Tells elections that replace a lost leader from those at startup. */
+
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { StateReason } from "../../trace/format/events.ts";
+
+export function isLoss(reason: StateReason): boolean {
+  return reason !== "start" && reason !== "restart" && reason !== "heard";
+}
+
+/** Returns whether a leader was lost and another had to be elected. */
+export function isReelection({ looking, outcome }: ElectionSummary): boolean {
+  return outcome.kind !== "joined" && looking.some(({ reason }) => isLoss(reason));
+}

@@ -1,0 +1,149 @@
+/** Works out which server each status response is from, and what role it has. */
+
+import { groupBy } from "../../trace/view/group-by.ts";
+import { epochOf } from "../../zxid.ts";
+import { type ConfigFile, membersOf } from "../evidence/config/zoo-cfg.ts";
+import type { HostAddress } from "../evidence/hosts/ip-addr.ts";
+import type { StatusMode, StatusResponse } from "../evidence/status/status-response.ts";
+
+/** Limits the work for a broken input. No real ensemble is queried this often. */
+const maxResponses = 1000;
+
+const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
+  "leader",
+  "follower",
+  "observer",
+  "standalone",
+  "read-only",
+]);
+
+/** Matches cloud host names such as `ip-10-0-0-3`. */
+const cloudName = /^ip-(\d+)-(\d+)-(\d+)-(\d+)(?:\.|$)/;
+
+/** Returns a cloud host's address, or any other host's name without its domain. */
+function normalizeHost(host: string): string {
+  const parts = cloudName.exec(host)?.slice(1);
+  if (parts) return parts.join(".");
+  return /^[\d.]+$/.test(host) || host.includes(":") ? host : (host.split(".")[0] ?? host);
+}
+
+/** Two names in the same style are two servers. "here" means no name: the command queried its own host. */
+const namingStyles = ["name", "address", "container", "here"] as const;
+
+function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] {
+  const name = normalizeHost(host);
+  if (name === "") return "here";
+  if (/^\d+(?:\.\d+){3}(?::\d+)?$/.test(name) || name.split(":").length > 2) return "address";
+  return /^(?=.*\d)[\da-f]{12}$/.test(name) ? "container" : "name";
+}
+
+/** The equal responses of one server. */
+type Server = [StatusResponse, ...StatusResponse[]];
+
+/** Groups responses by host name. Those without one stay separate unless they have the same port. */
+function groupByServer(answers: readonly StatusResponse[]): Server[] {
+  return groupBy(answers, ({ host, mode, port, evidence }) =>
+    host === "" ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
+  );
+}
+
+/** Merges the responses of a server that was queried under two names, such as at its own prompt and by its address. */
+export function mergeHostAliases(
+  answers: readonly StatusResponse[],
+  configs: readonly ConfigFile[],
+  addresses: readonly HostAddress[],
+): readonly StatusResponse[] {
+  const telling = answers.filter(({ mode }) => roles.has(mode));
+  if (telling.length > maxResponses) return answers;
+  const [own = [], ...others] = namingStyles
+    .map((way) => groupByServer(telling.filter((one) => namingStyleOf(one) === way)))
+    .filter(({ length }) => length > 0);
+  const lines = configs.flatMap(({ servers }) => [...servers.values()]);
+  const listed = ({ host }: StatusResponse) =>
+    lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
+  /** Returns whether two hosts are the same, or undefined if that is unknown. */
+  const isSame = (one: StatusResponse, other: StatusResponse): boolean | undefined => {
+    const [id, otherId] = [listed(one), listed(other)];
+    if (id !== undefined && otherId !== undefined) return id === otherId;
+    const known = addresses.filter(({ name }) => normalizeHost(name) === normalizeHost(one.host));
+    return known.length === 0 || other.host === ""
+      ? undefined
+      : known.some(({ address }) => address === normalizeHost(other.host));
+  };
+  /** Maps each response to the one that it is merged into. */
+  const aliases = new Map<StatusResponse, StatusResponse>();
+  for (const [first, ...again] of own) if (first.host !== "") for (const one of again) aliases.set(one, first);
+  for (const way of others) {
+    const isWhole = modesOf(way) === modesOf(own);
+    const free = new Set(own.map(([first]) => first));
+    for (const server of way) {
+      const [answer] = server;
+      const twin = [...free].find((one) => {
+        if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
+        // An ensemble has one leader, but several followers.
+        return isSame(one, answer) ?? (isWhole || answer.mode === "leader");
+      });
+      if (!twin) continue;
+      free.delete(twin);
+      for (const one of server) aliases.set(one, twin);
+    }
+  }
+  return answers.flatMap((answer) => {
+    if (aliases.has(answer)) return [];
+    const same = [...aliases].flatMap(([one, whose]) => (whose === answer ? [one] : []));
+    return same.reduce((whole, other) => mergeResponses(whole, other, listed(other)), answer);
+  });
+}
+
+/** Fills in the fields that one response lacks from the other. */
+function mergeResponses(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
+  const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
+  // The later response counts, because an earlier state may be over.
+  const { evidence, since } = isLater ? other : answer;
+  return {
+    ...answer,
+    evidence,
+    ...(since !== undefined && { since }),
+    sid: sid ?? answer.sid ?? other.sid,
+    zxid: answer.zxid ?? other.zxid,
+    synced: answer.synced ?? other.synced,
+    voters: answer.voters ?? other.voters,
+    leader: answer.leader ?? other.leader,
+  };
+}
+
+function modesOf(servers: readonly Server[]): string {
+  return servers
+    .map(([{ mode }]) => mode)
+    .sort()
+    .join();
+}
+
+/** Leaders of different epochs are two servers, or one before and after an election. */
+function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
+  return zxid === null || other.zxid === null || epochOf(BigInt(zxid)) === epochOf(BigInt(other.zxid));
+}
+
+/**
+ * With `leaderServes=no`, a leader answers as if it had no leader. If exactly one server does so and all others
+ * follow, it is their leader.
+ */
+export function identifyNonServingLeader(
+  answers: readonly StatusResponse[],
+  configs: readonly ConfigFile[],
+): readonly StatusResponse[] {
+  const config = configs.find(({ settings }) => settings.get("leaderServes")?.value === "no");
+  const [mute, ...others] = answers.filter(({ mode }) => mode === "not-serving");
+  if (!config || !mute || others.length > 0) return answers;
+  const following = new Set(
+    answers.flatMap(({ sid, mode }) => (mode === "follower" && sid !== undefined ? [sid] : [])),
+  );
+  const voters = membersOf(config).filter(({ role }) => role === "participant");
+  const left = voters.filter(({ sid }) => !following.has(sid));
+  const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === mute.sid;
+  // Without ids or hosts, assume one response per server.
+  const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
+  const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
+  if (!isLeft && !(isRest && voters.length > 1)) return answers;
+  return answers.map((one) => (one === mute ? { ...one, mode: "leader", isMute: true } : one));
+}

@@ -1,0 +1,11 @@
+/** A member of the ensemble. */
+
+/** A member as a configuration or a log describes it. */
+export interface Member {
+  readonly sid: number;
+  readonly role: "participant" | "observer";
+  readonly weight?: number;
+  readonly group?: number;
+  /** The fields that are guessed, as in a trace. Contains `role` if the logs may not name all voters. */
+  readonly inferred?: readonly string[];
+}

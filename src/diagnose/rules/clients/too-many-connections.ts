@@ -1,0 +1,26 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const tooManyConnectionsRule: Rule<"too-many-connections"> = {
+  kind: "too-many-connections",
+  summary: "Clients at one address open more connections than `maxClientCnxns` allows.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findExceededLimits,
+};
+
+/** Returns one finding per limit, which is usually the same on all servers. */
+function findExceededLimits({ tallies }: Facts): FindingOf<"too-many-connections">[] {
+  return groupBy(tallies.of("too-many-connections"), ({ args }) => String(args["limit"])).map((group) => {
+    const sids = group.map(({ sid }) => sid);
+    const clients = [...new Set(group.map(({ args }) => String(args["client"])))];
+    return findingFromLogs("warning", sids, group, {
+      kind: "too-many-connections",
+      clients,
+      limit: Number(group[0].args["limit"]),
+    });
+  });
+}

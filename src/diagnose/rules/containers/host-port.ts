@@ -1,0 +1,23 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const hostPortRule: Rule<"host-port"> = {
+  kind: "host-port",
+  summary: "In a Compose file, a client connects to another container at a port of the host.",
+  severities: ["error"],
+  needs: ["containers"],
+  basis: "observed",
+  check: findHostPortUses,
+};
+
+/** Between containers, the container's port counts, however the host maps it. */
+function findHostPortUses({ containers }: Facts): FindingOf<"host-port">[] {
+  const all = containers.flatMap(({ miscalled }) => miscalled);
+  return groupBy(all, ({ port }) => String(port)).map((group) => {
+    const lines = group.map(({ evidence }) => evidence);
+    const addresses = [...new Set(group.map(({ address }) => address))];
+    return findingFromFiles("error", [], lines, { kind: "host-port", addresses, port: group[0].port });
+  });
+}

@@ -1,0 +1,96 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { checkEachConfig } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { containerLocalAddress } from "../../parse/own-host.ts";
+
+export const noSuchHostRule: Rule<"no-such-host"> = {
+  kind: "no-such-host",
+  summary:
+    "A server line names a host that cannot be the other server. With Compose or `docker run`: a name that no " +
+    "container has, `localhost` or 0.0.0.0 (the container itself), or any name without `--network`. In any " +
+    "configuration: 0.0.0.0 for a server other than the one that reads it.",
+  severities: ["error"],
+  needs: ["zoo.cfg", "containers"],
+  basis: "observed",
+  check: (facts) => [
+    ...checkEachConfig(facts, (config, [owner]) => findWildcardPeers(config, owner)),
+    ...findWrongContainerHosts(facts),
+  ],
+  servers: { cutOff: ({ ids }) => ids },
+};
+
+/** Finds 0.0.0.0 as the address of other servers. That only works if all are on one host, with different ports. */
+function findWildcardPeers(
+  { servers, neighbours, ignored }: ConfigFile,
+  owner: number | undefined,
+): FindingOf<"no-such-host">[] {
+  const all = [...servers.values()];
+  const any = all.filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
+  const ports = new Set(any.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
+  const isOneHost = any.length === all.length && ports.size === any.length;
+  const others = any.filter(({ id }) => id !== owner);
+  // Containers are checked separately.
+  if (neighbours !== undefined || ignored !== undefined || isOneHost || any.length < 2) return [];
+  const ids = others.map(({ id }) => id);
+  const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
+  const evidence = others.map((one) => one.evidence);
+  const detail = { kind: "no-such-host", ids, hosts, self: true, contained: false, known: [] } as const;
+  return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, detail)];
+}
+
+interface WrongHost {
+  readonly id: number;
+  readonly host: string;
+  /** Whether the name refers to the container that reads it. */
+  readonly self: boolean;
+  readonly owner: number | undefined;
+  readonly known: readonly string[];
+  readonly evidence: Evidence;
+}
+
+/** Finds server lines whose host Docker cannot resolve, or resolves to the container itself. */
+function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
+  const wrong = facts.configs.flatMap((config) => findUnknownHosts(config, facts));
+  return groupBy(wrong, ({ self }) => String(self)).map((group) => {
+    const ids = sortUnique(group.map(({ id }) => id));
+    const hosts = [...new Set(group.map(({ host }) => host))];
+    const [{ self, known }] = group;
+    const evidence = ids.flatMap((id) => group.find((one) => one.id === id)?.evidence ?? []);
+    const sids = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+    return findingFromFiles("error", sids, evidence, {
+      kind: "no-such-host",
+      ids,
+      hosts,
+      self,
+      contained: true,
+      known,
+    });
+  });
+}
+
+function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongHost[] {
+  const { neighbours } = config;
+  if (!neighbours) return [];
+  const known = neighbours === "untold" ? [] : neighbours;
+  const here = configs.filter((one) => one.origin === config.origin);
+  // If a file defines only some of the servers, the network may know the others' names.
+  const areNamesUnknown = neighbours === "untold" || here.length < config.servers.size;
+  const owner = findConfigOwner(config, myids, configs);
+  // The network may know a name with a dot, and a variable can be any name.
+  const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
+  return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
+    const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
+    // The owner of the configuration must be known to tell its own line from the others.
+    if (
+      host === undefined ||
+      (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))
+    )
+      return [];
+    return [{ id, host, self: containerLocalAddress.test(host), owner, known, evidence }];
+  });
+}

@@ -1,0 +1,59 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { hexZxid } from "../../../zxid.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
+import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
+import { ensembleKeyOf } from "../../facts/ensemble-groups.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { differInEnsemble } from "../../parse/ensemble-names.ts";
+
+export const dataLostRule: Rule<"data-lost"> = {
+  kind: "data-lost",
+  summary: "A server came back with a lower zxid than it had before. It is an error if the data may be gone for good.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "urgent",
+  check: findLostData,
+};
+
+/** Returns one finding for all servers that lost data, because together they may elect a leader without it. */
+function findLostData(facts: Facts): FindingOf<"data-lost">[] {
+  const { data, members } = facts;
+  // If two servers share an id, it is unknown which of them had the data.
+  const twice = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
+  // Logs with different names or folders may be from another ensemble.
+  const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
+  const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
+  const isOne = (sid: number, { had, now }: DataLoss) => {
+    const [before, after] = [fileOf(had), fileOf(now)];
+    return ensembleKeyOf(before) === ensembleKeyOf(after) && !differInEnsemble(before, after, sid);
+  };
+  const losses = [...data].flatMap(([sid, { loss }]) =>
+    loss && isOne(sid, loss) && !twice.has(sid) ? [{ sid, ...loss }] : [],
+  );
+  if (losses.length === 0) return [];
+  const sids = sidsOf(losses);
+  const { support } = members.standing(sids);
+  // If a quorum kept the data, the other servers copy it from there.
+  const isLost = support.have < support.need || losses.some(({ isProven }) => isProven);
+  const lost = losses.map(({ sid, had, now }) => ({ sid, had: hexZxid(had.zxid), now: hexZxid(now.zxid) }));
+  const seen = losses.flatMap(({ had, now }) => [singleOccurrence(had.evidence), singleOccurrence(now.evidence)]);
+  const detail = { kind: "data-lost", lost, holder: findNewestCopy(facts, sids, losses) } as const;
+  return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
+}
+
+/** Returns the server with the newest data among those that lost none, if it is newer than what the others have now. */
+function findNewestCopy(
+  { data }: Facts,
+  lost: readonly number[],
+  losses: readonly DataLoss[],
+): { readonly sid: number; readonly zxid: string } | null {
+  let best: { sid: number; zxid: bigint } | undefined;
+  for (const [sid, { held }] of data) {
+    if (held && !lost.includes(sid) && held.zxid > (best?.zxid ?? -1n)) best = { sid, zxid: held.zxid };
+  }
+  if (!best || losses.some(({ now }) => now.zxid >= (best?.zxid ?? 0n))) return null;
+  return { sid: best.sid, zxid: hexZxid(best.zxid) };
+}

@@ -1,0 +1,33 @@
+import { hexZxid } from "../../../zxid.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const divergedRule: Rule<"diverged"> = {
+  kind: "diverged",
+  summary: "A server still holds transactions that its leader told it to truncate.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findUntruncatedData,
+  causedBy: [
+    {
+      kind: "overwritten",
+      because: "The remaining transactions may be all that is left of the overwritten data.",
+      when: sharesServer,
+    },
+  ],
+};
+
+/** No server notices this, and its clients see different data. */
+function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
+  return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
+    if (!remnant) return [];
+    const { snapshot, cut } = remnant;
+    const detail = { kind: "diverged", snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(cut.zxid) } as const;
+    return [
+      findingFromLogs("error", [sid], [singleOccurrence(snapshot.evidence), singleOccurrence(cut.evidence)], detail),
+    ];
+  });
+}

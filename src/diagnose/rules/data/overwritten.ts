@@ -1,0 +1,44 @@
+import { epochOf, hexZxid } from "../../../zxid.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import type { OverwrittenData } from "../../evidence/server-log/zxid-tracker.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const overwrittenRule: Rule<"overwritten"> = {
+  kind: "overwritten",
+  summary:
+    "A server replaced its data with that of a leader that was elected without any, as when one server is grown " +
+    "to three.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "urgent",
+  check: findOverwrittenData,
+};
+
+/**
+ * The leader may have had no data, as when a standalone server becomes an ensemble. Or it may lack an epoch, as when a
+ * majority was emptied or restored from an old copy.
+ */
+function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
+  return [...data].flatMap(([sid, { overwritten, replaced }]): FindingOf<"overwritten">[] => {
+    const one = overwritten ?? (replaced && reusesEpoch(replaced, logs) ? replaced : undefined);
+    if (!one) return [];
+    const { had, leader, taken, isCut } = one;
+    const detail = { had: hexZxid(had.zxid), leader, taken: hexZxid(taken.zxid), isCut };
+    return [
+      findingFromLogs("error", [sid], [singleOccurrence(had.evidence), singleOccurrence(taken.evidence)], {
+        kind: "overwritten",
+        ...detail,
+      }),
+    ];
+  });
+}
+
+/** Returns whether the leader started the epoch of the data again, which means that no quorum knew of it. */
+function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {
+  const terms = logs.flatMap(({ sid, service }) => (sid === leader ? service.terms : []));
+  const term = terms.filter(({ from }) => (from.ms ?? 0) <= (taken.evidence.ms ?? 0)).at(-1);
+  return term?.epoch !== undefined && term.epoch <= epochOf(had.zxid);
+}

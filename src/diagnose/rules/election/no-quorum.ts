@@ -1,0 +1,163 @@
+import { firewallHints } from "../../analysis/failed-connections.ts";
+import { isBlockedByRefusedReconfig, isReportedWithElection, listenAtOtherAddress } from "../../analysis/relations.ts";
+import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
+import { findStalledElections } from "../../analysis/stalled-election.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, includesAll, includesAny } from "../../model/finding-helpers.ts";
+import type { MissingCause } from "../../model/findings/replication.ts";
+
+export const noQuorumRule: Rule<"no-quorum"> = {
+  kind: "no-quorum",
+  summary: "Servers look for a leader without success. The finding says which servers are missing, and why.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "absence",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  recovery: ["closing-status"],
+  check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
+  servers: { absent: missingSids },
+  enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
+  // This finding already names the server that is not heard, and also says what that leads to.
+  ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
+  causedBy: [
+    {
+      kind: "reconfig-refused",
+      because: "A missing server cannot join.",
+      when: (effect, cause) => missingSids(effect).some((sid) => isBlockedByRefusedReconfig([sid], cause)),
+    },
+    {
+      kind: "ended",
+      because: "The looking servers lost a thread that handles votes.",
+      when: (_effect, cause) => hasLostVoteThread(cause),
+      forAll: (effect) => effect.looking,
+    },
+    {
+      kind: "members-differ",
+      because: "The looking servers listen at a different address than the others use.",
+      when: (effect, cause) => listenAtOtherAddress(effect.looking, cause),
+    },
+    {
+      kind: "cannot-bind",
+      because: "No looking server listens on its election port.",
+      when: (effect, cause) => cause.port === "election" && effect.missing.every(isUnheard),
+      forAll: (effect) => effect.looking,
+    },
+    {
+      kind: "sasl-refused",
+      because: "The others reject the looking server.",
+      when: (effect, cause) => effect.looking.every((sid) => sid === cause.peer),
+    },
+    {
+      kind: "duplicate-sid",
+      because: "No server has the id of a missing one.",
+      when: (effect, cause) => includesAny(cause.free, missingSids(effect)),
+    },
+    {
+      kind: "loopback",
+      because: "Unidentified hosts listen only on loopback, and may be the missing servers.",
+      when: (effect, cause) => cause.sids.length === 0 && effect.missing.some(({ why }) => why === "refused"),
+    },
+    {
+      kind: "unpublished",
+      because: "If one host does not publish its ports, the others probably do not either.",
+      when: (effect) => effect.missing.every(({ why }) => why === "refused"),
+    },
+    {
+      kind: "key-store",
+      because: "A server without a usable key reaches no other server.",
+      when: (effect, cause) => includesAll(cause.sids, effect.looking),
+    },
+    {
+      kind: "members-disagree",
+      because: "The looking server is not a voter in its own list.",
+      when: (effect, cause) => isMissingFromOwnList(cause) && includesAll(cause.sids, effect.looking),
+    },
+    {
+      kind: "unreachable",
+      because: "The missing servers cannot reach the looking ones.",
+      when: (effect, cause) =>
+        effect.missing.length > 0 &&
+        cause.peerRuns &&
+        includesAll(cause.peers, effect.looking) &&
+        includesAll(cause.sids, missingSids(effect)),
+    },
+    {
+      kind: "members-differ",
+      because: "The others do not list a looking server, and ignore its votes.",
+      when: (effect, cause) =>
+        (cause.how === "missing" || cause.how === "id") &&
+        includesAny(cause.ids, effect.looking) &&
+        effect.missing.every(isUnheard),
+    },
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "The servers that a quorum needs are down or cut off.",
+      when: (effect, _cause, context) =>
+        lacksVoters(effect) &&
+        effect.missing.every((server) => context.cutOff.has(server.sid) || isUnheard(server)) &&
+        effect.missing.some(({ sid }) => context.cutOff.has(sid)),
+    },
+    {
+      anyOf: ["loopback", "duplicate-sid"],
+      because: "The missing servers cannot connect to a looking one.",
+      when: (effect, cause, context) => lacksVoters(effect) && context.involves(cause, effect.looking),
+    },
+    {
+      anyOf: ["link-broken", "blocks-leading", "duplicate-sid", "ids-moved"],
+      because: "Enough servers are running, but one of them has a fault.",
+      when: (effect, cause, context) =>
+        !lacksVoters(effect) && !isCausedByStalledPeer(cause, effect) && context.involves(cause, effect.looking),
+    },
+  ],
+  explains: [
+    {
+      kinds: ["never-synchronised", "one-way", "cannot-follow"],
+      because: "Waiting for a server that does not answer delays the votes (ZOOKEEPER-2164).",
+      when: (effect, cause) => isCausedByStalledPeer(effect, cause),
+    },
+  ],
+};
+
+function missingSids({ missing }: FindingOf<"no-quorum">): number[] {
+  return missing.map(({ sid }) => sid);
+}
+
+/** Returns whether the servers that are present are too few for a quorum. */
+function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
+  return missing.length > 0 && support.have < support.need;
+}
+
+/** Returns whether nothing is known about a missing server except that it is not heard. */
+function isUnheard({ why }: { readonly why: MissingCause }): boolean {
+  return why === "silent" || why === "mute" || why === "unheard";
+}
+
+/** Returns whether a server that does not answer keeps the others from electing a stable leader. */
+function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
+  if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
+  return one.missing.some(({ why }) => why === "timeout");
+}
+
+/**
+ * Returns whether a finding is a symptom of such a stall: late votes, a leader without followers, or one that is not
+ * leading yet.
+ */
+function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
+  const isSeen =
+    one.kind === "never-synchronised" ||
+    (one.kind === "one-way" &&
+      one.silentMs !== null &&
+      isStalledByPeer(other) &&
+      one.peers.every((peer) => other.looking.includes(peer))) ||
+    (one.kind === "cannot-follow" && /refused/i.test(`${one.reason}`));
+  return isSeen && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
+}
+
+/** Returns whether a server is not a voter in its own list. */
+function isMissingFromOwnList(one: Finding): boolean {
+  return one.kind === "members-disagree" && one.sids.every((sid) => sid === one.stranger);
+}

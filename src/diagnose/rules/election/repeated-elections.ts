@@ -1,0 +1,71 @@
+import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { isLoss, isReelection } from "../../facts/reelections.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const repeatedElectionsRule: Rule<"repeated-elections"> = {
+  kind: "repeated-elections",
+  summary:
+    "There were more than three elections within ten minutes, not counting starts. The finding says what " +
+    "triggered them.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  recovery: ["closing-status"],
+  check: findRepeatedElections,
+  causedBy: [
+    { anyOf: ["blocks-leading"], because: "One of the servers cannot lead or follow for long.", when: sharesServer },
+  ],
+};
+
+/** More elections than this within `withinMs` are too many. */
+const maxElections = 3;
+
+const withinMs = 600_000;
+
+/**
+ * Reports the ten minutes with the most elections, if there are too many. Starting or joining a leader does not count.
+ */
+function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
+  const again = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
+  const most = findDensestWindow(again);
+  const [first, last] = [most[0], most.at(-1)];
+  if (most.length <= maxElections || !first || !last) return [];
+  const reasons = most.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
+  const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
+  const slowDisks = logs.filter(({ service }) => service.slowDisk).map(({ sid }) => sid);
+  const seen = most.map(({ start, looking }) =>
+    singleOccurrence({
+      file: start.file,
+      line: start.line,
+      at: start.at,
+      ms: start.ms,
+      text: `LOOKING: ${looking.map(({ sid }) => sid).join(", ")}`,
+    }),
+  );
+  return [
+    findingFromLogs("error", sortUnique(most.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
+      kind: "repeated-elections",
+      elections: most.length,
+      withinMs: last.start.ms - first.start.ms,
+      triggers: triggers.sort((a, b) => b.times - a.times),
+      slowDisks,
+    }),
+  ];
+}
+
+/** Returns the most elections that began within `withinMs`. On a tie, the first window wins. */
+function findDensestWindow(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
+  let [from, to, next] = [0, 0, 0];
+  for (const [at, { start }] of inOrder.entries()) {
+    while ((inOrder[next]?.start.ms ?? Number.POSITIVE_INFINITY) - start.ms <= withinMs) next++;
+    if (next - at > to - from) [from, to] = [at, next];
+  }
+  return inOrder.slice(from, to);
+}

@@ -1,0 +1,98 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { hasSecondMemberList } from "../../analysis/relations.ts";
+import {
+  findingFromResponses,
+  respondingSids,
+  responsesInMode,
+  unidentifiedResponders,
+} from "../../analysis/status-responses.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, ofKind } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { hasSubsecondPrecision } from "../../parse/timestamp-precision.ts";
+
+export const twoLeadersRule: Rule<"two-leaders"> = {
+  kind: "two-leaders",
+  summary:
+    "Two servers lead at the same time, each with a quorum. The finding names the configuration that splits the " +
+    "ensemble, and is reported before all others.",
+  severities: ["error"],
+  needs: ["server logs", "status output"],
+  basis: "observed",
+  rank: "first",
+  tags: ["blocks-leading"],
+  check: (facts) => [...findTwoLeadersByLogs(facts), ...findTwoLeadersByStatus(facts)],
+  absorb: addSecondMemberList,
+};
+
+function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
+  const leading = responsesInMode("leader", facts);
+  if (new Set(leading.map(({ host, sid }) => sid ?? host)).size < 2) return [];
+  return [
+    findingFromResponses("error", leading, {
+      kind: "two-leaders",
+      leaders: respondingSids(leading),
+      hosts: unidentifiedResponders(leading),
+      both: [],
+    }),
+  ];
+}
+
+/** Adds the configuration files whose different server list splits the ensemble in two. */
+function addSecondMemberList(
+  finding: FindingOf<"two-leaders">,
+  explained: readonly Finding[],
+  { configs }: Facts,
+): FindingOf<"two-leaders"> {
+  const differences = ofKind("members-differ", explained).filter((one) => hasSecondMemberList(one, finding));
+  if (differences.length === 0) return finding;
+  const files = [...new Set(differences.flatMap((one) => one.files))];
+  // If both lists are equally common, either may be the right one.
+  const isMinority = files.length * 2 < configs.length;
+  const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
+  const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
+  return { ...finding, evidence, lists: { files, sids, ports: differences.every(({ ports }) => ports === true) } };
+}
+
+interface Leading extends LeaderTerm {
+  readonly log: ServerLog;
+}
+
+/**
+ * Finds servers that lead at the same time until the end, each with a quorum. A leader that was paused or cut off
+ * steps down when it notices, and a killed one logs nothing more, so neither counts.
+ */
+function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
+  const leading = logs.flatMap((log): Leading[] => {
+    const term = log.service.terms.at(-1);
+    return term && term.to === undefined && !log.exit && isKnownSid(log.sid) ? [{ ...term, log }] : [];
+  });
+  const rivals = leading.filter((one) =>
+    leading.some((other) => other.log.sid !== one.log.sid && overlaps(one, other) && overlaps(other, one)),
+  );
+  if (rivals.length < 2) return [];
+  const leaders = sidsOf(rivals.map(({ log }) => log));
+  const all = rivals.flatMap(({ sids }) => [...new Set(sids)]);
+  const both = sortUnique(all.filter((sid, index) => all.indexOf(sid) !== index));
+  return [
+    findingFromLogs(
+      "error",
+      leaders,
+      rivals.map(({ from }) => singleOccurrence(from)),
+      { kind: "two-leaders", leaders, hosts: [], both },
+    ),
+  ];
+}
+
+/**
+ * Returns whether one leader was still logging when the other had its quorum. Timestamps in whole seconds need a
+ * margin.
+ */
+function overlaps({ log }: Leading, { from }: Leading): boolean {
+  const { at, ms } = from;
+  return at !== null && at !== "" && log.until >= (ms ?? 0) + (hasSubsecondPrecision(at) ? 0 : 1000);
+}

@@ -1,0 +1,29 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { isSaslError, kerberosReason } from "../../analysis/handshakes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+
+export const saslFailedRule: Rule<"sasl-failed"> = {
+  kind: "sasl-failed",
+  summary: "A server tries to authenticate to others, and fails.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findFailedLogins,
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  causedBy: [{ kind: "sasl-refused", because: "The other side logs why it refuses." }],
+};
+
+function findFailedLogins({ tallies }: Facts): FindingOf<"sasl-failed">[] {
+  // In FIPS mode every attempt fails, and `fips-digest` reports that.
+  if (tallies.of("fips-digest").length > 0) return [];
+  return groupBy(tallies.of("sasl-failed").filter(isSaslError), ({ sid }) => String(sid)).map((group) => {
+    const peers = sortUnique(group.map(({ args }) => Number(args["to"])));
+    const reason = kerberosReason(group[0].cause);
+    return findingFromLogs("error", [group[0].sid], group, { kind: "sasl-failed", peers, reason });
+  });
+}

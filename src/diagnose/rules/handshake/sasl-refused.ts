@@ -1,0 +1,63 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { isSaslError, kerberosReason } from "../../analysis/handshakes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+export const saslRefusedRule: Rule<"sasl-refused"> = {
+  kind: "sasl-refused",
+  summary:
+    "A server is rejected because it does not authenticate, its ticket or password is not accepted, or no server " +
+    "line has the host of its Kerberos principal.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findSaslRefusals,
+  servers: { involved: ({ sids, peer }) => (peer === null ? sids : [...sids, peer]) },
+};
+
+/** The log identifies the rejected server only by its address. */
+function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
+  const { tallies, logs, members } = facts;
+  const refused = tallies.of("sasl-refused");
+  if (refused.length === 0) return [];
+  const addresses = tallies.of("sasl-refused", "turned-away").flatMap(({ args }) => args["address"] ?? []);
+  const hosts = [...new Set(addresses.map((address) => address.replace(/^.*\//, "").replace(/:\d+$/, "")))];
+  const refusing = sidsOf(refused);
+  const odd = findOddServer(facts);
+  // It cannot authenticate to any other server either, which `sasl-failed` reports.
+  const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === odd);
+  if (failed.length > 1 && refusing.every((sid) => sid === odd)) return [];
+  // The only server that is LOOKING, while those that reject it have a leader.
+  const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
+  const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
+  const peer = refusing.some((sid) => sid !== odd) ? (odd ?? only) : only;
+  const observes = peer !== null && members.has(peer) && !members.participants.includes(peer);
+  const strangers = tallies.of("sasl-stranger");
+  const principal = strangers[0]?.args["principal"] ?? null;
+  const tried = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
+  const reason = tried === undefined ? null : (kerberosReason(tried) ?? exceptionMessageOf(tried));
+  const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
+  // The faulty server also rejects the others.
+  const theirs = refused.filter(({ sid }) => sid !== peer);
+  return [findingFromLogs("error", sidsOf(theirs), [...strangers, ...theirs], detail)];
+}
+
+/** Returns the server that is part of every failed authentication, or the only one that is LOOKING. */
+function findOddServer({ tallies, logs }: Facts): number | undefined {
+  const pairs = tallies
+    .of("sasl-failed")
+    .filter(isSaslError)
+    .map(({ sid, args }) => [sid, Number(args["to"])]);
+  const inAll = [...new Set(pairs.flat())].filter(
+    (sid) => isKnownSid(sid) && pairs.every((pair) => pair.includes(sid)),
+  );
+  const looking = sidsOf(logs.filter((log) => log.looking !== undefined));
+  const isLed = logs.some(({ sid, state }) => state !== undefined && state !== "LOOKING" && !looking.includes(sid));
+  const [first, ...others] = inAll.length > 1 || pairs.length === 0 ? (isLed ? looking : []) : inAll;
+  return others.length === 0 ? first : undefined;
+}

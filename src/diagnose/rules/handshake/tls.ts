@@ -1,0 +1,178 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/certificates.ts";
+import { connectionFindings } from "../../analysis/failed-connections.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import type { Certificate } from "../../model/findings/connections.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+import { classifyTlsError, parseValidityDate } from "../../parse/tls-errors.ts";
+
+export const tlsRule: Rule<"tls"> = {
+  kind: "tls",
+  summary:
+    "TLS between servers fails. A certificate has expired, is for another host name or is not trusted, or one " +
+    "side does not use TLS.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken", "names-first-server"],
+  check: (facts) => {
+    const outgoing = [...findingsOf("tls", connectionFindings, facts), ...findRejectedCertificates(facts)];
+    return outgoing.length > 0 ? outgoing : findFailedIncomingHandshakes(facts);
+  },
+  servers: {
+    involved: ({ sids, peers, certificate }) => [...sids, ...peers, ...(certificate?.of ?? [])],
+    absent: ({ certificate, peers }) => (certificate ? serversExcludedByCertificate(certificate) : peers),
+  },
+  causedBy: [
+    { kind: "tls-differs", because: "Only some servers use TLS.", when: sharesServer },
+    {
+      kind: "key-store",
+      because: "A server without a usable key aborts every handshake.",
+      when: (effect, cause, context) =>
+        /^(?:other|version)$/.test(effect.problem) && context.involves(cause, sidsAndPeers(effect)),
+    },
+  ],
+  explains: [
+    {
+      kinds: [
+        "unreachable",
+        "tls",
+        "cannot-follow",
+        "no-quorum",
+        "left-out",
+        "one-way",
+        "wildcard-address",
+        "ends-at-once",
+        "bad-greeting",
+      ],
+      because: "A server whose certificate is rejected cannot talk to the others.",
+      when: (effect, cause) => isCausedByCertificate(effect, cause),
+    },
+  ],
+};
+
+function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
+  const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
+  const named = all.filter(({ problem }) => problem === "name");
+  // This message names the host, not the server.
+  const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
+    if (named.some(({ teller }) => teller === tally.sid)) return [];
+    // Since 3.9.4, client certificates can be verified too.
+    const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
+    if (clients.some(({ said }) => classifyTlsError(said) === "name")) return [];
+    const { sid, args, cause } = tally;
+    const address = args["host"] ?? "";
+    return [
+      { problem: "name", of: null, by: sid, teller: sid, to: null, address, said: cause, seen: tally, reasons: [] },
+    ];
+  });
+  const known = addReasons([...all, ...unverified]);
+  return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
+}
+
+/** The log does not say which peer connected. If all peers were heard later, the problem is over. */
+function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
+  if (by !== null && of !== null) return true;
+  const others = members.participants.filter((one) => one !== sid);
+  return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
+}
+
+/**
+ * The rejected server only learns that it was rejected. The other one logs why, but may not know whose certificate it
+ * was.
+ */
+function addReasons(all: readonly Refusal[]): Refusal[] {
+  const isReasonOf = (why: Refusal, one: Refusal) =>
+    why.problem !== "refused" &&
+    (why.of === null || why.of === one.of) &&
+    (why.by === null || one.by === null || why.by === one.by || why.of !== null);
+  const reasonOf = (one: Refusal) => (one.problem === "refused" ? all.find((why) => isReasonOf(why, one)) : undefined);
+  return all.map((one) => {
+    const why = reasonOf(one);
+    if (why) return { ...one, problem: why.problem, said: why.said };
+    const refused = one.of === null ? all.find((other) => reasonOf(other) === one) : undefined;
+    return refused ? { ...one, of: refused.of } : one;
+  });
+}
+
+function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): FindingOf<"tls"> {
+  const calls = group.filter(({ to }) => to !== null);
+  const ordered = [...calls, ...group.filter(({ to }) => to === null)];
+  const sids = sortUnique(new Set((calls.length > 0 ? calls : group).map(({ teller }) => teller)));
+  const peers = sortUnique(new Set(calls.flatMap(({ to }) => to ?? [])));
+  const [{ problem, address }] = group;
+  const certificate = summarizeCertificate(group);
+  const standing = facts.members.standing(serversExcludedByCertificate(certificate));
+  const detail = { kind: "tls", peer: peers[0] ?? null, peers, address, problem, certificate, standing } as const;
+  const seen = ordered.map((one) => one.seen);
+  const lines = ordered.flatMap((one) => [one.seen.first, ...one.reasons.map(({ first }) => first)]);
+  return { ...findingFromLogs("error", sids, seen, detail), evidence: lines.slice(0, 3) };
+}
+
+function summarizeCertificate(group: readonly Refusal[]): Certificate {
+  const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
+  const pairs = group.map(({ of, by }) => ({ of, by }));
+  // If all other servers have the same trouble with one server, that one is at fault, whichever side rejects.
+  const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
+    pairs.every(({ of, by }) => of === sid || by === sid),
+  );
+  const [odd] = inAll.length === 1 && group[0]?.problem === "untrusted" ? inAll : [];
+  const reported =
+    odd !== undefined && pairs.some(({ of }) => of === odd) ? pairs.filter(({ of }) => of === odd) : pairs;
+  const times = group.map(({ said }) => parseValidityDate(said));
+  return {
+    of: sortUnique(new Set(reported.flatMap(({ of }) => of ?? []).filter(isKnown))),
+    by: sortUnique(new Set(reported.flatMap(({ by }) => by ?? []).filter(isKnown))),
+    ends: times.find(({ ends }) => ends !== null)?.ends ?? null,
+    begins: times.find(({ begins }) => begins !== null)?.begins ?? null,
+  };
+}
+
+/** Returns the servers that the certificate problem isolates. */
+function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
+  // A server that rejects several others is at fault itself, unless the certificates have expired.
+  return by.length === 1 && of.length > 1 && ends === null ? by : of;
+}
+
+/** Returns whether a finding is only about servers whose certificates are rejected. */
+function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
+  if (!other.certificate) return false;
+  const out = serversExcludedByCertificate(other.certificate);
+  const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
+  if (one.kind === "unreachable") {
+    // A server whose certificate is rejected has started by then.
+    if (one.cause === "refused") return areOut(one.peers);
+    return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
+  }
+  if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
+  if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
+  // If the owner is unknown, it is one of the servers that these do not hear.
+  const { of, by } = other.certificate;
+  if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
+  return areOut(one.sids) || ("peers" in one && areOut(one.peers));
+}
+
+/** The log does not say which server opened these connections. */
+function findFailedIncomingHandshakes({ tallies, members }: Facts): FindingOf<"tls">[] {
+  const refused = tallies
+    .of("challenge")
+    .filter(({ cause }) => /SSL|[Cc]ertificate/.test(cause) && !isCertificateProblem(classifyTlsError(cause)));
+  return groupBy(refused, ({ cause }) => classifyTlsError(cause)).map((group) => {
+    const detail = {
+      peer: null,
+      peers: [],
+      address: "",
+      problem: classifyTlsError(group[0].cause),
+      certificate: null,
+    } as const;
+    return findingFromLogs("error", sidsOf(group), group, { kind: "tls", ...detail, standing: members.standing([]) });
+  });
+}

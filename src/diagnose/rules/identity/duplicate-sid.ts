@@ -1,0 +1,118 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { MyidFile } from "../../evidence/config/myid.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
+import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const duplicateSidRule: Rule<"duplicate-sid"> = {
+  kind: "duplicate-sid",
+  summary: "Several servers have the same id.",
+  severities: ["error"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findDuplicateIds,
+  causedBy: [
+    {
+      kind: "ignored-variable",
+      because: "Every container gets the default id if the image ignores the id variable.",
+      when: (effect) => effect.how === "files",
+    },
+    {
+      anyOf: ["id-twice", "members-differ"],
+      because: "The server lines have the same duplicate id.",
+      when: (effect, cause) => effect.how !== "connection" && effect.sids.some((sid) => isSharedId(sid, cause)),
+      forAll: (effect) => effect.sids,
+      covers: (effect, cause) => effect.sids.filter((sid) => isSharedId(sid, cause)),
+    },
+    {
+      kind: "ids-moved",
+      because: "One of the servers runs on the host of another.",
+      when: (effect, cause) => effect.sids.every((sid) => cause.hosts.some(({ id }) => id === sid)),
+    },
+  ],
+};
+
+function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
+  const { logs, tallies, myids, misnamed } = facts;
+  const sure = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
+  const inLogs = groupBy(sure, ([{ sid }]) => String(sid)).map((pairs) => {
+    const twins = [...new Set(pairs.flat())];
+    const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
+    const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
+    // Processes in the same file are identified by their line numbers.
+    const isOne = new Set(twins.map(({ first }) => first.file)).size < twins.length;
+    const files = twins.map(({ name }, at) => {
+      const { file = "", line = 0 } = starts[at]?.first ?? {};
+      return isOne ? (name ?? `${file}:${line}`) : file;
+    });
+    return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], {
+      kind: "duplicate-sid",
+      how: "logs",
+      files,
+      free: [],
+    });
+  });
+  const inOne = findTwinsInOneLog(facts).map(({ sid, stream, twins }) => {
+    const failed = tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
+    const files = twins.map(({ file, line }) => `${file}:${line}`);
+    return findingFromLogs("error", [sid], [...twins.map(singleOccurrence), ...failed], {
+      kind: "duplicate-sid",
+      how: "logs",
+      files,
+      free: [],
+    });
+  });
+  const known = new Set([...inLogs, ...inOne].flatMap(({ sids }) => sids));
+  const again = groupBy(
+    myids.filter((one) => one.id !== undefined && !isOfContainer(one, myids)),
+    ({ id }) => String(id),
+  ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
+  const inFiles = again.length === 0 ? [] : [toDuplicateFilesFinding(again.flat(), facts)];
+  // With 0.0.0.0 as a peer's address, a server connects to itself. `wildcard-address` reports that.
+  const calls = known.size + inFiles.length > 0 || logs.some(({ longest, looking }) => isDropped(longest, looking));
+  const own = calls ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
+  return [
+    ...inLogs,
+    ...inOne,
+    ...inFiles,
+    ...own.map((group) =>
+      findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
+    ),
+  ];
+}
+
+/** Returns whether this is the file that a container's image wrote, and the container is defined in the same input. */
+function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
+  return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
+}
+
+/** Reports myid files with the same id, and the ids that no file has. */
+function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): FindingOf<"duplicate-sid"> {
+  const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
+  const all = facts.myids.flatMap(({ id }) => id ?? []);
+  const count = facts.myids.length;
+  const places = Array.from({ length: count }, (_, at) => at + 1);
+  const free = all.every((id) => id > 0 && id <= count) && count > 2 ? places.filter((id) => !all.includes(id)) : [];
+  const files = twins.map(({ file }) => file);
+  const lines = twins.map(({ evidence }) => evidence);
+  const [scaled, ...others] = new Set(twins.map((one) => one.scaled));
+  const isOne = scaled !== undefined && others.length === 0;
+  const detail = { kind: "duplicate-sid", how: "files", files, free, ...containerSetup(facts, ids) } as const;
+  return findingFromFiles("error", ids, lines, { ...detail, ...(isOne && { scaled }) });
+}
+
+function isDropped(...stretches: ServerLog["longest"][]): boolean {
+  return stretches.some((looking) => [...(looking?.dropped ?? [])].some(([, { count }]) => count >= 3));
+}
+
+/** Returns whether several server lines have this id. */
+function isSharedId(sid: number, other: Finding): boolean {
+  if (other.kind === "id-twice") return other.id === sid;
+  return other.kind === "members-differ" && other.how === "id" && other.ids.includes(sid);
+}

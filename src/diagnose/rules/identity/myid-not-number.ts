@@ -1,0 +1,20 @@
+import { checkMyids } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const myidNotNumberRule: Rule<"myid-not-number"> = {
+  kind: "myid-not-number",
+  summary: "The myid file does not contain a number.",
+  severities: ["error"],
+  needs: ["server logs", "myid", "containers"],
+  basis: "observed",
+  tags: ["process-down"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => findingsOf("myid-not-number", checkMyids, facts),
+  isSameFault: (logged, inFile) => withoutNumber(logged.found) === withoutNumber(inFile.found),
+};
+
+/** The pods of one StatefulSet have the same name, except for their number. */
+function withoutNumber(found: string): string {
+  return found.trim().replace(/(?<=\D)\d+$/, "");
+}

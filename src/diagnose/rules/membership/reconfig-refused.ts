@@ -1,0 +1,32 @@
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { lastLogs } from "../../facts/leadership.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { reconfigRefusals } from "../../model/findings/leaders.ts";
+
+export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
+  kind: "reconfig-refused",
+  summary:
+    "A reconfiguration was refused: it is disabled, the client lacks the rights, or the new members have no " +
+    "quorum. It is an error if a pod needs it to join, and exits.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findRefusedReconfigs,
+  // If too few servers are up, another finding may say why.
+  rank: ({ why }) => (why === "quorum" ? "server" : "host"),
+};
+
+/** Reads the leader's log, or that of the client that asked. */
+function findRefusedReconfigs({ tallies, kills, logs }: Facts): FindingOf<"reconfig-refused">[] {
+  const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
+  return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {
+    const waiting = sortUnique(sidsOf(lastLogs(logs).filter(({ looking, exit }) => looking && !exit)));
+    const joins = sidsOf(group).some((sid) => kills.some((one) => one.by === "itself" && one.sid === sid));
+    const detail = { kind: "reconfig-refused", why: whyOf(group[0]), ...(joins && { joins, waiting }) } as const;
+    return findingFromLogs(joins ? "error" : "warning", sidsOf(group), group, detail);
+  });
+}

@@ -1,0 +1,63 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { hasOtherAddress } from "../../analysis/relations.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { lookingDurationMs } from "../../evidence/server-log/looking-period.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
+
+export const endsAtOnceRule: Rule<"ends-at-once"> = {
+  kind: "ends-at-once",
+  summary: "Connections are accepted and then closed before a vote arrives, as with a proxy or a sidecar.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: findClosedConnections,
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  causedBy: [
+    {
+      kind: "members-differ",
+      because: "The server connects to the wrong address.",
+      when: (effect, cause) => hasOtherAddress(effect.sids, effect.peers, cause),
+    },
+    {
+      kind: "bad-greeting",
+      because: "The peers log why they close the connection.",
+      when: (effect, cause) => includesAny(cause.sids, effect.peers),
+    },
+    {
+      anyOf: ["sasl-refused", "duplicate-sid", "tls-differs", "process-down"],
+      because: "The peers reject the connection, or are not running.",
+      when: (effect, cause, context) => context.involves(cause, effect.peers),
+    },
+  ],
+};
+
+/** This many connections that close before a vote arrives are not a coincidence. */
+const minClosed = 3;
+
+/** If connections keep closing at once, what accepts them is not a server. */
+function findClosedConnections({ logs }: Facts): FindingOf<"ends-at-once">[] {
+  const lost = logs.flatMap((log) => [...closedAtOnce(log)].map(([peer, seen]) => ({ log, peer, seen })));
+  return groupBy(lost, ({ log }) => String(log.sid)).map((group) =>
+    findingFromLogs(
+      "error",
+      [group[0].log.sid],
+      group.map(({ seen }) => seen),
+      { kind: "ends-at-once", peers: sortUnique(group.map(({ peer }) => peer)) },
+    ),
+  );
+}
+
+function closedAtOnce(log: ServerLog): [number, Occurrence][] {
+  const { looking } = log;
+  if (!looking) return [];
+  // In an excerpt, one is enough if the server has been LOOKING for long.
+  const few = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
+  return [...looking.lost].filter(([peer, { count }]) => count >= few && !looking.heard.has(peer));
+}

@@ -1,0 +1,85 @@
+import {
+  isLeftOut,
+  isReportedWithElection,
+  isSilentAcrossPartition,
+  listenAtOtherAddress,
+} from "../../analysis/relations.ts";
+import { hasLostVoteThread, sharesServer } from "../../analysis/shared-causes.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import type { Facts } from "../../facts/facts.ts";
+import type { Finding } from "../../model/finding.ts";
+import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+
+export const oneWayRule: Rule<"one-way"> = {
+  kind: "one-way",
+  summary: "A server does not hear another one that is running.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "absence",
+  rank: "link",
+  tags: ["link-broken"],
+  recovery: ["serving-at-end", "closing-status"],
+  check: (facts) => findingsOf("one-way", findSilentPeers, facts),
+  servers: { involved: sidsAndPeers, cutOff: peersOf, recovered: sidsAndPeers },
+  isNormalOnceOver: isSlowFirstElection,
+  causedBy: [
+    {
+      kind: "no-quorum",
+      because: "The failed election already names the server that is not heard.",
+      when: (effect, cause) => isReportedWithElection(effect, cause),
+    },
+    {
+      kind: "members-differ",
+      because: "One side listens at a different address than the other one uses.",
+      when: (effect, cause) => listenAtOtherAddress(effect.sids, cause) || listenAtOtherAddress(effect.peers, cause),
+    },
+    {
+      kind: "ended",
+      because: "The peers lost a thread that handles votes.",
+      when: (_effect, cause) => hasLostVoteThread(cause),
+      forAll: (effect) => effect.peers,
+    },
+    {
+      kind: "standstill",
+      because: "The peers were busy the whole time.",
+      when: (effect, cause) => includesAll(cause.sids, effect.peers),
+    },
+    {
+      kind: "never-synchronised",
+      because: "A server that leads or follows sends no votes unless it is asked.",
+      when: (effect, cause) => isDesertedLeader(effect, cause),
+    },
+    {
+      kind: "partition",
+      because: "The peers are on the other side of the partition.",
+      when: (effect, cause) => isSilentAcrossPartition(effect, cause),
+    },
+    {
+      kind: "left-out",
+      because: "The silent peer is the leader that the server cannot join.",
+      when: (effect, cause) => isLeftOut(effect, cause),
+    },
+    {
+      anyOf: ["wildcard-address", "sasl-refused", "loopback", "ends-at-once", "duplicate-sid", "tls-differs"],
+      because: "The server's election connections fail for a known reason.",
+      when: sharesServer,
+    },
+  ],
+};
+
+/** Maximum duration of an ensemble's first election that counts as normal, in ms. */
+const firstElectionMs = 60_000;
+
+/** Returns whether the silence was part of the first election. Hosts that have just booted are slow, and no client was served before. */
+function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
+  const firstLeaderMs = Math.min(...logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));
+  return finding.mutual && (finding.last?.ms ?? 0) < firstLeaderMs && durationMs(finding) < firstElectionMs;
+}
+
+/** Returns whether the silent peers are a leader whose voters moved to another one, and its remaining followers. */
+function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
+  if (other.kind !== "never-synchronised" || !other.deserted) return false;
+  return peers.every((peer) => other.sids.includes(peer) || other.late.includes(peer));
+}

@@ -1,0 +1,24 @@
+import { findLeaderLosses } from "../../analysis/leader-losses.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const partitionRule: Rule<"partition"> = {
+  kind: "partition",
+  summary: "The network split, and each side kept some of the servers.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "absence",
+  rank: "symptom",
+  check: (facts) => [
+    ...findingsOf("partition", findSilentPeers, facts),
+    ...findingsOf("partition", findLeaderLosses, facts),
+  ],
+  causedBy: [
+    {
+      kind: "partition",
+      because: "The leader's log shows the same partition.",
+      when: (effect, cause) => effect.leader === null && cause.leader !== null,
+    },
+  ],
+};

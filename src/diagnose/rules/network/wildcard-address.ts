@@ -1,0 +1,86 @@
+import { checkEachConfig } from "../../analysis/configs.ts";
+import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/relations.ts";
+import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+
+export const wildcardAddressRule: Rule<"wildcard-address"> = {
+  kind: "wildcard-address",
+  summary:
+    "A server has 0.0.0.0 as its own election address, so servers with larger ids cannot connect back (3.5.0 to " +
+    "3.5.7, and 3.6.0). It is a note if nothing shows any harm.",
+  severities: ["error", "warning", "note"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check: (facts) => [
+    ...findingsOf("wildcard-address", findSilentPeers, facts),
+    ...checkEachConfig(facts, checkOwnAddress),
+  ],
+  servers: { involved: sidsAndPeers, cutOff: peersOf },
+  causedBy: [
+    {
+      kind: "unreachable",
+      because: "The peers connect back to an old address.",
+      when: (effect, cause) => isNotCalledBack(effect) && cause.uncalled !== undefined,
+    },
+    {
+      kind: "ended",
+      because: "The peers lost a thread that handles votes, and never connect back.",
+      when: (_effect, cause) => hasLostVoteThread(cause),
+      forAll: (effect) => effect.peers,
+    },
+    {
+      kind: "members-differ",
+      because: "The peers have the wrong address for this server.",
+      when: (effect, cause) => effect.peers.length > 0 && hasOtherAddress(effect.peers, effect.sids, cause),
+    },
+    {
+      kind: "unreachable",
+      because: "The peers connect back to the wrong port.",
+      when: (effect, cause) => cause.port !== undefined && effect.sids.every((sid) => sid === cause.peer),
+    },
+    {
+      kind: "wildcard-address",
+      because: "A log shows the harm that the configured address does.",
+      when: (effect, cause) => effect.peer === null && (cause.peer !== null || isSameServer(effect, cause)),
+    },
+    {
+      kind: "cannot-follow",
+      because: "A log shows that followers cannot use the address.",
+      when: (effect, cause) => effect.peer === null && cause.wildcard,
+    },
+    {
+      anyOf: ["sasl-refused", "duplicate-sid", "ends-at-once", "tls-differs"],
+      because: "The peers do not connect back for another reason.",
+      when: (effect, cause, context) => effect.peer !== null && context.involves(cause, effect.sids),
+    },
+  ],
+};
+
+function checkOwnAddress({ servers, image }: ConfigFile, sids: readonly number[]): FindingOf<"wildcard-address">[] {
+  const own = sids[0] === undefined ? undefined : servers.get(sids[0]);
+  if (!own?.endpoints.every(({ host }) => isWildcard(host))) return [];
+  const affected = image && affectedVersions.test(image.version) ? [image.evidence] : [];
+  if (image && affected.length === 0 && !floatingTags.test(image.version)) return [];
+  const severity = affected.length > 0 && servers.size > 1 ? "warning" : "note";
+  return [
+    findingFromFiles(severity, sids, [own.evidence, ...affected], {
+      kind: "wildcard-address",
+      peer: null,
+      peers: [],
+      proven: true,
+    }),
+  ];
+}
+
+/** Versions that send their own address to peers exactly as it is in zoo.cfg (ZOOKEEPER-2164). */
+const affectedVersions = /^3\.(?:5\.[0-7]|6\.0)$/;
+
+/** Image tags that may point to an affected version. */
+const floatingTags = /^3\.[56]$/;

@@ -1,0 +1,22 @@
+import { classifyExits } from "../../analysis/process-exits.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const outOfMemoryRule: Rule<"out-of-memory"> = {
+  kind: "out-of-memory",
+  summary: "A server ran out of memory or threads.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "host",
+  tags: ["process-down", "blocks-leading", "ensemble-wide"],
+  check: (facts) => findingsOf("out-of-memory", classifyExits, facts),
+  causedBy: [
+    {
+      kind: "out-of-memory",
+      because: "The JVM repeats the error in the same log, without a server id.",
+      when: (effect, cause) =>
+        effect.sids.length === 0 && cause.sids.length > 0 && cause.first?.file === effect.first?.file,
+    },
+  ],
+};

@@ -1,0 +1,66 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { leaderLossCauses } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { isFragment } from "../../evidence/server-log/fragments.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, sidsAndLeader } from "../../model/finding-helpers.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
+
+export const leaderLostRule: Rule<"leader-lost"> = {
+  kind: "leader-lost",
+  summary:
+    "Logs that contain only warnings show that the leader went away repeatedly. Twice is enough if a short " +
+    "excerpt shows that all followers lost it at once.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  check: ({ logs }) => findLostLeaders(logs),
+  servers: { involved: sidsAndLeader },
+  causedBy: leaderLossCauses,
+};
+
+/** Followers notice the loss of a leader within this time of each other, in ms. */
+const simultaneousMs = 2000;
+
+/** A leader can be lost this often by chance. */
+const maxChanceLosses = 2;
+
+/** Reads logs with only warnings, which do not show that the follower found a leader again each time. */
+function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
+  const lost = logs.flatMap((log) => {
+    const { sid, service } = log;
+    return service.leaderLost ? [{ sid, isChosen: isFragment(log), ...service.leaderLost }] : [];
+  });
+  const reported = lost.filter((one) => one.count > maxChanceLosses || lost.some((other) => isSameLoss(one, other)));
+  return groupBy(reported, ({ leader }) => String(leader)).map((group) => {
+    const times = Math.max(...group.map(({ count }) => count));
+    const isTogether = group.some((one) => group.some((other) => isSameLoss(one, other)));
+    const together = isTogether ? ({ together: true } as const) : {};
+    return findingFromLogs("warning", sidsOf(group), group, {
+      kind: "leader-lost",
+      leader: group[0].leader,
+      times,
+      ...together,
+    });
+  });
+}
+
+interface Loss extends Occurrence {
+  readonly sid: number;
+  readonly isChosen: boolean;
+}
+
+/**
+ * Returns whether two servers repeatedly lost their leader at the same moments, so the leader is what went away. Twice
+ * is enough in an excerpt.
+ */
+function isSameLoss(one: Loss, other: Loss): boolean {
+  const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;
+  const isAgain = one.count > 1 && other.count > 1 && one.isChosen && other.isChosen;
+  return one.sid !== other.sid && isAgain && isAt(one.first, other.first) && isAt(one.last, other.last);
+}

@@ -1,0 +1,59 @@
+import { findLeaderLosses } from "../../analysis/leader-losses.ts";
+import { isSoonAfter, occurredOnce } from "../../analysis/relations.ts";
+import { isPartOfRepeatedElections } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import { includesAll } from "../../model/finding-helpers.ts";
+
+export const quorumLostRule: Rule<"quorum-lost"> = {
+  kind: "quorum-lost",
+  summary: "A leader lost its quorum of followers.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  recovery: ["closing-status"],
+  check: (facts) => findingsOf("quorum-lost", findLeaderLosses, facts),
+  causedBy: [
+    {
+      kind: "repeated-elections",
+      because: "It is one of many elections that are reported together.",
+      when: (effect, cause, context) => isPartOfRepeatedElections(effect, cause, context),
+    },
+    {
+      kind: "slow-disk",
+      because: "A disk was slow at that time.",
+      when: (effect, cause) => cause.lost?.leader === effect.sids[0],
+    },
+    {
+      kind: "leader-silent",
+      because: "The followers report the same event.",
+      when: (effect, cause) => cause.leader !== null && cause.leader === effect.sids[0],
+    },
+    {
+      kind: "paused",
+      because: "The leader was paused.",
+      when: (effect, cause) => cause.sids.includes(effect.sids[0] ?? -1),
+    },
+    {
+      kind: "no-quorum",
+      because: "It was the first sign of the lasting outage.",
+      when: (effect, cause) => occurredOnce(effect) && isSoonAfter(effect, cause),
+    },
+    {
+      kind: "unreachable",
+      because: "There is no quorum without the servers that are gone.",
+      when: (effect, cause) =>
+        cause.standing.support.have < cause.standing.support.need &&
+        cause.sids.includes(effect.sids[0] ?? -1) &&
+        occurredOnce(effect) &&
+        isSoonAfter(effect, cause),
+    },
+    {
+      kind: "stopped-outside",
+      because: "Followers keep being restarted.",
+      when: (effect, cause) => !includesAll(cause.sids, effect.sids),
+    },
+  ],
+};

@@ -1,0 +1,35 @@
+import { checkEachConfig } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const longLimitRule: Rule<"long-limit"> = {
+  kind: "long-limit",
+  summary: "`initLimit` or `syncLimit` is set as if it were in milliseconds.",
+  severities: ["warning"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: (facts) => checkEachConfig(facts, checkLimits),
+};
+
+/** Nobody means to wait this long for a server that is gone, in ms. */
+const maxLimitMs = 1_800_000;
+
+const defaultTickMs = 3000;
+
+/** The limits are in ticks, not in ms. */
+function checkLimits({ settings }: ConfigFile, sids: readonly number[]): FindingOf<"long-limit">[] {
+  const tickMs = Number(settings.get("tickTime")?.value ?? defaultTickMs);
+  const long = ["initLimit", "syncLimit"].flatMap((key) => {
+    const limit = settings.get(key);
+    const ms = Number(limit?.value) * tickMs;
+    return limit && ms >= maxLimitMs ? [{ key, ticks: Number(limit.value), ms, evidence: limit.evidence }] : [];
+  });
+  const [first] = long;
+  if (!first) return [];
+  const { key, ticks, ms } = first;
+  const lines = long.map(({ evidence }) => evidence);
+  const keys = long.map((one) => one.key);
+  return [findingFromFiles("warning", sids, lines, { kind: "long-limit", key, keys, ticks, ms })];
+}

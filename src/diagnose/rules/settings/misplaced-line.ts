@@ -1,0 +1,14 @@
+import { findMisreadLines } from "../../analysis/misread-lines.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const misplacedLineRule: Rule<"misplaced-line"> = {
+  kind: "misplaced-line",
+  summary: "A line is in zoo.cfg, but belongs in the dynamic configuration file.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  tags: ["config-error", "config-line"],
+  check: (facts) => findingsOf("misplaced-line", findMisreadLines, facts),
+  perFileFields: ["key", "keys"],
+};

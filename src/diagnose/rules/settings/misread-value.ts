@@ -1,0 +1,16 @@
+import { findMisreadLines } from "../../analysis/misread-lines.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const misreadValueRule: Rule<"misread-value"> = {
+  kind: "misread-value",
+  summary:
+    "Java reads a value differently than a person does, because of a trailing comment, quotes, a unit or whitespace.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  tags: ["config-error", "config-line"],
+  recovery: ["later-status"],
+  check: (facts) => findingsOf("misread-value", findMisreadLines, facts),
+  perFileFields: ["key", "keys", "read"],
+};

@@ -1,0 +1,38 @@
+import { checkEachConfig } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const settingMissingRule: Rule<"setting-missing"> = {
+  kind: "setting-missing",
+  summary: "`initLimit` or `syncLimit` is not set.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  tags: ["config-error", "config-line"],
+  recovery: ["later-status"],
+  check: (facts) => checkEachConfig(facts, (config, sids) => findMissingLimits(config, sids, facts)),
+  perFileFields: ["key", "keys"],
+};
+
+/** Follows QuorumPeerConfig.checkValidity. */
+function findMissingLimits(
+  { file, settings, servers, lines }: ConfigFile,
+  sids: readonly number[],
+  { tallies }: Facts,
+): FindingOf<"setting-missing">[] {
+  // A dynamic file has neither `dataDir` nor limits.
+  const dataDir = settings.get("dataDir");
+  if (!dataDir || !(servers.size > 1 || settings.has("dynamicConfigFile"))) return [];
+  // A misspelled key counts as present, because `misread-key` reports it.
+  const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
+  // People who paste a configuration often omit the usual lines. A server's complaint shows that they really are missing.
+  const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
+  if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
+  const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));
+  const [key] = keys;
+  return key === undefined
+    ? []
+    : [findingFromFiles("error", sids, [dataDir.evidence], { kind: "setting-missing", key, keys })];
+}

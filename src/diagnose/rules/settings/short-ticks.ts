@@ -1,0 +1,31 @@
+import { checkEachConfig } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const shortTicksRule: Rule<"short-ticks"> = {
+  kind: "short-ticks",
+  summary: "`tickTime` is set as if it were in seconds.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: (facts) => checkEachConfig(facts, checkTickTime),
+  explains: [
+    {
+      kinds: ["leader-silent", "follower-silent", "quorum-lost", "never-synchronised", "repeated-elections"],
+      because: "The leader and its followers disconnect after a very short silence.",
+    },
+  ],
+};
+
+/** No server can keep answering within this time, in ms. */
+const minSyncMs = 500;
+
+/** A tick is in ms, not seconds. After `syncLimit` ticks of silence, the leader and a follower disconnect. */
+function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
+  const tick = settings.get("tickTime");
+  const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
+  if (!tick || servers.size < 2 || !(tickMs * ticks < minSyncMs)) return [];
+  return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
+}

@@ -1,0 +1,53 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const noClientPortRule: Rule<"no-client-port"> = {
+  kind: "no-client-port",
+  summary: "A server has no client port, so no client can connect.",
+  severities: ["error"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["server-trait"],
+  check: findMissingClientPorts,
+  causedBy: [
+    {
+      kind: "misread-key",
+      because: "The `clientPort` key is misread.",
+      when: (_effect, cause) => cause.keys.includes("clientPort"),
+    },
+  ],
+};
+
+/** Since 3.5.5, a thread's name shows it. A standalone server has no such thread, but logs that no port is set. */
+function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
+  const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
+  const isAlone = ({ stream, isStarting }: ServerLog) =>
+    ["stand-alone", "no-plain-port", "no-secure-port"].every((one) => isIn(one, stream)) &&
+    !isIn("client-port", stream) &&
+    !isStarting;
+  const closed = logs.filter((log) => log.closed !== undefined || isAlone(log));
+  const bare = configs.filter((config) => isPortless(config, configs));
+  if (closed.length + bare.length === 0) return [];
+  const unset = tallies.of("no-plain-port").filter(({ stream }) => closed.some((log) => log.stream === stream));
+  const seen = unset.length > 0 ? unset : closed.flatMap((log) => (log.closed ? [singleOccurrence(log.closed)] : []));
+  const sids = sidsOf(closed);
+  if (seen.length > 0) return [findingFromLogs("error", sids, seen, { kind: "no-client-port" })];
+  const lines = bare.map(({ servers, top }) => [...servers.values()][0]?.evidence ?? top);
+  return [findingFromFiles("error", sids, lines, { kind: "no-client-port" })];
+}
+
+/**
+ * Returns whether a complete configuration has no client port, neither as a setting nor in a server line or dynamic
+ * file.
+ */
+function isPortless({ settings, servers }: ConfigFile, configs: readonly ConfigFile[]): boolean {
+  if (!settings.has("dataDir") || settings.has("clientPort") || settings.has("secureClientPort")) return false;
+  const dynamic = settings.has("dynamicConfigFile") ? configs.filter((one) => !one.settings.has("dataDir")) : [];
+  if (settings.has("dynamicConfigFile") && dynamic.length === 0) return false;
+  const lines = [...servers.values(), ...dynamic.flatMap((one) => [...one.servers.values()])];
+  return lines.length > 0 && lines.every(({ clientPort }) => clientPort === null);
+}

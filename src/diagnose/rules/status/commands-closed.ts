@@ -1,0 +1,25 @@
+import { checkEachConfig } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import { type FindingOf, includesAny } from "../../model/finding-helpers.ts";
+
+export const commandsClosedRule: Rule<"commands-closed"> = {
+  kind: "commands-closed",
+  summary: "The whitelist allows neither `srvr` nor `mntr`.",
+  severities: ["note"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: (facts) => checkEachConfig(facts, checkWhitelist),
+};
+
+function checkWhitelist({ settings }: ConfigFile, sids: readonly number[]): FindingOf<"commands-closed">[] {
+  const whitelist = settings.get("4lw.commands.whitelist");
+  if (!whitelist) return [];
+  const allowed = whitelist.value
+    .split(",")
+    .map((word) => word.trim())
+    .filter(Boolean);
+  if (includesAny(allowed, ["*", "srvr", "mntr"])) return [];
+  return [findingFromFiles("note", sids, [whitelist.evidence], { kind: "commands-closed", allowed })];
+}

@@ -1,0 +1,31 @@
+import { responsesInMode } from "../../analysis/status-responses.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { StatusResponse } from "../../evidence/status/status-response.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import type { Members } from "../../facts/membership.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const followersMissingRule: Rule<"followers-missing"> = {
+  kind: "followers-missing",
+  summary: "A leader reports fewer synchronized followers than there are other voting servers.",
+  severities: ["warning"],
+  needs: ["status output"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  check: (facts) => responsesInMode("leader", facts).flatMap((response) => checkFollowerCount(response, facts.members)),
+  causedBy: [{ anyOf: "all", because: "Any other problem says more than the number of followers." }],
+};
+
+/** Reports a leader that counts fewer followers than there are other voters. */
+function checkFollowerCount(
+  { sid, host, synced, voters, evidence }: StatusResponse,
+  members: Members,
+): FindingOf<"followers-missing">[] {
+  const all = voters ?? members.participants.length;
+  if (synced === null || synced >= all - 1) return [];
+  const sids = sid === undefined ? [] : [sid];
+  return [
+    findingFromFiles("warning", sids, [evidence], { kind: "followers-missing", host, synced, voters: all } as const),
+  ];
+}

@@ -1,0 +1,51 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import { isSameServer } from "../../analysis/relations.ts";
+import { findLoadFailures } from "../../analysis/startup-failures.ts";
+import { toDiskFinding } from "../../analysis/storage-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+import type { Facts } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { DiskProblem } from "../../model/findings/replication.ts";
+
+export const diskFailedRule: Rule<"disk-failed"> = {
+  kind: "disk-failed",
+  summary: "A server failed because its disk is full, read-only or broken, or belongs to another user.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "host",
+  tags: ["process-down", "blocks-leading", "ensemble-wide"],
+  check: (facts) => [
+    ...findingsOf("disk-failed", findLoadFailures, facts),
+    ...findingsOf("disk-failed", classifyExits, facts),
+    ...findUnwrittenEpochs(facts),
+  ],
+  causedBy: [
+    {
+      kind: "disk-failed",
+      errorsOnly: true,
+      because: "At the next start, FileTxnSnapLog only reports that it cannot write to the failed disk.",
+      when: (effect, cause) =>
+        effect.problem === "denied" &&
+        /^Cannot write to |^Unable to create data directory/.test(effect.reason) &&
+        hardwareProblems.has(cause.problem) &&
+        isSameServer(effect, cause),
+    },
+  ],
+};
+
+const hardwareProblems: ReadonlySet<DiskProblem> = new Set(["read-only", "broken", "full"] as const);
+
+/** Finds servers that cannot write their epoch file, and so can neither lead nor follow. */
+function findUnwrittenEpochs({ logs }: Facts): FindingOf<"disk-failed">[] {
+  const failed = logs.flatMap(({ sid, service }) =>
+    [...service.unwritten].map(([disk, one]) => ({ sid, disk, ...one })),
+  );
+  return groupBy(failed, ({ disk }) => disk).map((group) => {
+    const [{ disk, reason }] = group;
+    return toDiskFinding(sidsOf(group), group, reason, disk, true);
+  });
+}

@@ -1,0 +1,38 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log.ts";
+import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import { isKnownSid } from "../../model/server-id.ts";
+
+export const slowDiskRule: Rule<"slow-disk"> = {
+  kind: "slow-disk",
+  summary: "A write to the transaction log took 2 s, or three writes took more than 1 s.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  check: ({ logs }) => findSlowDisks(logs),
+};
+
+/** A single write of this length is reported, in ms. Shorter ones are reported if they repeat. */
+const longFsyncMs = 2000;
+
+const manyFsyncs = 3;
+
+/** Returns one finding for all slow disks. It also says if a leader lost its quorum at that time. */
+function findSlowDisks(logs: readonly ServerLog[]): FindingOf<"slow-disk">[] {
+  const slow = logs.flatMap(({ sid, service: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
+  const reported = slow.filter(({ longestMs, count }) => longestMs >= longFsyncMs || count >= manyFsyncs);
+  if (reported.length === 0) return [];
+  const isMeanwhile = (ms: number) =>
+    reported.some(({ first, last }) => ms >= (first.ms ?? 0) && ms - (last.ms ?? 0) < partitionWindowMs);
+  const lost = logs.flatMap(({ sid, service: { quorumLost } }) =>
+    isKnownSid(sid) && quorumLost && isMeanwhile(quorumLost.last.ms ?? 0)
+      ? [{ leader: sid, at: quorumLost.last.at ?? "" }]
+      : [],
+  )[0];
+  const longestMs = Math.max(...reported.map((one) => one.longestMs));
+  const detail = { kind: "slow-disk", longestMs, lost: lost ?? null } as const;
+  return [findingFromLogs("warning", sidsOf(reported), reported, detail)];
+}

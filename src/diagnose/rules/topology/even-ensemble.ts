@@ -1,0 +1,14 @@
+import { checkEachConfig, checkEnsembleSize } from "../../analysis/configs.ts";
+import { ensembleSizeCauses } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { ofKind } from "../../model/finding-helpers.ts";
+
+export const evenEnsembleRule: Rule<"even-ensemble"> = {
+  kind: "even-ensemble",
+  summary: "The ensemble has an even number of voting servers, which tolerates no more failures than one server fewer.",
+  severities: ["warning"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: (facts) => ofKind("even-ensemble", checkEachConfig(facts, checkEnsembleSize)),
+  causedBy: ensembleSizeCauses,
+};

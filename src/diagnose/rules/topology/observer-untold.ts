@@ -1,0 +1,13 @@
+import { findPeerTypeMismatches } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const observerUntoldRule: Rule<"observer-untold"> = {
+  kind: "observer-untold",
+  summary: "A server line has `:observer`, but the server lacks `peerType=observer`.",
+  severities: ["note"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["server-trait"],
+  check: (facts) => findingsOf("observer-untold", findPeerTypeMismatches, facts),
+};

@@ -1,0 +1,13 @@
+import { findPeerTypeMismatches } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/cache.ts";
+
+export const observerVotesRule: Rule<"observer-votes"> = {
+  kind: "observer-votes",
+  summary: "A server has `peerType=observer`, but its server line lacks `:observer`, so it votes.",
+  severities: ["error"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["server-trait"],
+  check: (facts) => findingsOf("observer-votes", findPeerTypeMismatches, facts),
+};

@@ -1,0 +1,149 @@
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { checkEachConfig, settingsByHost } from "../../analysis/configs.ts";
+import type { Collision } from "../../analysis/relations.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+import type { PortUse } from "../../model/findings/configs.ts";
+
+export const portCollisionRule: Rule<"port-collision"> = {
+  kind: "port-collision",
+  summary: "One port of a host is assigned to two purposes.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: (facts) => [
+    ...checkEachConfig(facts, (config, [owner]) => findRepeatedPorts(config, owner)),
+    ...findSharedClientPorts(facts),
+  ],
+  causedBy: [
+    {
+      kind: "no-such-host",
+      because: "The host name refers to each container itself.",
+      when: (effect, cause) => cause.self && cause.hosts.includes(effect.host),
+    },
+    {
+      kind: "members-differ",
+      because: "One file gives these servers each other's address.",
+      when: (effect, cause) =>
+        cause.how === "address" && effect.uses.every(({ id }) => id !== null && cause.ids.includes(id)),
+    },
+    {
+      kind: "duplicate-sid",
+      because: "Replicas of one service share their name as well as their id.",
+      when: (_effect, cause) => cause.scaled !== undefined,
+    },
+    {
+      kind: "port-collision",
+      because: "Two servers have the same address, and only the quorum port is reported.",
+      when: (effect, cause) => cause.host === effect.host && isOtherPortOfSameServers(effect, cause),
+    },
+  ],
+};
+
+interface AssignedPort extends PortUse {
+  readonly host: string;
+  readonly port: number;
+  readonly evidence: Evidence;
+}
+
+/** Finds ports that one configuration assigns twice on the same host. */
+function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
+  const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
+    endpoints.flatMap(({ host, quorumPort, electionPort }) => {
+      // 0.0.0.0 is a different host for each server.
+      const where = isWildcard(host) ? `${host} ${id}` : host;
+      const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
+      // Each container has its own client port, however the host maps it.
+      const client = clientPort === null || config.neighbours ? [] : [use("client", clientPort)];
+      return [use("quorum", quorumPort), use("election", electionPort), ...client];
+    }),
+  );
+  const all = [...uses, ...(config.neighbours ? [] : ownClientPort(config, owner, uses))];
+  const places = new Map<string, AssignedPort[]>();
+  for (const use of all) places.set(`${use.host} ${use.port}`, [...(places.get(`${use.host} ${use.port}`) ?? []), use]);
+  const sids = owner === undefined ? [] : [owner];
+  const twice = [...places.values()].filter((group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1);
+  // This mistake is usually repeated in every line.
+  const isOfLine = (group: readonly AssignedPort[]) =>
+    group.map(({ id, what }) => `${id} ${what}`).join() === peerPortsKey(group[0]);
+  return groupBy(twice, (group) => (isOfLine(group) ? String(group[0]?.port) : placeOf(group))).map((groups) => {
+    const all = groups.flat();
+    const [{ host = "", port = 0 } = {}] = all;
+    const detail = {
+      kind: "port-collision",
+      host: host.replace(/ .*$/, ""),
+      port,
+      uses: all.map(({ id, what }) => ({ id, what })),
+      ...(isOfLine(groups[0]) && { lines: groups.flatMap(([one]) => one?.id ?? []) }),
+    } as const;
+    const evidence = all.map((one) => one.evidence);
+    return findingFromFiles("error", sids, evidence, detail);
+  });
+}
+
+/** Returns the key of a collision between the quorum port and the election port of one line. */
+function peerPortsKey(use: AssignedPort | undefined): string {
+  return `${use?.id} quorum,${use?.id} election`;
+}
+
+function placeOf([first]: readonly AssignedPort[]): string {
+  return `${first?.host} ${first?.port}`;
+}
+
+/**
+ * Returns the file's `clientPort` on its server's host. If that host is unknown, only a port that collides on every
+ * host counts.
+ */
+function ownClientPort(
+  { settings, servers }: ConfigFile,
+  owner: number | undefined,
+  uses: readonly AssignedPort[],
+): AssignedPort[] {
+  const setting = settings.get("clientPort");
+  const port = Number(setting?.value);
+  if (!setting || !Number.isInteger(port) || uses.length === 0) return [];
+  const own =
+    owner ??
+    ([...servers.keys()].every((id) => uses.some((use) => use.id === id && use.port === port))
+      ? uses[0]?.id
+      : undefined);
+  const host = uses.find(({ id }) => id === own)?.host;
+  if (own == null || host === undefined) return [];
+  const inLine = uses.some(({ id, what }) => id === own && what === "client");
+  return inLine ? [] : [{ id: own, what: "client", host, port, evidence: setting.evidence }];
+}
+
+/** Finds servers on one host with the same `clientPort`. */
+function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
+  // Each container has its own ports, however the host maps them.
+  const own = settingsByHost("clientPort", facts).filter(({ config }) => config.neighbours === undefined);
+  const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
+  return groupBy(ports, ({ host, port }) => `${host} ${port}`).flatMap((group): FindingOf<"port-collision">[] => {
+    const owners = [...new Set(group.flatMap(({ owner }) => owner ?? []))];
+    const [{ host, port }] = group;
+    if (owners.length < 2) return [];
+    const uses = owners.map((id) => ({ id, what: "client" }) as const);
+    return [
+      findingFromFiles(
+        "error",
+        owners,
+        group.map(({ evidence }) => evidence),
+        { kind: "port-collision", host, port, uses },
+      ),
+    ];
+  });
+}
+
+/**
+ * Returns whether one collision is about the election or client ports of the servers whose quorum ports collide in the
+ * other.
+ */
+function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
+  const ids = ({ uses }: Collision, what: string) =>
+    uses.every((use) => use.what === what) ? uses.map(({ id }) => id).join() : undefined;
+  const own = ids(one, "election") ?? ids(one, "client");
+  return own !== undefined && own === ids(other, "quorum");
+}

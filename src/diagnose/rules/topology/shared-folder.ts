@@ -1,0 +1,50 @@
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { settingsByHost } from "../../analysis/configs.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
+export const sharedFolderRule: Rule<"shared-folder"> = {
+  kind: "shared-folder",
+  summary: "Two servers on one host have the same `dataDir`.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: findSharedDataDirs,
+  causedBy: [
+    {
+      kind: "port-collision",
+      because: "If the ports are the same too, the host name is what is wrong.",
+      when: (_effect, cause) => cause.host !== "localhost",
+    },
+    {
+      kind: "members-differ",
+      because: "One of the files has the wrong host.",
+      when: (_effect, cause) => cause.how === "address",
+    },
+  ],
+};
+
+/** Finds servers on one host that keep their data, and therefore their ids, in one folder. */
+function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
+  // Containers have their own file systems, and a relative path differs per process.
+  const own = settingsByHost("dataDir", facts).filter(
+    ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
+  );
+  return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap(
+    (group): FindingOf<"shared-folder">[] => {
+      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+      const evidence = group.map((one) => one.evidence);
+      // One server's configuration may be given twice, once without a known owner.
+      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
+      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
+      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
+      const servers = new Set(others.map(({ config }) => portOf(config)));
+      return owners.length + servers.size < 2
+        ? []
+        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
+    },
+  );
+}

@@ -1,0 +1,14 @@
+import { checkEachConfig, checkEnsembleSize } from "../../analysis/configs.ts";
+import { ensembleSizeCauses } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { ofKind } from "../../model/finding-helpers.ts";
+
+export const tinyEnsembleRule: Rule<"tiny-ensemble"> = {
+  kind: "tiny-ensemble",
+  summary: "The ensemble has fewer than three voting servers.",
+  severities: ["warning"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check: (facts) => ofKind("tiny-ensemble", checkEachConfig(facts, checkEnsembleSize)),
+  causedBy: ensembleSizeCauses,
+};
