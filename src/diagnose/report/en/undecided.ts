@@ -3,7 +3,7 @@
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
-import { verb } from "./common.ts";
+import { verb } from "../../phrases/en/common.ts";
 
 const whole =
   "kubectl logs --tail=-1 POD (with -l alone kubectl gives the last 10 lines), docker compose logs --no-color, or the log files";

@@ -1,19 +1,22 @@
-/** Sentences about errors after which a server goes on. */
-import type { RecoverableError } from "../../model/findings/processes.ts";
-import { first, type Sentences } from "./common.ts";
-import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
+/** English messages of the general rules. */
 
-interface Told {
+import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { RecoverableError } from "../../model/findings/processes.ts";
+import { first, Servers, verb } from "../../phrases/en/common.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrases/en/procedures.ts";
+import type { Messages } from "../../phrases/messages.ts";
+
+interface MishapMessage {
   /** @param who "S1", "A server" */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
   readonly cure: string | ((sids: readonly number[]) => string);
 }
 
-const repair = (sids: readonly number[]) =>
+const repairFix = (sids: readonly number[]) =>
   `Files are cut short when a disk is full. Nothing is needed if ${nameServers(sids)} serves. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
 
-const mishaps: Readonly<Record<RecoverableError, Told>> = {
+const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
     what: (who) => `${who} cannot write its list of members (the file zoo.cfg.dynamic.VERSION)`,
     effect: "It goes on with the new members, and has the old ones again after its next start.",
@@ -34,12 +37,12 @@ const mishaps: Readonly<Record<RecoverableError, Told>> = {
   "log-damaged": {
     what: (who) => `A transaction log of ${who} ends too soon`,
     effect: "What stands behind that place is lost to it; it takes it from the leader.",
-    cure: repair,
+    cure: repairFix,
   },
   "snapshot-damaged": {
     what: (who, about) => `${who} cannot read a snapshot${about === "" ? "" : ` (${about})`}`,
     effect: "It starts from an older one.",
-    cure: repair,
+    cure: repairFix,
   },
   "init-short": {
     what: (who) =>
@@ -154,7 +157,45 @@ const mishaps: Readonly<Record<RecoverableError, Told>> = {
   },
 };
 
-export const mishapFindings: Pick<Sentences, "mishap"> = {
+export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-times" | "unknown-error"> = {
+  harmless: {
+    what: ({ sids, what }) =>
+      ({
+        "hang-up": `Clients of ${sids.length === 0 ? "the server" : servers(sids)} hang up without closing their session: these lines say no more than that.`,
+        refusal:
+          "Such a KeeperException is an answer to a client: it asked for a node that is there already, or is not.",
+        expiry: "Sessions of clients expire: nothing was heard from them for that long.",
+        command: "Somebody connects without opening a session, as health checks do (ruok, srvr, or the port alone).",
+        early: "Servers were called that had not started yet: whoever starts calls all others at once.",
+        admin: `${sids.length === 0 ? "A server runs" : `${Servers(sids)} ${verb(sids, "runs", "run")}`} without an AdminServer: it could not start one, as a rule since its port is taken.`,
+      })[what],
+    effect: ({ what }) =>
+      what === "expiry"
+        ? "Their ephemeral nodes are removed; the server takes no harm."
+        : what === "early"
+          ? "None, once they run: they call back."
+          : what === "admin"
+            ? "Elections and clients take no harm; only its commands over HTTP are missing."
+            : "The server takes no harm, nor do other clients.",
+    cure: ({ what }) =>
+      ({
+        "hang-up":
+          "None is needed. Let programs close their client when they end; health checks that only try the port leave such lines, too.",
+        refusal: "None is needed, unless a client complains itself.",
+        expiry:
+          "None, where these clients ended. If they run, look there for long pauses (GC) and a slow network, or give them a longer session timeout.",
+        command: "None is needed.",
+        early: "None is needed where all have been started since; zkServer.sh status on each shows it.",
+        admin:
+          "None is needed. To have it, give it another port than 8080 (admin.serverPort); without it admin.enableServer=false keeps the log quiet.",
+      })[what],
+  },
+  "log-copy": {
+    what: ({ files }) =>
+      `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
+    effect: () => "What is said twice is counted once.",
+    cure: () => "Nothing need be done.",
+  },
   mishap: {
     what: ({ sids, what, about, reason }) =>
       `${mishaps[what].what(first(sids), about)}${reason === null ? "" : `: ${reason}`}.`,
@@ -163,5 +204,17 @@ export const mishapFindings: Pick<Sentences, "mishap"> = {
       const { cure } = mishaps[what];
       return typeof cure === "string" ? cure : cure(sids);
     },
+  },
+  "other-times": {
+    what: ({ spans }) =>
+      `The logs have no time in common: ${list(spans.map(({ sid, from, to }) => `S${sid} from ${from} to ${to}`))}.`,
+    effect: () => "What one of them shows says nothing of the others.",
+    cure: () => "Give the logs of all servers from the same time.",
+  },
+  "unknown-error": {
+    what: ({ sids, said, reason }) => `${first(sids)} logged an error that is not known here: ${reason ?? said}.`,
+    effect: ({ serves }) =>
+      serves ? "It went on; what it was about to do may not be done." : "It may be why nobody is shown to serve.",
+    cure: () => "See what stands below that line, and mend what it names; search for its text, too.",
   },
 };

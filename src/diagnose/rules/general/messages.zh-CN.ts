@@ -1,20 +1,23 @@
-/** 出错之后服务器仍在运行的情况。 */
-import type { RecoverableError } from "../../model/findings/processes.ts";
-import type { mishapFindings as english } from "../en/mishaps.ts";
-import { of } from "./common.ts";
-import { nameServers, oneAtATime, restart, resyncFromLeader } from "./procedures.ts";
+/** Simplified Chinese messages of the general rules. */
 
-interface Told {
+import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { RecoverableError } from "../../model/findings/processes.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import { all, of } from "../../phrases/zh-CN/common.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+
+interface MishapMessage {
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
   readonly cure: string | ((sids: readonly number[]) => string);
 }
 
-const repair = (sids: readonly number[]) =>
+const repairFix = (sids: readonly number[]) =>
   `磁盘写满时，文件会不完整。如果${nameServers(sids)}在正常服务，就不用处理；无法启动时才需要${resyncFromLeader(sids)}`;
+
 const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 
-const mishaps: Readonly<Record<RecoverableError, Told>> = {
+const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
     what: (who) => `${who}无法写入成员名单（文件 zoo.cfg.dynamic.VERSION）`,
     effect: "它现在使用新的成员名单，但下次启动后又会用旧的。",
@@ -34,12 +37,12 @@ const mishaps: Readonly<Record<RecoverableError, Told>> = {
   "log-damaged": {
     what: (who) => `${who}有一个事务日志不完整`,
     effect: "它读不到后面的内容，会从 Leader 取得。",
-    cure: repair,
+    cure: repairFix,
   },
   "snapshot-damaged": {
     what: (who, about) => `${who}有一个快照无法读取${shown(about)}`,
     effect: "它从更早的快照开始恢复。",
-    cure: repair,
+    cure: repairFix,
   },
   "init-short": {
     what: (who) => `${who}当选后，虽然有足够的 Follower 连上，却没有在 initLimit 个 tick 内完成同步`,
@@ -145,7 +148,42 @@ const mishaps: Readonly<Record<RecoverableError, Told>> = {
   },
 };
 
-export const mishapFindings: typeof english = {
+export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-times" | "unknown-error"> = {
+  harmless: {
+    what: ({ sids, what }) =>
+      ({
+        "hang-up": `${sids.length === 0 ? "" : `${servers(sids)} 的`}客户端没有关闭会话就断开了连接：这些行说的只是这件事。`,
+        refusal: "这种 KeeperException 是给客户端的答复：它要创建的节点已经存在，或它要访问的节点不存在。",
+        expiry: "有客户端的会话过期了：在那么长的时间里没有收到它的消息。",
+        command: "有人连接后没有建立会话，健康检查就是这样（ruok、srvr，或只测试端口）。",
+        early: "呼叫了当时还没有启动的服务器：每台服务器一启动就会呼叫所有其他服务器。",
+        admin: `${all(sids)}没有 AdminServer：它没能启动，通常是端口已被占用。`,
+      })[what],
+    effect: ({ what }) =>
+      what === "expiry"
+        ? "它们的临时节点会被删除；服务器不受影响。"
+        : what === "early"
+          ? "它们启动后会自己连回来，没有影响。"
+          : what === "admin"
+            ? "选举和客户端都不受影响，只是不能通过 HTTP 使用它的命令。"
+            : "服务器和其他客户端都不受影响。",
+    cure: ({ what }) =>
+      ({
+        "hang-up": "不必处理。程序结束时应关闭自己的客户端；只测试端口通不通的健康检查也会留下这样的行。",
+        refusal: "不必处理，除非客户端自己报错。",
+        expiry:
+          "如果这些客户端已经结束，不必处理。如果还在运行，检查那里有没有长时间停顿（GC）、网络是否太慢，或调大会话超时。",
+        command: "不必处理。",
+        early: "如果它们后来都已启动，不必处理；在每台上运行 zkServer.sh status 就能看到。",
+        admin:
+          "不必处理。需要它时，换一个不是 8080 的端口（admin.serverPort）；不需要时，设置 admin.enableServer=false，日志就不再报错。",
+      })[what],
+  },
+  "log-copy": {
+    what: ({ files }) => `有日志给了两份：${list(files.map(({ file, of: other }) => `${file} 与 ${other} 相同`))}。`,
+    effect: () => "重复的内容只算一次。",
+    cure: () => "不必处理。",
+  },
   mishap: {
     what: ({ sids, what, about, reason }) =>
       `${mishaps[what].what(of(sids), about)}${reason === null ? "" : `：${reason}`}。`,
@@ -154,5 +192,17 @@ export const mishapFindings: typeof english = {
       const { cure } = mishaps[what];
       return typeof cure === "string" ? cure : cure(sids);
     },
+  },
+  "other-times": {
+    what: ({ spans }) =>
+      `各份日志没有共同的时间段：${list(spans.map(({ sid, from, to }) => `S${sid} 为 ${from} 至 ${to}`))}。`,
+    effect: () => "一份日志说明不了另一份当时的情况。",
+    cure: () => "请给出所有服务器在同一时间段的日志。",
+  },
+  "unknown-error": {
+    what: ({ sids, said, reason }) => `${of(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
+    effect: ({ serves }) =>
+      serves ? "它仍在运行，但当时要做的事也许没有做成。" : "没有服务器提供服务，原因也许就在这里。",
+    cure: () => "查看那一行下面的内容，解决它所指的问题；也可以用它的文字搜索。",
   },
 };

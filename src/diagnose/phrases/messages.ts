@@ -1,0 +1,15 @@
+/** The type of the message files next to the rules. */
+
+import type { FindingOf, Kind } from "../model/finding-helpers.ts";
+
+/** The three sentences that describe a finding of each of these kinds. */
+export type Messages<Kinds extends Kind = Kind> = {
+  readonly [K in Kinds]: {
+    /** What is wrong, and where. */
+    readonly what: (finding: FindingOf<K>) => string;
+    /** What it leads to. */
+    readonly effect: (finding: FindingOf<K>) => string;
+    /** How to fix it. */
+    readonly cure: (finding: FindingOf<K>) => string;
+  };
+};

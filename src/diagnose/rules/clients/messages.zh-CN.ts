@@ -1,0 +1,188 @@
+/** Simplified Chinese messages of the clients rules. */
+
+import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { ClientTls } from "../../model/findings/connections.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import { all, duration, protocolNames } from "../../phrases/zh-CN/common.ts";
+import { joinServers, nameServers, restart, restoreLostData } from "../../phrases/zh-CN/procedures.ts";
+import type { clientTlsText as englishClientTls } from "./messages.en.ts";
+
+const networkPathFix =
+  "检查客户端所在机器与该地址之间的防火墙、安全组；在 Kubernetes 中检查该节点的 kube-proxy、NetworkPolicy，以及 Service 的 endpoints（kubectl get endpoints）。";
+
+const longerSessionHint = "客户端的会话超时设为 15 秒或更长（不超过 maxSessionTimeout），就能撑过一次选举。";
+
+function clientTlsValidity({ ends, begins }: ClientTls): string {
+  if (begins) return `要到 ${begins} 才生效`;
+  return ends ? `已于 ${ends} 过期` : "不在有效期内";
+}
+
+const clientTlsText: typeof englishClientTls = {
+  what: (sids, tls) => {
+    const who = sids.length === 0 ? "服务器" : `${servers(sids)} `;
+    const whose = sids.length === 0 ? "服务器" : ` ${servers(sids)} `;
+    if (tls.by === "client")
+      return `客户端拒绝${whose}的证书${tls.problem === "time" ? `：证书${clientTlsValidity(tls)}` : ""}。`;
+    switch (tls.problem) {
+      case "time":
+        return `${who}拒绝一些客户端：它们的证书${clientTlsValidity(tls)}。`;
+      case "untrusted":
+        return `${who}拒绝一些客户端：不信任它们的证书。`;
+      case "name":
+        return `${who}拒绝一些客户端：它们的证书属于别的主机名。`;
+      case "missing":
+        return `${who}拒绝没有出示证书的客户端。`;
+      case "version":
+        return `客户端与${whose}没有共同的 TLS 版本或加密套件。`;
+      default:
+        return `客户端与${whose}之间的 TLS 握手失败${tls.reason === null ? "" : `：${tls.reason}`}。`;
+    }
+  },
+  cure: (sids, { by, problem, begins, reason }) => {
+    const whose = sids.length === 0 ? "服务器" : ` ${servers(sids)} `;
+    if (by === "client" && problem !== "version") {
+      if (problem === "time") return `更新${whose}的 ssl.keyStore.location 中的证书，再${restart(sids)}。`;
+      return `查看${whose}的 ssl.keyStore.location 中证书的有效期、主机名和签发者（keytool -list -v）：更新证书，或把签发它的 CA 放进这些客户端的信任库（zookeeper.ssl.trustStore.location）。`;
+    }
+    switch (problem) {
+      case "time":
+        return begins
+          ? "校准所有机器的时钟（NTP）；如果时钟都正确，重新签发证书。"
+          : "更新这些客户端的密钥库（zookeeper.ssl.keyStore.location）中的证书，再重新启动客户端。服务器不用改动。";
+      case "untrusted":
+        return "把签发这些证书的 CA 放进所有服务器的 ssl.trustStore.location，或给这些客户端换上由服务器信任的 CA 签发的证书。";
+      case "name":
+        return "重新签发证书，把客户端的主机名写入 subject alternative name；或在所有服务器的 zoo.cfg 中去掉 ssl.clientHostnameVerification。";
+      case "missing":
+        return "给这些客户端配置密钥库（zookeeper.ssl.keyStore.location）。如果不需要客户端证书，在所有服务器上设置 ssl.clientAuth=none。";
+      case "version":
+        return "比较服务器与客户端的 Java 版本，以及 ssl.protocol、ssl.enabledProtocols 和 ssl.ciphersuites（客户端为 zookeeper.ssl.…）。";
+      default:
+        return reason === null
+          ? "原因在 Exception caught 那一行里：它的级别是 WARN，这份日志没有记录。也可以查看客户端的日志。只建立连接的健康检查也会造成这一条。"
+          : "对照检查这些客户端（zookeeper.ssl.*）与服务器（ssl.*）的密钥库和信任库。";
+    }
+  },
+};
+
+export const messages: Messages<
+  "client-ahead" | "client-cut-off" | "client-log" | "client-refused" | "too-many-connections"
+> = {
+  "client-ahead": {
+    what: ({ sids, seen, own, begun, alone, fresh }) =>
+      fresh
+        ? `${all(sids)}启动时没有数据，而有客户端还记得旧的数据：它们见过 zxid ${seen}，这里只到 ${own}。`
+        : begun
+          ? `${all(sids)}拒绝客户端，因为它们见过新 epoch 的起点：zxid ${seen}，而那里只有 ${own}。新的 Leader 已经开始了这个 epoch。`
+          : alone
+            ? `${servers(sids)} 以单机模式运行，数据与客户端原来所连的服务器不同：它们见过 zxid ${seen}，而这里只到 ${own}。`
+            : `连到 ${servers(sids)} 的客户端见过较新的数据：zxid ${seen}，而那里只有 ${own}。`,
+    effect: ({ sids, begun, alone, fresh }) =>
+      fresh
+        ? "它在运行，也为其他客户端服务；这些客户端每次来都会被拒绝。"
+        : begun
+          ? `${servers(sids)} 还没有这个 epoch 的任何数据：没有跟随那个 Leader，或者还没有数据经它写入。`
+          : alone
+            ? "它会拒绝这些客户端，也收不到其他服务器写入的数据。"
+            : "在服务器达到那个 zxid 之前，它们都会被拒绝。",
+    cure: ({ sids, begun, alone, fresh }) =>
+      fresh
+        ? `如果不需要旧的数据，重新启动这些客户端，让客户端忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要，按下面的步骤${restoreLostData()}`
+        : begun
+          ? "逐台询问谁是 Leader（echo srvr | nc 主机 2181），并查看该 Leader 自当选以来的日志。如果一直没有变化，在其余服务器运行时重新启动该 Leader；不要删除数据。"
+          : alone
+            ? `如果${nameServers(sids)}本来就是单机，只把这一台的地址告诉客户端。如果要组成集群，请注意 ${joinServers("在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`
+            : "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果情况正常，重新启动客户端，它们就会忘掉见过的 zxid。",
+  },
+  "client-cut-off": {
+    what: ({ trouble, servers: called, listens }) => {
+      const at = called.length === 0 ? "服务器" : ` ${list(called)} `;
+      if (trouble === "unreached") return `客户端连不上${at.trimEnd()}：连接超时，没有应答，而服务器在运行。`;
+      const how = trouble === "refused" ? `客户端连接${at}时被拒绝` : `客户端收不到${at}的应答`;
+      return listens.length > 0
+        ? `${how}：服务器监听的端口是 ${list(listens.map(String))}。`
+        : `${how}，而服务器在运行，也在监听它的端口。`;
+    },
+    effect: () => "它没有会话，不能读也不能写。",
+    cure: ({ listens, trouble }) => {
+      if (trouble === "unreached") return networkPathFix;
+      if (listens.length > 0)
+        return `在客户端的连接字符串中写上端口 ${listens[0]}。Docker 发布的端口供其他机器使用；容器之间要用服务器自己的端口。`;
+      return "在客户端的连接字符串中写上客户端所在机器认识的服务器名：容器中的 localhost 是容器自己，服务名只在自己的网络中有效。如果没有写错，检查中间的防火墙、安全组，或代理：代理自己的日志会说明它是否连得上服务器。";
+    },
+  },
+  "client-log": {
+    what: ({ trouble, speaks, hadSession, servers: called, expiredMs, pausedMs = 0 }) => {
+      const at = called.length === 0 ? "服务器" : ` ${list(called)} `;
+      if (expiredMs !== undefined)
+        return `客户端断开了与${at}的连接，随后会话过期：没有连接时，会话只保留 ${duration(expiredMs)}。`;
+      return {
+        "too-long": `客户端断开了与${at}的连接：应答的长度超过了客户端的 jute.maxbuffer。`,
+        "unknown-user": `客户端无法通过${at}的身份验证（SASL）。`,
+        "too-new": `客户端向${at}请求的操作，这个版本的 ZooKeeper 不支持（Unimplemented）：它需要更新的服务器。`,
+        forbidden: `客户端对${at}的请求没有权限：znode 的 ACL 不允许。`,
+        paused: `客户端停顿了 ${duration(pausedMs)}，比会话的有效时间还长：停顿的是它的进程，或它所在的机器。`,
+        foreign: `客户端连接${at.trimEnd()}，而那里使用的是${padWithinChinese(protocolNames[speaks ?? "text"]).trimEnd()}：这不是供它使用的 ZooKeeper 端口。`,
+        leaderless: "operator 询问了所有服务器，没有一台是 Leader。",
+        refused: `客户端连接${at}时被拒绝：那里没有进程在监听。`,
+        closed: hadSession ? `客户端断开了与${at}的连接。` : `客户端连上${at}之后，还没有建立会话就被断开。`,
+        unreached: `客户端连不上${at.trimEnd()}：没有应答，也没有被拒绝。`,
+        silent: `客户端没有按时收到${at}的应答。`,
+        unresolved: `客户端无法解析${at}的主机名。`,
+        none: `客户端连接的是${at.trimEnd()}。`,
+      }[trouble];
+    },
+    effect: ({ trouble, hadSession, expiredMs }) => {
+      if (expiredMs !== undefined) return "它的临时节点已被删除：客户端要建立新的会话，并重新注册。";
+      if (trouble === "none") return "从中看不出问题。";
+      if (trouble === "too-new" || trouble === "forbidden") return "它连得上，但无法工作。";
+      if (trouble === "paused") return "它的会话已过期，临时节点也已被删除。";
+      return hadSession ? "如果没有及时连上别的服务器，它的会话就会过期。" : "它没有会话，不能读也不能写。";
+    },
+    cure: ({ trouble, speaks, hadSession, expiredMs }) =>
+      ({
+        "too-long":
+          "把客户端的系统属性 jute.maxbuffer 设得比这个长度大，服务器上也设成一样；再找出数据或子节点过多的 znode。",
+        "unknown-user":
+          "对照服务器 JAAS 文件的 Server 部分，检查客户端 JAAS 文件（java.security.auth.login.config）的 Client 部分；使用 Kerberos 时，还要检查 keytab、时钟，以及服务器的 principal 是不是 zookeeper/主机名。",
+        "too-new":
+          "把服务器逐台升级到 3.5 或更高版本，先升级 Follower，最后升级 Leader（从 3.4 升级时，没有快照的服务器要临时设置 snapshot.trust.empty=true）；或者换用仍支持现有服务器的客户端程序版本。srvr 会显示服务器的版本。",
+        forbidden: "让它以创建该 znode 的用户认证；在 zkCli.sh 中用 getAcl 查看谁有什么权限，用 setAcl 修改。",
+        paused:
+          "如果它没有自行恢复，就重启它的程序。再查那段时间是什么让它停顿：笔记本或虚拟机休眠、挂起，长时间 GC，swap。",
+        foreign:
+          speaks === "tls"
+            ? "让客户端使用 TLS（zookeeper.client.secure=true 并配置信任库），或者改连 clientPort，而不是 secureClientPort。"
+            : "在客户端的连接字符串中写上服务器的 clientPort，通常是 2181。",
+        leaderless: "查看各台服务器的日志：运行的台数太少，或者它们互相连不上。",
+        refused: "查看服务器是否在运行、clientPort 是不是这个端口，以及它的日志中退出的原因。",
+        closed: hadSession
+          ? `查看服务器在那个时间的日志：它退出了，或者失去了 Leader。${expiredMs === undefined ? "" : longerSessionHint}`
+          : "查看服务器的日志：通常是它没有 Leader，在选出之前会拒绝客户端。",
+        unreached: networkPathFix,
+        silent: `查看服务器的日志中有没有长时间停顿，以及中间的防火墙、负载均衡器。${expiredMs === undefined ? "" : longerSessionHint}`,
+        unresolved:
+          "改正客户端的连接字符串，或 DNS 记录。容器或 Pod 没有运行，或在另一个网络中时，也无法解析它的名称：docker compose ps -a、kubectl get svc,pods。",
+        none: "不需要处理。",
+      })[trouble],
+  },
+  "client-refused": {
+    what: ({ sids, plain, tls }) =>
+      tls
+        ? clientTlsText.what(sids, tls)
+        : `${servers(sids)} 拒绝${plain ? "在 TLS 端口上不加密" : "没有通过认证"}的客户端。`,
+    effect: () => "这些客户端得不到会话；其他客户端不受影响。",
+    cure: ({ sids, plain, tls }) =>
+      tls
+        ? clientTlsText.cure(sids, tls)
+        : plain
+          ? "让它们连接 clientPort，或使用 TLS：zookeeper.client.secure=true、zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty，以及信任库。只建立连接的健康检查也应该用 clientPort。"
+          : "给这些客户端配置 JAAS 文件（java.security.auth.login.config），其中 Client 部分要有服务器认识的用户。如果不需要认证，在所有服务器上去掉 sessionRequireClientSASLAuth 和 enforce.auth.enabled。",
+  },
+  "too-many-connections": {
+    what: ({ sids, clients, limit }) =>
+      `${servers(sids)} 拒绝来自 ${list(clients)} 的连接：maxClientCnxns 只允许每个地址有 ${limit} 个连接。`,
+    effect: () => "那里的客户端只能改连其他服务器；如果都连不上，会话就会过期。",
+    cure: () => "找出那里不关闭连接的客户端；如果确实需要这么多连接，调大 zoo.cfg 中的 maxClientCnxns。",
+  },
+};

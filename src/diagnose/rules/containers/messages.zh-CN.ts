@@ -1,0 +1,120 @@
+/** Simplified Chinese messages of the containers rules. */
+
+import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import { listFor } from "../../phrases/shared/containers.ts";
+import { serversAndHosts, withQuorumState } from "../../phrases/zh-CN/common.ts";
+import { joinIfUsed, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
+import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
+
+export const messages: Messages<
+  | "hasty-update"
+  | "host-port"
+  | "ignored-variable"
+  | "no-server-list"
+  | "no-such-host"
+  | "pods-unnamed"
+  | "scaled-down"
+  | "sidecar"
+  | "unpublished"
+> = {
+  "hasty-update": {
+    what: ({ started, ended, age }) =>
+      `滚动更新太快：${started} 才启动 ${age} 秒，还没有回到集群，${ended} 就被停止了。`,
+    effect: () => "两台同时缺席，达不到过半；其中一台回来之前没有服务。",
+    cure: () =>
+      "等 Pod 都运行起来：服务器会自行选出 Leader。不要删除数据。下次更新之前，为 StatefulSet 设置 readinessProbe，只有 srvr 的回答中有 Mode 才算就绪；或把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，Leader 最后。",
+  },
+  "host-port": {
+    what: ({ addresses, port }) => `${list(addresses)} 用的是主机上的端口：容器之间应当用 ${port}。`,
+    effect: () => "其他容器中的客户端在那里会被拒绝。",
+    cure: ({ addresses, port }) =>
+      `改成 ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}；主机上的端口只供容器之外的客户端使用。`,
+  },
+  "ignored-variable": {
+    what: ({ name, wanted, servers }) =>
+      servers
+        ? `这个镜像不读取 ${list(servers.names)}，所有服务器要一起写在 ${wanted} 中。`
+        : `这个镜像不读取 ${name}，它用的是 ${wanted}。`,
+    effect: ({ wanted }) =>
+      wanted.endsWith("_ID") ? "每个容器的 ID 都是 1。" : "每个容器都以单机模式运行，没有其他成员。",
+    cure: ({ name, wanted, servers }) => {
+      if (servers)
+        return joinIfUsed(`在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`);
+      const fix = `把 ${name} 改成 ${wanted}。如果卷中已有 myid 文件，也要改正：镜像不会重写它。`;
+      return wanted.endsWith("_ID") ? fix : joinIfUsed(fix);
+    },
+  },
+  "no-server-list": {
+    what: ({ hosts, scaled }) =>
+      scaled
+        ? `${copiesOf(scaled)}各自单机运行：没有任何设置让它们知道彼此。`
+        : `${list(hosts)} 各自单机运行：没有任何设置把其他服务器告诉它们的容器。`,
+    effect: ({ scaled }) =>
+      scaled
+        ? "它们不是一个集群：各有各的数据，客户端有时连到这台，有时连到那台。"
+        : "它们不是一个集群：各有各的数据。",
+    cure: ({ hosts, id, list: variable, scaled }) =>
+      joinIfUsed(
+        scaled
+          ? `${oneByOne(scaled, { id, list: variable })}如果只是试用，一台就够了。`
+          : id === ""
+            ? `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${listFor("ZOO_MY_ID", hosts)}。如果只是试用，一台就够了。`
+            : `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${listFor(id, hosts)}。如果只是试用，一台就够了。`,
+      ),
+  },
+  "no-such-host": {
+    what: ({ ids, hosts, self, contained, known }) =>
+      self
+        ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "在容器里那就是容器自己" : "也就是读这份配置的机器自己"}。`
+        : known.length === 0
+          ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而没有用 --network 启动的容器，彼此的名字无法解析。`
+          : `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而文件中没有叫这个名字的容器：${list(known)}。`,
+    effect: ({ ids }) => `连不上 ${servers(ids)}。`,
+    cure: ({ self, contained, known }) =>
+      !contained
+        ? "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；0.0.0.0 只能代表读这份配置的那一台。"
+        : known.length === 0
+          ? "新建一个网络（docker network create zk），所有容器都用 --network zk 启动，并在 server 行中写容器的名字（--name）；这时每个容器都可以用 2888 和 3888。"
+          : self
+            ? "在 server 行中写服务的名字，或让所有容器使用 network_mode: host。"
+            : "写服务的名字，或给它加上这个网络别名。",
+  },
+  "pods-unnamed": {
+    what: ({ why, set, service, wanted, has }) =>
+      why === "selector"
+        ? `Service ${service} 选择带 ${wanted} 的 Pod，而 StatefulSet ${set} 的 Pod ${has ? `带的是 ${has}` : "没有这个标签"}。`
+        : why === "service"
+          ? `server 行中的名字用的是 Service ${wanted}，而 StatefulSet ${set} 的是 ${has}。`
+          : `StatefulSet ${set} 的 Service ${service} 不是 headless。`,
+    effect: ({ set, service, ids, hosts }) =>
+      `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${servers(ids)}`}。`,
+    cure: ({ why, set, service, wanted, has }) =>
+      why === "selector"
+        ? `把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 kubectl get endpoints ${service} 会列出它们。Pod 不必重启。`
+        : why === "service"
+          ? `把 server 行中的 ${wanted} 改成 ${has}，例如 ${set}-0.${has}。`
+          : "设置 clusterIP: None；为此要删除并重建这个 Service（Pod 不受影响）。",
+  },
+  "scaled-down": {
+    what: ({ set, count, missing }) =>
+      `${servers(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
+    effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} 不能投票`, standing),
+    cure: ({ set, namespace, wanted }) =>
+      `恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果它由 operator 或 chart 创建，在那里也要设成这个数。数据和 server 行都不要动。`,
+  },
+  sidecar: {
+    what: () =>
+      "Pod 带有 Istio sidecar，而 zoo.cfg 中没有 quorumListenOnAllIPs=true：服务器之间连不上，很可能就是这个原因。",
+    effect: () => "ZooKeeper 只在 Pod 的地址上等待其他服务器，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
+    cure: () =>
+      `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请给出一台服务器的日志。`,
+  },
+  unpublished: {
+    what: ({ sids, hosts, ports }) =>
+      `${serversAndHosts(sids, hosts)}的容器没有把端口 ${list(ports.map(String))} 映射到主机上。`,
+    effect: () => "别的主机上的服务器连不到那里，选票也就进不来。",
+    cure: ({ ports }) =>
+      `每个容器启动时都加上 ${ports.map((port) => `-p ${port}:${port}`).join(" ")}（docker-compose 文件中为 ports），或都使用 --network host。`,
+  },
+};

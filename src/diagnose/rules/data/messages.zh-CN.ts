@@ -1,0 +1,94 @@
+/** Simplified Chinese messages of the data rules. */
+
+import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import { of } from "../../phrases/zh-CN/common.ts";
+import {
+  folders,
+  nameServers,
+  rebuildFrom,
+  rescueOverwritten,
+  restart,
+  restoreLostData,
+  resyncFromLeader,
+} from "../../phrases/zh-CN/procedures.ts";
+
+function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
+  const pairs = lost.map(({ had, now }) => `zxid 原为 ${had}，现为 ${now}`);
+  if (new Set(pairs).size <= 1) return String(pairs[0]);
+  return lost.map(({ sid }, at) => `S${sid} 的 ${pairs[at]}`).join("；");
+}
+
+export const messages: Messages<
+  | "ahead-of-leader"
+  | "data-lost"
+  | "digest"
+  | "diverged"
+  | "other-epoch"
+  | "overwritten"
+  | "znodes-differ"
+  | "zxid-rollover"
+> = {
+  "ahead-of-leader": {
+    what: ({ sids }) => `有一台跟随者的数据比 Leader S${sids[0]} 的新。`,
+    effect: () => "Leader 拒绝它。",
+    cure: ({ sids }) =>
+      `先在每台服务器上备份 ${folders}。再在所有服务器都在线时重启${nameServers(sids).trimEnd()}，让数据最新的服务器当选；手工恢复的数据在各台上必须相同。`,
+  },
+  "data-lost": {
+    what: ({ sids, lost }) => `${servers(sids)} 重新启动后，数据比原有的少：${zxidText(lost)}。`,
+    effect: ({ severity, holder }) => {
+      if (severity !== "error") return "其余服务器有这些数据，会让它恢复到最新。";
+      const kept = holder === null ? "" : `；S${holder.sid} 有较新的数据（zxid ${holder.zxid}）`;
+      return `没有这些数据的服务器一旦过半，就会选出没有这些数据的 Leader，如同从未写入过${kept}。`;
+    },
+    cure: ({ sids, severity, holder }) => {
+      const why = `检查${nameServers(sids)}的 dataDir 所在的磁盘会不会随进程一起消失。`;
+      if (severity !== "error") return `如果是有意清空的，不必处理；否则${why}`;
+      return holder === null
+        ? `${why}然后${restoreLostData()}`
+        : `不要清空 S${holder.sid}。${why}用 S${holder.sid} 的数据重建集群。数据丢失之后的写入将只保留在备份中：${rebuildFrom(holder.sid)}`;
+    },
+  },
+  digest: {
+    what: ({ sids }) => `${of(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
+    effect: () => "在它那里读到的数据与别处不同；它一旦成为 Leader，所有服务器都会如此。",
+    cure: ({ sids }) => resyncFromLeader(sids),
+  },
+  diverged: {
+    what: ({ sids, snapshot, truncated }) =>
+      `S${sids[0]} 仍有 Leader 让它截掉的数据：它被截到 zxid ${truncated}，快照却到了 ${snapshot}。`,
+    effect: ({ sids }) => `连接 S${sids[0]} 的客户端会看到别处没有的数据（ZOOKEEPER-1549）。`,
+    cure: ({ sids }) => resyncFromLeader(sids),
+  },
+  "other-epoch": {
+    what: ({ sids, from }) => `S${from} 确认的不是 Leader S${sids[0]} 的 epoch。`,
+    effect: () => "它的确认不算数，Leader 可能因此得不到过半的确认。",
+    cure: ({ from }) => `${restart([from])}。如果再次出现，${resyncFromLeader([from])}`,
+  },
+  overwritten: {
+    what: ({ sids, had, leader, taken }) =>
+      `${of(sids)}用 Leader S${leader} 的数据替换了自己的（zxid ${had}），而那个 Leader 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（${taken}）`}。`,
+    effect: ({ taken }) =>
+      taken === "0x0"
+        ? "之前写入的内容已从集群中消失，如同从未写入过。"
+        : "此后写入的内容已从集群中消失，如同从未写入过：过半的服务器被清空，或恢复成了较旧的副本。",
+    cure: (finding) =>
+      finding.isCut
+        ? `${nameServers(finding.sids).trimStart()}的日志已被截断，需要以前的备份，或一台还没有跟随 S${finding.leader} 的服务器。如果有这样的服务器，立即停止该服务器。然后${restoreLostData()}`
+        : rescueOverwritten(finding),
+  },
+  "znodes-differ": {
+    what: ({ sids, hosts, nodes, usual, zxid }) =>
+      `最后一次写入相同（zxid ${zxid}），${list([...sids.map((sid) => `S${sid}`), ...hosts]) || "某台服务器"} 却有 ${nodes} 个 znode，其他服务器有 ${usual} 个。`,
+    effect: () =>
+      "它们的数据不一致：客户端在那里读到的数据与别处不同；这样的服务器一旦成为 Leader，所有服务器都会如此。",
+    cure: ({ sids, hosts }) =>
+      `再查询一次：正在写入时，数目可能短暂不同。如果一直不同，${resyncFromLeader(sids, { hosts })}`,
+  },
+  "zxid-rollover": {
+    what: ({ sids }) => `Leader S${sids[0]} 用完了本 epoch 的 zxid。`,
+    effect: () => "它主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
+    cure: () => "不必处理；如果时间不合适，可以提前挑一个其余服务器都在线的时间重新启动 Leader。",
+  },
+};

@@ -1,0 +1,184 @@
+/** Simplified Chinese messages of the election rules. */
+
+import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
+import type { MissingCause } from "../../model/findings/replication.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import {
+  duration,
+  leaderName,
+  noFirewallHint,
+  noRouteHint,
+  of,
+  pingHint,
+  reasonSuffix,
+  reconnectFix,
+} from "../../phrases/zh-CN/common.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+
+const missingCauses: Record<MissingCause, string> = {
+  refused: "连接被拒绝",
+  timeout: "没有应答",
+  "no-route": "没有路由",
+  other: "无法连接",
+  unresolved: "主机名无法解析",
+  tls: "TLS 失败",
+  exited: "进程已经退出",
+  silent: "没有消息",
+  local: "在 127.0.0.1 连接被拒绝",
+  mute: "能连上，但不连回来",
+  unheard: "在运行，也收得到消息，但它的消息传不过来",
+};
+
+function missingText(all: readonly { readonly sid: number; readonly why: MissingCause }[]): string {
+  const reasons = [...new Set(all.map(({ why }) => why))];
+  const of = (cause: MissingCause) => servers(all.filter(({ why }) => why === cause).map(({ sid }) => sid));
+  return list(reasons.map((why) => `${of(why)}（${missingCauses[why]}）`));
+}
+
+const electionTriggers: Partial<Record<StateReason, string>> = {
+  "leader-lost": "失去 Leader",
+  "leader-silent": "Leader 在 syncLimit 个 tick 内没有消息",
+  "leader-unreachable": "连不上 Leader",
+  "quorum-lost": "Leader 失去了过半的跟随者",
+  "quorum-never": "Leader 始终没有过半的跟随者",
+};
+
+const amount = ({ have, of: all, unit }: Support) => (unit === "votes" ? `${have}/${all} 票` : `${have}/${all} 组`);
+
+/** Returns the steps that give running servers a vote. */
+const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
+  isStatic
+    ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 zoo.cfg，再逐台重启${oneAtATime}。`
+    : `选出 Leader 之后，再加入 ${servers(sids)}（在 zkCli.sh 中执行 reconfig -add）；之后才能逐台撤下旧的服务器。`;
+
+export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" | "two-leaders"> = {
+  "left-out": {
+    what: ({ sids, leader, ms, why }) => {
+      const looks = `${of(sids)}找 Leader 已有 ${duration(ms)}`;
+      const led = leader === null ? "而别的服务器已有 Leader" : `而 S${leader} 正是 Leader`;
+      switch (why?.is) {
+        case "few":
+          return `${looks}：S${leader} 已当选，但看到${why.followers.length === 0 ? "没有服务器" : `只有 ${servers(why.followers)} `}跟随它，没有过半。`;
+        case "leads":
+          return `${of(sids)}自认为是 Leader 已有 ${duration(ms)}，却没有服务器跟随它：${leader === null ? "过半的服务器另有 Leader" : `过半的服务器跟随 S${leader}`}。`;
+        case "old-list":
+          return `${looks}，${led}：它连接的是已经移除的 ${servers(why.removed)}。`;
+        case "rounds":
+          return `${looks}，${led}；它们应答的选举轮次不同（${list(why.rounds.map(({ sid, round }) => `S${sid} 是 ${round}`))}），它无法把这些选票算在一起。`;
+        default:
+          return `${looks}，${led}。`;
+      }
+    },
+    effect: ({ sids, leader, why }) => {
+      if (why?.is === "few") return `经过 initLimit 个 tick，S${leader} 才会退位，选举重新开始；在此之前没有服务。`;
+      return why?.is === "leads"
+        ? `S${sids[0]} 不提供服务，也写不进任何数据：这不是脑裂。`
+        : `S${sids[0]} 不提供服务，也不计入过半。`;
+    },
+    cure: ({ sids, leader, why }) => {
+      switch (why?.is) {
+        case "old-list":
+          return `S${sids[0]} 的成员列表是旧的。先备份其动态配置文件，再把正在服务的服务器的 server 行（最新的动态配置文件）复制到 S${sids[0]} 的动态配置文件中，然后重启 S${sids[0]}。`;
+        case "few":
+          return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到它的消息。`}其余的在下一次选举后会自行恢复；initLimit 太长会推迟它，通常设为 10 即可。`;
+        case "leads":
+          return `等待 initLimit 个 tick：它会退位，转而跟随${leader === null ? "另一台" : ` S${leader}`}。如果没有，重新启动 S${sids[0]}。`;
+        case "rounds":
+          return `在空闲时重新启动 ${leaderName(leader)}，其余服务器都要在运行：重新选举之后，各台的轮次就一致了。不要动数据。3.4.4 及以后的版本没有这个问题（ZOOKEEPER-1514）。`;
+        case "waits":
+          return `等待，或重启 S${sids[0]}：它上次询问时还没有 Leader，${duration(why.asksInMs)}后才会再问。`;
+        default:
+          return `检查 S${sids[0]} 与${leader === null ? "其他服务器" : ` S${leader} `}能否互相连到选举端口和 quorum 端口，服务器列表是否一致。`;
+      }
+    },
+  },
+  "no-quorum": {
+    what: ({ looking, missing: away, support, ms, voteless }) => {
+      const who = `${servers(looking)} 找 Leader 已有 ${duration(ms)}`;
+      const short = away.length === 0 ? "" : `；缺少 ${missingText(away)}`;
+      if (support.of === 1 && short === "") return `${who}，收不到任何其他服务器的消息。`;
+      if (support.guessed) return `${who}，没有选出来${short}。`;
+      if (support.have >= support.need) {
+        const mute = away.flatMap(({ sid, why }) => (why === "timeout" ? [sid] : []));
+        return `${who}，它们虽然过半，却没有选出来${mute.length === 0 ? "" : `：都在等没有应答的 ${servers(mute)}`}。`;
+      }
+      const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
+      const more = others.length === 0 ? "" : `${servers(others)} 也在运行，但不在成员名单中，没有投票权。`;
+      if (voteless && support.have === 0) return `没有过半：${who}，但不在成员名单中，没有投票权${short}。`;
+      // Who votes counts for one at least.
+      if (support.have === 0 && support.unit === "votes")
+        return `没有过半：${who}，但只是观察者；${support.of} 台有投票权的服务器中，需要 ${support.need} 台${short}。`;
+      return `没有过半：${who}，只有 ${amount(support)}，需要 ${support.need} ${support.unit === "votes" ? "票" : "组"}${short}。${more}`;
+    },
+    effect: ({ looking, perhaps, support }) => {
+      if (support.guessed) return `${servers(looking)} 不提供服务；其他服务器有没有 Leader，只有它们的日志知道。`;
+      return perhaps.length === 0
+        ? "没有 Leader，整个集群不提供服务。"
+        : `${servers(looking)} 不提供服务；除非 ${servers(perhaps)} 自己选出了 Leader，否则整个集群都没有服务。`;
+    },
+    cure: ({ looking, missing: away, support, voteless, unwalled, pinged, open }) => {
+      const short = support.need - support.have;
+      if (support.of === 1 && away.length === 0)
+        return "检查其他服务器是否在运行，以及所有服务器之间的选举端口（默认 3888）双向是否都能连通。请再给出它的 zoo.cfg 和其他服务器的日志。";
+      const sids = away.map(({ sid }) => sid);
+      if (support.guessed === "weights" && sids.length > 0)
+        return `启动 ${servers(sids)}。集群使用了分组或权重：其中哪几台就够，只有 zoo.cfg 知道，请把它也一起给出。`;
+      if (short <= 0)
+        return away.some(({ why }) => why === "timeout")
+          ? `启动 ${servers(away.map(({ sid }) => sid))}，或使用 3.5.8、3.6.1 及以后的版本：在那之前，等待一台没有应答的服务器时，发给其他服务器的选票也会被耽搁。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
+          : `逐台重新启动 ${servers(looking)}，让它们重新连接和投票。如果仍然如此，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请把它也一起给出。`;
+      const isShut = away.every(({ why }) => why === "timeout" || why === "no-route");
+      if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
+      if (away.every(({ why }) => why === "no-route")) return noRouteHint(sids, unwalled, open);
+      const mute = away.flatMap(({ sid, why }) => (why === "mute" ? [sid] : []));
+      if (mute.length > 0) {
+        const others = sids.filter((sid) => !mute.includes(sid));
+        return `${others.length === 0 ? "" : `启动 ${servers(others)}。`}${servers(mute)} 接受了连接，应当连回来：让所有服务器的 server 行一致，再${mute.length === 1 ? "" : "逐台"}重新启动 ${servers(mute)}，它们可能还在使用旧的列表。如果已经一致，检查从那里能否连到 ${servers(looking)} 的选举端口。`;
+      }
+      const unheard = away.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
+      if (unheard.length > 0) {
+        const others = sids.filter((sid) => !unheard.includes(sid));
+        return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `同时启动 ${servers(others)}。`}`;
+      }
+      // Where nobody runs a connection is refused, or ends.
+      if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
+        return unwalled
+          ? noFirewallHint(sids)
+          : `检查 ${servers(sids)} 是否在线，以及途中有没有阻断选举端口和 quorum 端口（防火墙、安全组、路由）。`;
+      const start =
+        support.unit === "votes" && short < sids.length
+          ? `在 ${servers(sids)} 中再启动 ${short} 台。`
+          : `启动 ${servers(sids)}。`;
+      return away.every(({ why }) => why === "local")
+        ? `${start}${of(looking)}是在本机上连接它们的：如果它们在别的机器上，启动转发这些端口的程序（sidecar、stunnel），或在 server 行中写上实际的地址。`
+        : `${start}${voteless ? addVotersFix(voteless) : ""}`;
+    },
+  },
+  "repeated-elections": {
+    what: ({ elections, withinMs, triggers: why }) => {
+      const reasons = why.map(({ reason, times }) => `${electionTriggers[reason] ?? reason}（${times} 次）`);
+      return `${padBeforeChinese(duration(withinMs))}内有 ${elections} 次选举${reasonSuffix(list(reasons))}。`;
+    },
+    effect: () => "每次选举期间都没有服务，会话可能过期。",
+    cure: ({ slowDisks }) =>
+      slowDisks.length > 0
+        ? `先解决 ${servers(slowDisks)} 的慢磁盘。`
+        : "检查那些时刻有没有长时间停顿（GC）、网络丢包和慢磁盘。",
+  },
+  "two-leaders": {
+    what: ({ leaders, hosts, both, lists }) => {
+      const why = lists ? `，因为 ${list(lists.files)} 的 server 行${lists.ports ? "中，端口" : ""}与其他文件不同` : "";
+      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} 同时是 Leader${both.length === 0 ? "" : `，${servers(both)} 两边都跟随`}：实际上有两个集群${why}。`;
+    },
+    effect: () => "客户端写到一边的数据，另一边没有。",
+    cure: ({ leaders, lists }) => {
+      const [odd, ...others] = lists?.sids ?? [];
+      const right = leaders.filter((sid) => sid !== odd);
+      return lists && odd !== undefined && others.length === 0
+        ? `在写入更多数据之前，立即停止 S${odd}。以 ${servers(right)} 的数据为准，${resyncFromLeader([odd], { change: `把 ${list(lists.files)} 的 server 行改成与其他文件一致。` })}`
+        : joinServers("让所有服务器的 server 行（包括端口）一致。");
+    },
+  },
+};

@@ -1,0 +1,136 @@
+/** Simplified Chinese messages of the membership rules. */
+
+import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import { of, withQuorumState } from "../../phrases/zh-CN/common.ts";
+import { oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
+
+const refusals = {
+  off: "没有启用动态重配置",
+  auth: "请求者没有权限",
+  few: "剩下的有投票权的成员太少",
+  groups: "使用分组或权重时，不能逐台增减成员",
+  quorum: "新成员中连上并已同步的不过半",
+};
+
+/** Returns whether the server is missing from its own list. */
+const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
+
+export const messages: Messages<
+  | "members-differ"
+  | "members-disagree"
+  | "no-vote"
+  | "observer-counted"
+  | "old-list"
+  | "reconfig-refused"
+  | "voter-left"
+> = {
+  "members-differ": {
+    what: ({ ids, how, files, ports, renamed = [] }) => {
+      const [one] = renamed;
+      if (one && renamed.length === 1)
+        return `${one.host} 在 ${list(files)} 中是 server.${one.id}，在别处是 server.${one.other}。`;
+      if (how === "id")
+        return `${list(renamed.map(({ host }) => host))} 在 ${list(files)} 中的 ID 是 ${list(renamed.map(({ id }) => String(id)))}，在别处是 ${list(renamed.map(({ other }) => String(other)))}。`;
+      const lines = list(ids.map((id) => `server.${id}`));
+      if (how === "missing") return `${list(files)} 中缺少 ${lines}。`;
+      return `${lines} 在 ${list(files)} 中的${how === "role" ? "角色" : ports ? "端口" : "地址"}与别处不同。`;
+    },
+    effect: ({ ids, how, standing }) => {
+      if (standing)
+        return withQuorumState(
+          `其他服务器连接 ${servers(standing.without)} 时用的端口无人监听，收不到它的消息`,
+          standing,
+        );
+      if (how === "missing") return `那些服务器不理会 ${servers(ids)} 的选票，按另一份成员名单计算过半。`;
+      if (how === "id") return "服务器不理会自己名单中没有的 ID 投来的票；名单中没有自己的 ID 时，它无法启动。";
+      return how === "role" ? "各台按不同的成员名单计算过半。" : `有的服务器会到错误的地址去找 ${servers(ids)}。`;
+    },
+    cure: ({ sids, files, right, how, renamed = [] }) => {
+      const [one] = renamed;
+      if (how === "id")
+        return one && right !== undefined
+          ? `把 ${list(files)} 中的这一行改为 ${right}，与其他文件一致；${one.host} 的 myid 文件也要写 ${one.other}。然后逐台重启改动过的服务器${oneAtATime}。`
+          : `让所有文件中的 server 行一致，各台的 myid 文件写它在其中的编号，然后逐台重启改动过的服务器${oneAtATime}。`;
+      return right === undefined
+        ? "让所有文件中的 server 行一致。"
+        : `把 ${list(files)} 中的这一行改为 ${right}，与其他文件一致，再${restart(sids)}；其他服务器不用重启。`;
+    },
+  },
+  "members-disagree": {
+    what: ({ sids, stranger, how }) => {
+      if (isRemoved(sids, stranger)) return `按 S${stranger} 自己的服务器列表，它没有投票权。`;
+      const told = {
+        sender: `收到 S${stranger} 的选票，却不认为它是有投票权的成员`,
+        vote: `收到投给 S${stranger} 的选票，却不认为它是有投票权的成员`,
+        target: `要发消息给 S${stranger}，却不认为它是集群的成员`,
+        leader: `要跟随 S${stranger}，却不认为它是集群的成员`,
+      };
+      return `${servers(sids)} ${told[how]}。`;
+    },
+    effect: ({ sids, stranger }) =>
+      isRemoved(sids, stranger)
+        ? "它谁也选不出来，包括它自己。"
+        : `它的选票不算数，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
+    cure: ({ sids, stranger }) =>
+      isRemoved(sids, stranger)
+        ? `如果是有意通过重新配置移除的，停止 S${stranger}。否则重新加入 S${stranger}（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在它的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动 S${stranger}。`
+        : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重启${oneAtATime}。`,
+  },
+  "no-vote": {
+    what: ({ sids, leader }) => `${of(sids)}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
+    effect: ({ sids }) => `S${sids[0]} 为客户端服务，但不参与选举，也不计入过半。`,
+    cure: ({ sids, isStatic }) =>
+      isStatic
+        ? `如果要让 S${sids[0]} 投票，在所有服务器的 zoo.cfg 中写上 server.${sids[0]}，再逐台重启${oneAtATime}。`
+        : `如果已经移除了 S${sids[0]}，就停止 S${sids[0]}；如果要让 S${sids[0]} 投票，在 zkCli.sh 中执行 reconfig -add。`,
+  },
+  "observer-counted": {
+    what: ({ sids, leader }) => `${of(sids)}是观察者，S${leader} 却把它当作有投票权的成员。`,
+    effect: ({ sids }) => `写入所需的过半把 S${sids[0]} 也算在内，而它从不确认写入：不用那么多台出故障，就不能写入了。`,
+    cure: ({ sids }) =>
+      `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重启${oneAtATime}；或者让它投票：去掉它自己那一行的 :observer 和 zoo.cfg 中的 peerType=observer。`,
+  },
+  "old-list": {
+    what: ({ sids, strangers, how }) =>
+      how === "unread"
+        ? `${servers(sids)} 仍按旧的成员名单运行：还在连接 ${servers(strangers)}，而 zoo.cfg 中已经没有${strangers.length > 1 ? "它们" : "它"}。`
+        : `${servers(sids)} 在连接 ${servers(strangers)}，而各个 zoo.cfg 中都没有${strangers.length > 1 ? "它们" : "它"}：旧的成员名单是其他服务器传给${sids.length > 1 ? "它们" : "它"}的。`,
+    effect: ({ sids, strangers, isLed }) =>
+      isLed
+        ? `${servers(strangers)} 仍算作宕机的成员，其余服务器能容忍的故障因此更少。`
+        : `${sids.length > 1 ? "它们" : "它"}把 ${servers(strangers)} 算作宕机的成员，过半就需要更多的其余服务器；新加入的服务器则被忽略。`,
+    cure: ({ sids, strangers, how }) =>
+      how === "unread"
+        ? `${restart(sids)}，以读取新的 zoo.cfg。数据不用动。`
+        : how === "dynamic"
+          ? `在任一成员上用 zkCli.sh 移除 ${servers(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`
+          : "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：在那之前，重启也去不掉旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。",
+  },
+  "reconfig-refused": {
+    what: ({ why, joins, sids }) =>
+      joins
+        ? `${of(sids)}无法启动：启动时要把它加入成员，这个请求被拒绝：${refusals[why]}。`
+        : `更改成员的请求被拒绝：${refusals[why]}。`,
+    effect: ({ why, joins, waiting = [] }) =>
+      joins
+        ? `它反复退出。${waiting.length === 0 ? "" : `${servers(waiting)} 在找 Leader，但不过半：整个集群不提供服务，而且不会自行恢复。`}`
+        : `成员保持原样${why === "few" ? "" : "：要加入的服务器没有投票权"}。`,
+    cure: ({ why, joins }) =>
+      joins && why === "quorum"
+        ? "跳过这一步，先让过半的服务器运行起来：用原来的数据和成员列表启动不在线的服务器，或者升级发出该请求的 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
+        : {
+            off: `在所有服务器上设置 reconfigEnabled=true，或者修改所有服务器的 server 行。然后逐台重启${oneAtATime}。`,
+            few: "至少保留两名有投票权的成员；设置 standaloneEnabled=false 后，一名也可以。",
+            groups: "给出完整的新成员列表：在 zkCli.sh 中用 reconfig -members 或 -file。",
+            auth: "以超级用户（zookeeper.DigestAuthenticationProvider.superDigest）请求，或给该用户 /zookeeper/config 的权限。",
+            quorum:
+              "先查明其他成员为什么不在线：更改成员时，新旧两组成员都要过半。已经永久下线的成员，趁还有过半服务器在运行时移除：reconfig -remove ID。让要加入的服务器先以观察者身份启动，再逐台加入。",
+          }[why],
+  },
+  "voter-left": {
+    what: ({ sids }) => `Leader S${sids[0]} 主动退位，因为投过它的服务器又回到了 LOOKING。`,
+    effect: () => "接着又是一次选举。",
+    cure: () => "查明那些服务器为什么又去寻找 Leader：连接断开，或重新启动。",
+  },
+};

@@ -1,0 +1,73 @@
+/** Simplified Chinese messages of the topology rules. */
+
+import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { PortUse } from "../../model/findings/configs.ts";
+import type { Messages } from "../../phrases/messages.ts";
+import { twoPorts } from "../../phrases/shared/addresses.ts";
+import { of, portPurposes } from "../../phrases/zh-CN/common.ts";
+import { oneAtATime } from "../../phrases/zh-CN/procedures.ts";
+
+const portUseText = ({ id, what }: PortUse) =>
+  id === null ? portPurposes[what] : `S${id} 的${padAfterChinese(portPurposes[what])}`;
+
+export const messages: Messages<
+  | "even-ensemble"
+  | "groupless"
+  | "observer-untold"
+  | "observer-votes"
+  | "port-collision"
+  | "shared-folder"
+  | "tiny-ensemble"
+  | "weightless-group"
+> = {
+  "even-ensemble": {
+    what: ({ participants }) => `集群有偶数台（${participants}）有投票权的服务器。`,
+    effect: ({ participants: n }) =>
+      `过半需要 ${n / 2 + 1} 台，所以只能有 ${n / 2 - 1} 台出故障：并不比 ${n - 1} 台时多。`,
+    cure: ({ participants: n }) => `改用 ${n - 1} 台或 ${n + 1} 台，或把其中一台改为观察者。`,
+  },
+  groupless: {
+    what: ({ ids }) => `配置了分组，${servers(ids)} 却不属于任何组。`,
+    effect: () => "ZooKeeper 无法用这样的文件启动：每台服务器都必须恰好属于一组。",
+    cure: () => "把它们加入某一行 group.N。",
+  },
+  "observer-untold": {
+    what: ({ sids }) => `按 server 行，${of(sids)}是观察者；但没有设置 peerType=observer。`,
+    effect: () => "它照样是观察者；只是 ZooKeeper 每次启动都会警告。",
+    cure: () => "在它的 zoo.cfg 中设置 peerType=observer。",
+  },
+  "observer-votes": {
+    what: () => "有一台服务器设置了 peerType=observer，但它的 server 行没有写 :observer。",
+    effect: () => "以服务器列表为准：它会投票，也计入过半。",
+    cure: () => "在每台服务器上，都在它的 server 行末尾加上 :observer。",
+  },
+  "port-collision": {
+    what: ({ host, port, uses: all, lines }) =>
+      lines
+        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次：跟随 Leader 和选举要各用一个端口。`
+        : `${host} 的端口 ${port} 重复：${list(all.map(portUseText))}。`,
+    effect: () => "只有一方能监听它；另一方无法启动，或不能参加选举。",
+    cure: ({ lines, port }) =>
+      lines
+        ? `在所有服务器上写成 server.N=HOST:${twoPorts(port)}，在防火墙中放行这两个端口，然后逐台重启服务器${oneAtATime}。`
+        : "改正其中一台的主机，或让它们各用各的端口。",
+  },
+  "shared-folder": {
+    what: ({ sids, folder }) =>
+      `${sids.length < 2 ? "几台服务器" : `${servers(sids)} `}在同一台主机上，数据却放在同一个目录：${folder}。`,
+    effect: () => "它们共用一个 myid 文件，还会互相覆盖数据。",
+    cure: ({ sids, folder }) =>
+      `停止${sids.length < 2 ? "这些服务器" : ` ${servers(sids)}`}，把 ${folder} 备份到安全的位置。给每台服务器单独的 dataDir（如果设置了 dataLogDir，也要分开）和 myid 文件。只有不再需要这些数据，或其余服务器过半且存有数据时，才能用空目录启动。`,
+  },
+  "tiny-ensemble": {
+    what: ({ participants }) => `集群只有 ${participants} 台有投票权的服务器。`,
+    effect: ({ participants }) =>
+      participants === 2 ? "两台缺一不可：有一台出故障，就没有服务。" : "它出故障，就没有服务。",
+    cure: () => "改用 3 台。",
+  },
+  "weightless-group": {
+    what: ({ group, ids }) => `组 ${group} 的服务器（${servers(ids)}）权重都是 0。`,
+    effect: () => "这一组在选举中没有发言权，其中的服务器也都不能当选。",
+    cure: () => "至少给其中一台权重，或把它们改为观察者。",
+  },
+};
