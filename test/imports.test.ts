@@ -168,9 +168,24 @@ test("no files import each other in a cycle", () => {
 });
 
 test("no folders import each other in a cycle, not even a folder and its subfolder", () => {
-  // diagnose/ counts as one folder, because the files at its top still have to be split into its subfolders.
-  const folderOf = (file: string) => (file.startsWith("diagnose/") ? "diagnose" : dirname(file));
-  expect(findCycle(importsBy((file) => (file.includes("/") ? folderOf(file) : file)))).toEqual([]);
+  expect(findCycle(importsBy((file) => (file.includes("/") ? dirname(file) : file)))).toEqual([]);
+});
+
+/** The parts of diagnose/. Each may import only those listed before it. */
+const diagnoseLayers = "model parse evidence facts engine analysis phrases rules pipeline.ts report input".split(" ");
+
+test("diagnose/ is layered, and a rule imports neither another rule nor messages", () => {
+  const layerOf = (file: string) => diagnoseLayers.indexOf(file.split("/")[1] ?? "");
+  const isRule = (file: string) => /^diagnose\/rules\/\w+\/(?!messages\.)/.test(file);
+  const own = files.filter((file) => file.startsWith("diagnose/"));
+  const wrong = own.flatMap((file) =>
+    importsOf(file, readFileSync(join(root, file), "utf8"))
+      .filter((to) => to.startsWith("diagnose/"))
+      .filter((to) => layerOf(to) > layerOf(file) || (isRule(file) && /^diagnose\/(?:rules|phrases)\//.test(to)))
+      .map((to) => `${file} imports ${to}`),
+  );
+  expect(own.filter((file) => layerOf(file) < 0)).toEqual([]);
+  expect(wrong).toEqual([]);
 });
 
 test("no top-level folders import each other in a cycle", () => {
@@ -178,7 +193,7 @@ test("no top-level folders import each other in a cycle", () => {
 });
 
 test("no folder has more than 20 files", () => {
-  const folders = [...new Set(files.map(dirname))].filter((folder) => folder !== "diagnose");
+  const folders = [...new Set(files.map(dirname))];
   expect(folders.filter((folder) => files.filter((file) => dirname(file) === folder).length > 20)).toEqual([]);
 });
 

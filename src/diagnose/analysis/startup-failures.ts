@@ -2,7 +2,7 @@
 
 import type { Setup } from "../../deployment/images.ts";
 import { findCommonSetup } from "../evidence/config/container-setup.ts";
-import { showsMissingMyid } from "../evidence/config/myid.ts";
+import { showsMissingMyid } from "../evidence/document/printed-myids.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../facts/facts.ts";

@@ -23,11 +23,6 @@ export function readMyidFile(file: string, content: string): MyidFile {
   return { file, id, text, evidence: { file, line: 1, at: null, ms: null, text } };
 }
 
-/** Returns whether the output of a command says that the myid file does not exist. */
-export function showsMissingMyid(shown: string): boolean {
-  return /\bmyid['"’”]?: No such file or directory$/.test(shown);
-}
-
 /** Recognizes a myid file by its name, because a wrong one may contain anything. */
 export function isMyidFile(file: string): boolean {
   return /(?:^|[/\\])myid$/.test(file);

@@ -1,7 +1,6 @@
 /** Reads myid files that were printed at a terminal, for one host or for several hosts by one command. */
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { showsMissingMyid } from "../config/myid.ts";
 import { commandTarget } from "./command-target.ts";
 import type { Document } from "./document.ts";
 import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
@@ -103,4 +102,9 @@ function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[
     else if (content !== "") break;
   }
   return shown;
+}
+
+/** Returns whether the output of a command says that the myid file does not exist. */
+export function showsMissingMyid(shown: string): boolean {
+  return /\bmyid['"’”]?: No such file or directory$/.test(shown);
 }

@@ -3,6 +3,7 @@
 import { formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ForeignProtocol } from "../../model/findings/connections.ts";
 import type { FirewallTool } from "../../model/findings/hosts.ts";
+import type { Supervisor } from "../../model/findings/processes.ts";
 import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import type { AbortProblem } from "../../model/findings/startup.ts";
 import { restart } from "./procedures.ts";
@@ -177,4 +178,11 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   authority:
     "None of the CA certificates that its pod has signed its own: see in the log of the operator whether it renews them (with Strimzi the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes belong together).",
   other: "Mend what that line names, then start it again.",
+};
+
+/** Where to find the log of a server that each supervisor starts. */
+export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
+  Exhibitor: "zookeeper.out, in the folder of ZooKeeper or from which Exhibitor was started",
+  Supervisor: "supervisorctl tail -100000 zookeeper",
+  Monit: "zookeeper*.out or *.log in its folder of logs",
 };

@@ -3,6 +3,7 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ForeignProtocol } from "../../model/findings/connections.ts";
 import type { FirewallTool } from "../../model/findings/hosts.ts";
+import type { Supervisor } from "../../model/findings/processes.ts";
 import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import type { AbortProblem } from "../../model/findings/startup.ts";
 import { openPortCommands, usualPorts } from "../en/common.ts";
@@ -164,4 +165,11 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   authority:
     "它的证书不是由 Pod 中任何一个 CA 证书签发的：在 operator 的日志中查看是否正在更新证书（使用 Strimzi 时，CLUSTER-cluster-ca-cert 和 CLUSTER-zookeeper-nodes 这两个 secret 要相互匹配）。",
   other: "解决那一行所指的问题，再启动它。",
+};
+
+/** Where to find the log of a server that each supervisor starts. */
+export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
+  Exhibitor: "ZooKeeper 的目录或启动 Exhibitor 的目录中的 zookeeper.out",
+  Supervisor: "supervisorctl tail -100000 zookeeper",
+  Monit: "日志目录中的 zookeeper*.out 或 *.log",
 };

@@ -4,6 +4,7 @@ import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.t
 import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../../model/diagnosis.ts";
 import type { Severity } from "../../model/finding.ts";
 import { duration, servedAfterRestart, timeOf } from "../../phrases/en/common.ts";
+import { inPast } from "../../phrases/en/past-tense.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { messages as clientsMessages } from "../../rules/clients/messages.en.ts";
 import { messages as containersMessages } from "../../rules/containers/messages.en.ts";
@@ -21,7 +22,6 @@ import { messages as startupMessages } from "../../rules/startup/messages.en.ts"
 import { messages as statusMessages } from "../../rules/status/messages.en.ts";
 import { messages as storageMessages } from "../../rules/storage/messages.en.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.en.ts";
-import { inPast } from "./past-tense.ts";
 import { doubtText } from "./undecided.ts";
 
 const findings: Messages = {

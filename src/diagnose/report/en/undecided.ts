@@ -2,18 +2,10 @@
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
-import type { Supervisor } from "../../model/findings/processes.ts";
-import { verb } from "../../phrases/en/common.ts";
+import { serverLogLocations, verb } from "../../phrases/en/common.ts";
 
 const whole =
   "kubectl logs --tail=-1 POD (with -l alone kubectl gives the last 10 lines), docker compose logs --no-color, or the log files";
-
-/** Where a server writes that is started by another program. */
-export const ownLog: Readonly<Record<Supervisor, string>> = {
-  Exhibitor: "zookeeper.out, in the folder of ZooKeeper or from which Exhibitor was started",
-  Supervisor: "supervisorctl tail -100000 zookeeper",
-  Monit: "zookeeper*.out or *.log in its folder of logs",
-};
 
 /** Two sentences: what is not known, and the way to it. */
 export function doubtText(
@@ -107,7 +99,7 @@ export function doubtText(
     case "supervisor":
       return {
         why: `This is the log of ${doubt.by}, which starts and watches ZooKeeper${doubt.serves ? ", and says that it serves" : ""}; who leads it does not show.`,
-        get: `Give ZooKeeper's own log (${ownLog[doubt.by]}), or ask each server: echo srvr | nc HOST 2181.`,
+        get: `Give ZooKeeper's own log (${serverLogLocations[doubt.by]}), or ask each server: echo srvr | nc HOST 2181.`,
       };
     case "data":
       return {

@@ -2,17 +2,10 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
-import type { Supervisor } from "../../model/findings/processes.ts";
+import { serverLogLocations } from "../../phrases/zh-CN/common.ts";
 
 const whole =
   "kubectl logs --tail=-1 POD（只用 -l 时 kubectl 只给最后 10 行）、docker compose logs --no-color，或日志文件";
-
-/** Where a server writes that is started by another program. */
-export const ownLog: Readonly<Record<Supervisor, string>> = {
-  Exhibitor: "ZooKeeper 的目录或启动 Exhibitor 的目录中的 zookeeper.out",
-  Supervisor: "supervisorctl tail -100000 zookeeper",
-  Monit: "日志目录中的 zookeeper*.out 或 *.log",
-};
 
 export function doubtText(
   doubt: Doubt,
@@ -105,7 +98,7 @@ export function doubtText(
     case "supervisor":
       return {
         why: `这是 ${doubt.by} 的日志，它负责启动和监视 ZooKeeper${doubt.serves ? "，并说 ZooKeeper 在正常服务" : ""}；但看不出谁是 Leader。`,
-        get: `请给出 ZooKeeper 自己的日志（${ownLog[doubt.by]}），或询问每台服务器：echo srvr | nc HOST 2181。`,
+        get: `请给出 ZooKeeper 自己的日志（${serverLogLocations[doubt.by]}），或询问每台服务器：echo srvr | nc HOST 2181。`,
       };
     case "data":
       return {

@@ -8,6 +8,7 @@ import {
   first,
   Servers,
   servedAfterRestart,
+  serverLogLocations,
   serversAndHosts,
   timeOf,
   verb,
@@ -15,7 +16,6 @@ import {
 } from "../../phrases/en/common.ts";
 import { joinIfUsed, nameServers, resyncFromLeader } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
-import { ownLog } from "../../report/en/undecided.ts";
 
 const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStartedReasons, by);
 
@@ -268,7 +268,7 @@ export const messages: Messages<
         );
       return problem === "together"
         ? "Let one server restart after another, the next only when the one before says leader or follower (echo srvr | nc HOST 2181); a change of the configuration does it to all."
-        : `ZooKeeper's own log says why. Give that, too: ${ownLog[by]}.`;
+        : `ZooKeeper's own log says why. Give that, too: ${serverLogLocations[by]}.`;
     },
   },
   "unit-returns": {

@@ -9,12 +9,12 @@ import {
   duration,
   of,
   servedAfterRestart,
+  serverLogLocations,
   serversAndHosts,
   timeOf,
   withQuorumState,
 } from "../../phrases/zh-CN/common.ts";
 import { joinIfUsed, nameServers, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
-import { ownLog } from "../../report/zh-CN/undecided.ts";
 
 /** Describes the remaining ensemble from a pod list alone. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
@@ -237,7 +237,7 @@ export const messages: Messages<
         return joinIfUsed(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
       return problem === "together"
         ? "要一台一台地重新启动：前一台回答 leader 或 follower 之后（echo srvr | nc HOST 2181），再重启下一台；修改配置会让所有服务器重新启动。"
-        : `原因写在 ZooKeeper 自己的日志里，请把它也一起给出：${ownLog[by]}。`;
+        : `原因写在 ZooKeeper 自己的日志里，请把它也一起给出：${serverLogLocations[by]}。`;
     },
   },
   "unit-returns": {

@@ -4,9 +4,9 @@ import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";
 import type { DatabaseProblem } from "../../model/findings/startup.ts";
 import { duration, first, Servers, servedAfterRestart, serversAndHosts, timeOf } from "../../phrases/en/common.ts";
+import { inPast } from "../../phrases/en/past-tense.ts";
 import { changeFiles, folders, freeDiskSpace, nameServers, resyncFromLeader } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
-import { inPast } from "../../report/en/past-tense.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "its currentEpoch file is older than the data",
