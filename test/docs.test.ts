@@ -3,7 +3,9 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { findingKinds } from "../src/diagnose/model/kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
+import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
 
 // Every sample in the documents is what the program prints: a block of ```console has commands, each behind "$ ",
 // and below each its output. Other blocks whose first line is a comment with a file name are that file.
@@ -52,6 +54,15 @@ describe.each(documents)("%s", (name) => {
     const targets = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, target]) => String(target));
     for (const target of targets) expect(() => readdirOrFile(join(dirname(file), target)), target).not.toThrow();
   });
+});
+
+test("docs/findings.md is generated from the rules, and has one row for each kind", () => {
+  const [file, page] = [join(root, "docs/findings.md"), renderFindingsPage()];
+  if (process.env["UPDATE_DOCS"]) writeFileSync(file, page);
+  expect(readFileSync(file, "utf8")).toBe(page);
+  // A rule only gets a row if its file is named after its kind.
+  const rows = page.slice(0, page.indexOf("## Causes")).matchAll(/^\| `([\w-]+)` \|/gm);
+  expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
 });
 
 async function sample(body: string): Promise<string> {

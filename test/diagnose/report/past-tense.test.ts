@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { texts as en } from "../../../src/diagnose/report/en/index.ts";
 import { inPast } from "../../../src/diagnose/phrases/en/past-tense.ts";
+import { texts as en } from "../../../src/diagnose/report/en/index.ts";
 import { describeFinding } from "../../../src/diagnose/report/render.ts";
 import { samples } from "../support/samples.ts";
 

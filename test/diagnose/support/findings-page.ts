@@ -1,0 +1,101 @@
+/** Generates docs/findings.md from the rules. */
+
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import type { Cause, Tag } from "../../../src/diagnose/engine/rule.ts";
+import type { AnyRule } from "../../../src/diagnose/engine/rule-set.ts";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { rules } from "../../../src/diagnose/rules/index.ts";
+
+const rulesFolder = join(import.meta.dirname, "../../../src/diagnose/rules");
+
+const introduction = `# Findings of \`diagnose\`
+
+This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm run golden\` generates it from the rules in \`src/diagnose/rules/\`.
+
+- **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`.
+- **Severity** applies while the fault lasts. Notes do not count as problems.
+- **Input** is where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
+- **Basis** is "observed" if a line shows the fault, and "absence" if an expected line is missing. Findings based on absence are not
+  reported if a log has gaps.`;
+
+const causesIntroduction = `## Causes
+
+A finding that only follows from another one is left out of the text, and has \`"explained": true\` in \`--json\`. A cause applies only
+if the two findings match, for example in their servers. A note is never a cause.`;
+
+export function renderFindingsPage(): string {
+  const sorted = rules.all.toSorted((a, b) => (a.kind < b.kind ? -1 : 1));
+  const causes = sorted.flatMap(causeRows);
+  const groups = usedTags().map((tag) => [
+    tag,
+    codeList(sorted.filter((rule) => rules.hasTag(rule, tag)).map(({ kind }) => kind)),
+  ]);
+  const sections = [
+    introduction,
+    ...topics().map((topic) => topicSection(topic, sorted)),
+    causesIntroduction,
+    table(["Finding", "Can follow from", "Because"], causes),
+    table(["Group", "Kinds"], groups),
+  ];
+  return `${sections.join("\n\n")}\n`;
+}
+
+function topics(): string[] {
+  return readdirSync(rulesFolder, { withFileTypes: true })
+    .flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
+    .sort();
+}
+
+function topicSection(topic: string, all: readonly AnyRule[]): string {
+  const files = readdirSync(join(rulesFolder, topic));
+  const rows = all
+    .filter(({ kind }) => files.includes(`${kind}.ts`))
+    .map(({ kind, summary, severities, needs, basis }) => [
+      codeList([kind]),
+      summary,
+      severities.join(", "),
+      needs.join(", "),
+      typeof basis === "string" ? basis : "either",
+    ]);
+  return `## ${topic.charAt(0).toUpperCase()}${topic.slice(1)}\n\n${table(["Kind", "Meaning", "Severity", "Input", "Basis"], rows)}`;
+}
+
+function causeRows({ kind, causedBy = [] }: AnyRule): string[][] {
+  const reverse = rules.all.flatMap((rule) =>
+    (rule.explains ?? [])
+      .filter(({ kinds }) => kinds.includes(kind))
+      .map(({ because }) => [codeList([rule.kind]), because]),
+  );
+  return [...causedBy.map((cause) => [describeCandidates(cause), cause.because]), ...reverse].map((row) => [
+    codeList([kind]),
+    ...row,
+  ]);
+}
+
+function describeCandidates(cause: Cause<Finding>): string {
+  if (cause.kind === undefined && cause.anyOf === "all") return cause.errorsOnly ? "another error" : "another problem";
+  const names = candidatesOf(cause).map((name) => (isTag(name) ? `group ${name}` : codeList([name])));
+  return `${names.join(", ")}${cause.errorsOnly ? " (errors only)" : ""}`;
+}
+
+function candidatesOf(cause: Cause<Finding>): readonly string[] {
+  if (cause.kind !== undefined) return [cause.kind];
+  return cause.anyOf === "all" ? [] : cause.anyOf;
+}
+
+function usedTags(): Tag[] {
+  return [...new Set(rules.all.flatMap(({ causedBy = [] }) => causedBy.flatMap(candidatesOf)))].filter(isTag).sort();
+}
+
+function isTag(name: string): name is Tag {
+  return rules.all.every(({ kind }) => kind !== name);
+}
+
+function codeList(names: readonly string[]): string {
+  return names.map((name) => `\`${name}\``).join(", ");
+}
+
+function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+}
