@@ -1,4 +1,4 @@
-/** Logs of several ensembles, given together: what one of them shows is no proof against another. */
+/** Separates logs of several ensembles that were given together. One ensemble's logs prove nothing about another. */
 import type { LogRecord } from "../../logs/model/record.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
@@ -7,19 +7,20 @@ import { splitFileName } from "../parse/ensemble-names.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
 import { rolledLogStem } from "./rolled-logs.ts";
 
-/** What a log is counted with: those of one ensemble have the same. */
+/** Returns a key that is equal for the logs of one ensemble. */
 type Way = (file: string) => string;
 
 /**
- * The files of each ensemble, where there are several: sids come twice, in files of other names or folders, at the same time or
- * with other addresses; or none of one names any of the other. One sid that comes twice at the same addresses is a wrong myid.
+ * Returns the files of each ensemble, if there are several. Signs are sids that occur twice under different names, at
+ * the same time or with different addresses, and groups that never name each other. One repeated sid at the same
+ * addresses is a wrong myid instead.
  */
 export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
   if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return strangersIn(logs);
   const pairs = findDuplicateServerLogs(logs);
   const parted = waysToPart(logs.map(({ first }) => first.file)).flatMap((way) => {
     const nameOf = ({ first }: ServerLog) => way(first.file);
-    // The pairs within each set and between each two sets, where they are of more than one sid.
+    // Keep the pairs within a set, or between two sets, that involve more than one sid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -27,14 +28,14 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     const sets = groupBy(logs, nameOf);
     return clashes.length > 0 || haveOtherMembers(sets) ? [sets] : [];
   });
-  // A name such as prod1 tells servers apart, too: what belongs together is in the fewest sets.
+  // A name such as prod1 also separates servers, so prefer the split with the fewest sets.
   const [fewest] = parted.sort((a, b) => a.length - b.length);
   return fewest?.map((set) => [...new Set(set.map(({ first }) => first.file))]);
 }
 
 /**
- * Sets of servers that know nothing of each other, though each has called all whom it knows. Each set has a leader: of an ensemble
- * that a network has parted one side at most has one.
+ * Finds groups of servers that never name each other, although each has contacted all its peers. Each group needs a
+ * leader, because at most one side of a partition has one.
  */
 function strangersIn(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ callsAll }) => callsAll)) return undefined;
@@ -49,11 +50,11 @@ function strangersIn(logs: readonly ServerLog[]): string[][] | undefined {
   const isLed = (set: readonly ServerLog[]) => set.some(({ state }) => state === "LEADING" || state === "FOLLOWING");
   if (sets.length < 2 || !sets.every((set) => set.length > 1 && isLed(set))) return undefined;
   const files = sets.map((set) => [...new Set(set.map(({ first }) => first.file))]);
-  // One file with the lines of all is read as one.
+  // A file with the lines of all servers is not split.
   return new Set(files.flat()).size === files.flat().length ? files : undefined;
 }
 
-/** The same by the first records of all logs. */
+/** Groups files by ensemble, using only the first records of each log. */
 export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][] | undefined {
   const logs = new Map<string, ServerLog>();
   for (const record of records) {
@@ -67,14 +68,17 @@ export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][
   return groupLogsByEnsemble([...logs.values()].filter((log) => !copied.has(log)));
 }
 
-/** What the names of logs of one ensemble have in common: all but their numbers, and what rolling and packing add. */
+/**
+ * Returns what the log names of one ensemble share: everything except numbers and the suffixes of rolling and
+ * compression.
+ */
 export function ensembleKeyOf(file: string): string {
   return rolledLogStem(file)
     .replace(/\d+/g, "")
     .replace(/[-_.]+$/, "");
 }
 
-/** By each part of the names in which some differ, from the first folder on; and by all but the numbers. */
+/** Returns the ways to split files: by each path segment that differs, and by the name without its numbers. */
 function waysToPart(files: readonly string[]): Way[] {
   const most = Math.max(...files.map((file) => splitFileName(file).length));
   const byPart = Array.from(
@@ -86,7 +90,7 @@ function waysToPart(files: readonly string[]): Way[] {
   return [...byPart, ensembleKeyOf];
 }
 
-/** What a set of logs shows of its ensemble. */
+/** What a set of logs shows about its ensemble. */
 interface Summary {
   readonly sids: readonly number[];
   readonly hosts: ReadonlyMap<number, string>;
@@ -129,7 +133,7 @@ function areTwo(one: Summary, other: Summary): boolean {
   return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
 
-/** A server may have nothing to log for so long, in ms. */
+/** A server may log nothing for this long, in ms. */
 const quietMs = 600_000;
 
 /** Returns whether two sets of logs have no time in common and different members. Each is, or was, an ensemble then. */

@@ -28,55 +28,55 @@ export interface LogTail {
   readonly sid: number | undefined;
 }
 
-/** Everything that findings are made from. */
+/** Everything that rules can read. */
 export interface Facts extends Observations {
-  /** One for each process that wrote, in the order in which they were first seen. */
+  /** One log per server process, in order of first appearance. */
   readonly logs: readonly ServerLog[];
-  /** One for each process, those among them that never learn their sid. */
+  /** One tracker per process, including those that never learn their sid. */
   readonly lives: readonly ProcessTracker[];
   readonly tallies: FailureCounts;
-  /** What each server that logged anything holds, by sid. */
+  /** The zxids that each server logged, by sid. */
   readonly data: ReadonlyMap<number, ZxidTracker>;
-  /** Logs that only repeat another one, and that one; they are not among `logs`. */
+  /** Logs that repeat another one, with their originals. The copies are not in `logs`. */
   readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
-  /** Ids that logs of several servers have by their names alone. */
+  /** Ids that several servers' logs share only because of their file names. */
   readonly misnamed: ReadonlySet<number>;
-  /** Servers whose ids nothing but a name says. */
+  /** Servers whose id is only guessed from a name. */
   readonly assumed: readonly Assumed[];
   readonly members: Members;
-  /** What they say of each other's part in it. */
+  /** What the logs say about each server's membership and role. */
   readonly lists: MemberTracker;
   readonly configs: readonly ConfigFile[];
-  /** Ids on lists of members that are no longer in force. */
+  /** Ids in server lists that are no longer in force. */
   readonly formerMembers: ReadonlySet<number>;
   readonly myids: readonly MyidFile[];
   readonly containers: readonly Container[];
-  /** Kubernetes objects, each file by itself. */
+  /** Kubernetes objects, per file. */
   readonly objects: readonly ManifestFile[];
   readonly elections: readonly ElectionSummary[];
-  /** Those of `processes` among them. */
+  /** Status responses, including those in `processes`. */
   readonly answers: readonly StatusResponse[];
   readonly epochs: readonly EpochFile[];
   readonly dataFiles: readonly DataFile[];
   readonly clients: readonly ClientLog[];
-  /** Sessions that servers let go. */
+  /** Sessions that servers expired. */
   readonly expired: readonly ExpiredSession[];
-  /** Whether logs have line ends of Windows. */
+  /** Whether the logs have Windows line endings. */
   readonly isFromWindows: boolean;
   readonly machines: HostObservations;
-  /** Servers of which a log is here, and says nothing of elections. */
+  /** Servers whose logs say nothing about elections. */
   readonly quiet: readonly number[];
   /** The ends of the logs that say nothing about elections. */
   readonly logsWithoutElections: readonly LogTail[];
   /** The ends of all other logs. */
   readonly logTails: readonly LogTail[];
-  /** Whether lines are left out of some log, so that what is not there may have happened. */
+  /** Whether some log has gaps, so that a missing line proves nothing. */
   readonly isExcerpt: boolean;
   /** The last moment that any log shows, in ms since 1970. */
   readonly endMs: number;
 }
 
-/** Whether nothing is there that a server wrote, said or reads. */
+/** Returns whether the input has nothing that a server wrote, answered or reads. */
 export function hasNoServerEvidence({
   logs,
   lives,
@@ -93,15 +93,18 @@ export function hasNoServerEvidence({
   );
 }
 
-/** Both sides of a network that breaks notice within syncLimit ticks, which are not known; in ms. */
+/**
+ * Both sides notice a partition within `syncLimit` ticks. That setting may be unknown, so this is an upper estimate in
+ * ms.
+ */
 export const partitionWindowMs = 60_000;
-/** How long servers may take to find each other, in ms: what is over by then is not worth a word. */
+/** How long servers may take to find each other, in ms. Anything that is over by then is not reported. */
 export const graceMs = 10_000;
 
-/** Lines that a finding shows at most. */
+/** Maximum number of lines that a finding quotes. */
 const mostLines = 4;
 
-/** A finding from logs: where it was seen, and how often. */
+/** Builds a finding from log messages, with when and how often they occurred. */
 export function findingFromLogs<D extends Detail>(
   severity: Severity,
   sids: readonly number[],
@@ -122,12 +125,12 @@ export function findingFromLogs<D extends Detail>(
   return { severity, sids: [...new Set(known)], evidence, first, last, count, ...detail };
 }
 
-/** Each line once, however much it shows. */
+/** Removes repeated lines. */
 function distinct(lines: readonly Evidence[]): Evidence[] {
   return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
 }
 
-/** A finding from lines of configurations. */
+/** Builds a finding from lines without timestamps, such as those of a configuration. */
 export function findingFromFiles<D extends Detail>(
   severity: Severity,
   sids: readonly number[],
@@ -145,7 +148,7 @@ export function findingFromFiles<D extends Detail>(
   };
 }
 
-/** One line as a sighting. */
+/** Wraps one line as an occurrence. */
 export function singleOccurrence(evidence: Evidence): Occurrence {
   return { first: evidence, last: evidence, count: 1 };
 }

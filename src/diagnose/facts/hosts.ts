@@ -1,4 +1,4 @@
-/** Which servers are on a machine that a terminal names, and what is known of them there. */
+/** Maps the hosts in terminal output to servers and their ports. */
 import { sidFromName } from "../../logs/identity/id-from-name.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
@@ -6,21 +6,21 @@ import type { StatusResponse } from "../evidence/status/status-response.ts";
 import type { Facts } from "./facts.ts";
 import { determineLeadership } from "./leadership.ts";
 
-/** Larger ids are those of hosts, as a rule. */
+/** A larger number in a host name is usually not a server id. */
 const most = 9;
 
-/** The servers on a host, by configurations, by what logs call them, else by its name. */
-export function serversOnHost(host: string, about: Facts): number[] {
-  const { configs, members } = about;
-  const listed = serversListedOnHost(host, about);
+/** Returns the servers on a host, from configurations or logs, or else from the host's name. */
+export function serversOnHost(host: string, facts: Facts): number[] {
+  const { configs, members } = facts;
+  const listed = serversListedOnHost(host, facts);
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
-  // The logs may not name all members; node102 is no server 102.
+  // The logs may not name all members, but node102 is not server 102.
   const isLikely = named !== undefined && named <= most && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }
 
-/** The servers on a host, by configurations or by what logs call them. */
+/** Returns the servers on a host, from configurations or logs only. */
 export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
   if (host === "") return [];
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
@@ -36,7 +36,7 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
   return endpoints.some((one) => one.host === host);
 }
 
-/** The port for elections that logs have in the addresses of these, or of all; none where it is the usual one, or none is shown. */
+/** Returns the election ports that logs show for these servers, or for all. Returns none for the default port. */
 function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
@@ -45,22 +45,22 @@ function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   return ports.includes(3888) ? [] : sortUnique(new Set(ports));
 }
 
-/** The ports that other servers call at these; that for elections alone where only logs show it. */
-export function peerPorts(sids: readonly number[], about: Facts): number[] {
-  const { configs } = about;
+/** Returns the quorum and election ports of these servers. Logs alone only show the election port. */
+export function peerPorts(sids: readonly number[], facts: Facts): number[] {
+  const { configs } = facts;
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
   const ports = servers.flatMap(({ endpoints }) =>
     endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
   );
-  const called = ports.length > 0 ? ports : calledPorts(sids, about);
+  const called = ports.length > 0 ? ports : calledPorts(sids, facts);
   return called.length > 0 ? sortUnique(new Set(called)) : [2888, 3888];
 }
 
-export function electionPorts(sids: readonly number[], about: Facts): number[] {
-  const { configs } = about;
+export function electionPorts(sids: readonly number[], facts: Facts): number[] {
+  const { configs } = facts;
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
   const ports = servers.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort));
-  const called = ports.length > 0 ? ports : calledPorts(sids, about);
+  const called = ports.length > 0 ? ports : calledPorts(sids, facts);
   return called.length > 0 ? sortUnique(new Set(called)) : [3888];
 }
 
@@ -73,7 +73,7 @@ export function clientPorts(sids: readonly number[], { configs }: Facts): number
   return ports.length > 0 ? sortUnique(new Set(ports)) : [2181];
 }
 
-/** Whether all members share a host, so that no firewall stands between them, and localhost is as good as any name. */
+/** Returns whether all members share a host. Then no firewall is between them, and localhost is a valid address. */
 export function isOneHost({ configs }: Facts): boolean {
   const hosts = configs.map(
     ({ servers }) => new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host))),
@@ -81,18 +81,18 @@ export function isOneHost({ configs }: Facts): boolean {
   return hosts.some(({ size }) => size > 0) && hosts.every(({ size }) => size <= 1);
 }
 
-/** Whether a server is shown to lead or to follow, by its answer or by logs. */
-export function isHostServing(host: string, sids: readonly number[], about: Facts): boolean {
-  const { leader, following, isSeen } = determineLeadership(about);
+/** Returns whether a status response or a log shows that the host's server leads or follows. */
+export function isHostServing(host: string, sids: readonly number[], facts: Facts): boolean {
+  const { leader, following, isSeen } = determineLeadership(facts);
   const isOwn = (one: StatusResponse) =>
     (host !== "" && one.host === host) || (one.sid !== undefined && sids.includes(one.sid));
   return (
     (isSeen && sids.some((sid) => sid === leader || following.includes(sid))) ||
-    about.answers.some((one) => isOwn(one) && /^(?:leader|follower|observer)$/.test(one.mode))
+    facts.answers.some((one) => isOwn(one) && /^(?:leader|follower|observer)$/.test(one.mode))
   );
 }
 
-/** Hosts of which no server is known. */
+/** Returns the hosts whose server id is unknown. */
 export function unidentifiedHosts(
   all: readonly { readonly host: string; readonly sids: readonly number[] }[],
 ): string[] {

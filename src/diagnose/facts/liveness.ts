@@ -1,30 +1,30 @@
-/** Servers that are gone, by what the others say of them. */
+/** Finds servers that are gone, from the logs of the others. */
 import { minSurvivalMs } from "../../logs/membership/departures.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import type { Facts } from "./facts.ts";
 
-/** Threads of a server log some ms out of order, and clocks differ. */
+/** Threads log a few ms out of order, and clocks differ. */
 const slackMs = 1000;
 
 export interface ServerAbsence {
-  /** When others first could not reach it; undefined when it was never there. */
+  /** The first failure to reach the server; undefined if it was never there. */
   readonly since: Evidence | undefined;
-  /** When they last could not, where their logs would not show that it is back; undefined where it is gone to the end. */
+  /** The last failure, if the logs would not show its return; undefined if it is gone until the end. */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
 
-/** So long a server must have gone on without being reached, in ms: then that it cannot be says nothing of its end. */
+/** If a server keeps running this long while unreachable, failed connections do not show that it ended. In ms. */
 const unreachedMs = 10_000;
 
-/** Whether it looked for a leader while nobody could call it: its next line may come after a wait of a minute. */
+/** Returns whether the server was LOOKING while it was unreachable. Its next line may then be a minute away. */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= unreachedMs;
 }
 
-/** Whether a server ended, or was never there: others could not connect to it any more, or lost it as its log ends. */
+/** Detects that a server ended or was never there: others can no longer connect, or lost it when its log ends. */
 export function findServerAbsence(
   sid: number,
   { logs, endMs }: Pick<Facts, "logs" | "endMs">,
@@ -40,13 +40,13 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // One that logs only warnings may have none for hours, though connections break.
+  // A server that logs only warnings may be silent for hours, even if connections break.
   const broken = last?.isFull ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
-  // Nobody can be reached before it listens, which is before it finds a leader.
+  // A server is unreachable until it listens, which happens before it finds a leader.
   const upMs = Math.max(last?.foundMs ?? lastMs, lastMs - slackMs);
   const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // A reconfiguration ends the connections for elections until there is one: then its leader alone misses it.
-  // Without a log of its own that is all there is to see.
+  // A reconfiguration closes the election connections until the next election, so only the leader misses the server.
+  // Without the server's own log, that is the only sign.
   const departed = others.flatMap(({ service, isFull }) =>
     (last?.isFull ?? isFull) ? (service.departed.get(sid) ?? []) : [],
   );
@@ -56,14 +56,14 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // Whoever was heard after its last connection broke is there.
+  // A server that was heard after its last connection broke is still there.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const missed = latestOf(inOrder);
-  // Once they have a leader they call nobody, and those that log only warnings do not tell whom they hear.
+  // Servers with a leader contact no one, and logs with only warnings do not show which peers were heard.
   const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // What it wrote itself may stand between two times at which it was missed.
+  // The server's own lines may fall between two periods in which it was missing.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || isUnsure ? missedFrom : undefined;
   return { since, until: isUnsure ? missed : undefined, seen: inOrder };

@@ -219,7 +219,7 @@ export class Collector {
     const besides = mergeObservations(this.#besides);
     const { machines } = besides;
     const answers = assignResponsesToServers([...this.#answers, ...besides.processes], this.given.configs, logs);
-    const about: Facts = {
+    const facts: Facts = {
       logs,
       lives: [...this.#lives.values()].filter(({ stream }) => !repeated.has(stream)),
       tallies: this.#tallies.without(repeated),
@@ -253,13 +253,13 @@ export class Collector {
       endMs: this.#endMs,
     };
     const servers = sidsOf(logs).filter((sid) => isKnownSid(sid) && !misnamed.has(sid));
-    const linked = ensembles ? runRulesOnMixedLogs(about) : runRules(about);
+    const linked = ensembles ? runRulesOnMixedLogs(facts) : runRules(facts);
     const select = (sorted: Finding[]) =>
       sorted
-        .filter((one) => isTold(one, () => lasts(one, about)))
+        .filter((one) => isTold(one, () => lasts(one, facts)))
         .map(this.#renamed, this)
         .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
-    const service = determineLeadership(about);
+    const service = determineLeadership(facts);
     const { findings, explained } = arrangeForReport(linked, select);
     const quiet = this.#quiet.map(({ tail }) => tail);
     const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
@@ -271,18 +271,18 @@ export class Collector {
         ...besides.vainStarts,
         ...besides.refusedCommands,
       ].map(fileOf),
-      ...sourceFilesOf(about.machines),
+      ...sourceFilesOf(facts.machines),
     ]);
-    const variables = envVariablesBySetting(about);
+    const variables = envVariablesBySetting(facts);
     // Who has which address counts where there is nothing that it could be read with.
     const starts = besides.thrown.filter(({ from }) => from === "start");
-    const addressed = new Set([...besides.ownNames, ...about.machines.addresses, ...starts].map(fileOf));
+    const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
         ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
-        : decideVerdict(about, findings, service, quiet),
+        : decideVerdict(facts, findings, service, quiet),
       service,
-      names: collectServerNames(about),
+      names: collectServerNames(facts),
       ...(variables && { variables }),
       looked: {
         logs: new Set([
@@ -293,9 +293,9 @@ export class Collector {
         myids: this.given.myids.length,
         answers:
           this.#answers.length +
-          (hasNoServerEvidence(about) && telling.size + quiet.length === 0 ? addressed : telling).size,
+          (hasNoServerEvidence(facts) && telling.size + quiet.length === 0 ? addressed : telling).size,
         dataFiles: this.given.epochs.length + this.given.dataFiles.length,
-        servers: sortUnique([...servers, ...about.quiet]),
+        servers: sortUnique([...servers, ...facts.quiet]),
         elections: elections.length,
       },
       findings,
@@ -343,6 +343,6 @@ export class Collector {
 }
 
 /** Whether it took a server away that has not come back. */
-function lasts({ severity, past, sids }: Finding, about: Facts): boolean {
-  return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, about));
+function lasts({ severity, past, sids }: Finding, facts: Facts): boolean {
+  return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, facts));
 }

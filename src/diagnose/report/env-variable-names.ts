@@ -4,10 +4,10 @@ import { findCommonSetup } from "../evidence/config/container-setup.ts";
 import type { Facts } from "../facts/facts.ts";
 
 /** The variables by the settings that they become; none where a zoo.cfg is there, which a person can write. */
-export function envVariablesBySetting(about: Facts): Readonly<Record<string, string>> | undefined {
-  const { configs } = about;
+export function envVariablesBySetting(facts: Facts): Readonly<Record<string, string>> | undefined {
+  const { configs } = facts;
   const isWritten = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);
-  return isWritten ? undefined : imageSettingsFor(findCommonSetup(about, [])?.id ?? "");
+  return isWritten ? undefined : imageSettingsFor(findCommonSetup(facts, [])?.id ?? "");
 }
 
 /** `ZOO_INIT_LIMIT=10` in place of `initLimit=10`; a setting that never has a value keeps its name, with the variable behind it. */

@@ -18,40 +18,40 @@ import type { Finding } from "../model/finding.ts";
  * @param quiet logs of servers in which nothing is said of elections
  */
 export function decideVerdict(
-  about: Facts,
+  facts: Facts,
   findings: readonly Finding[],
   service: Leadership,
   quiet: readonly TailBuffer[],
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
-  const { logs, answers, tallies } = about;
+  const { logs, answers, tallies } = facts;
   // That a server answers now does not say why a client got nowhere.
-  const isTroubled = about.clients.some(({ trouble }) => trouble !== "none");
-  if (logs.length === 0 && (isTroubled || (about.clients.length > 0 && answers.length === 0)))
+  const isTroubled = facts.clients.some(({ trouble }) => trouble !== "none");
+  if (logs.length === 0 && (isTroubled || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
-  const isSilent = logs.length + answers.length + quiet.length + about.lives.length === 0;
-  const [supervised] = about.supervised;
+  const isSilent = logs.length + answers.length + quiet.length + facts.lives.length === 0;
+  const [supervised] = facts.supervised;
   if (isSilent && supervised) {
-    const serves = about.supervised.some(({ event }) => event === "serves");
+    const serves = facts.supervised.some(({ event }) => event === "serves");
     return { kind: "undecided", doubt: { why: "supervisor", by: supervised.by, serves } };
   }
-  const isAside = about.configs.length > 0 && hasOnlyServiceUnits(about.machines);
-  const shown = isAside ? 0 : sourceFilesOf(about.machines).size;
-  if (isSilent && (shown + about.kills.length > 0 || hasNoServerEvidence(about)))
-    return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(about) } };
+  const isAside = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
+  const shown = isAside ? 0 : sourceFilesOf(facts.machines).size;
+  if (isSilent && (shown + facts.kills.length > 0 || hasNoServerEvidence(facts)))
+    return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(facts) } };
   const hasData =
-    about.epochs.length + about.dataFiles.length > 0 || (about.configs.length === 0 && about.myids.length > 0);
+    facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
   if (isSilent && hasData) return { kind: "undecided", doubt: { why: "data" } };
   const isConfigured = isSilent;
   const isAlone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
   if (findings.some(({ kind }) => kind === "other-times")) return { kind: "undecided", doubt: { why: "times" } };
-  const isAnswered = logs.length > 0 && currentResponses(about).length > 0;
-  if (!isAnswered && about.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
+  const isAnswered = logs.length > 0 && currentResponses(facts).length > 0;
+  if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
   // One that has only just begun to may join the others yet, or never.
   const isOut = ({ sid, exit, until }: ServerLog) =>
-    isServerGone(sid, about) && (exit !== undefined || about.endMs - until >= graceMs);
+    isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const searching = lastLogs(logs).filter((log) => log.looking && service.missing.includes(log.sid) && !isOut(log));
   if (service.isSeen && !isAnswered && searching.length > 0)
     return { kind: "undecided", doubt: { why: "joining", sids: sidsOf(searching) } };
@@ -61,9 +61,9 @@ export function decideVerdict(
   // Before it has a quorum no leader serves.
   const isLed = (logs.length === 0 || isAnswered) && answers.some(({ mode }) => mode === "leader");
   if (service.isSeen || isLed || isConfigured || isAlone) return { kind: "healthy" };
-  if (quiet.length + about.lives.length > 0 && logs.length === 0)
+  if (quiet.length + facts.lives.length > 0 && logs.length === 0)
     return { kind: "undecided", doubt: quietDoubt(quiet) };
-  return { kind: "undecided", doubt: doubtOf(about, service) };
+  return { kind: "undecided", doubt: doubtOf(facts, service) };
 }
 
 /** Whoever was called in vain up to a line after which all logs were cut: their first lines are as many. */
