@@ -12,7 +12,7 @@ import {
   mergeServerTraits,
   quoteStartupComplaint,
 } from "./engine/merge.ts";
-import { reportOrder } from "./engine/order.ts";
+import { registryOrder, reportOrder } from "./engine/order.ts";
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
 import { markByClosingStatus, markByLaterStatus, markRestarted, markServingAtEnd } from "./engine/recovery.ts";
 import type { AnyRule } from "./engine/rule-set.ts";
@@ -68,8 +68,7 @@ function runChecks(facts: Facts): Finding[] {
       rule.stage === stage ? rule.check(facts, { all: earlier, reported: earlier, absent: rules.absent }) : [],
     );
   const independent = markRestarted(check(undefined, []), facts, rules);
-  const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));
-  return [...independent, ...check("dependent", independent)].sort((a, b) => position(a) - position(b));
+  return [...independent, ...check("dependent", independent)].sort(registryOrder(facts, rules));
 }
 
 function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {

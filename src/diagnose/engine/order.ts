@@ -1,5 +1,6 @@
 /** The order of findings in the report. */
 
+import type { Facts } from "../facts/facts.ts";
 import type { Finding, Severity } from "../model/finding.ts";
 import type { Rank } from "./rule.ts";
 import type { RuleSet } from "./rule-set.ts";
@@ -22,4 +23,16 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   const depth = (finding: Finding) => depths[rules.rank(finding)];
   const time = ({ first }: Finding) => first?.ms ?? Number.NEGATIVE_INFINITY;
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
+}
+
+/** Returns the comparator that breaks the ties of `reportOrder`: by position in the registry, or by file within a `fileGroup`. */
+export function registryOrder({ configs }: Facts, rules: RuleSet): (a: Finding, b: Finding) => number {
+  const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));
+  const groupPosition = (finding: Finding) => {
+    const { fileGroup } = rules.of(finding);
+    return fileGroup ? rules.all.findIndex((rule) => rule.fileGroup === fileGroup) : position(finding);
+  };
+  const fileIndex = (finding: Finding) =>
+    rules.of(finding).fileGroup ? configs.findIndex(({ file }) => file === finding.evidence[0]?.file) : 0;
+  return (a, b) => groupPosition(a) - groupPosition(b) || fileIndex(a) - fileIndex(b) || position(a) - position(b);
 }

@@ -126,6 +126,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
 
   /** Default: "server". */
   readonly rank?: PerFinding<F, Rank>;
+  /** On a tie, the findings of the rules in one group are listed file by file, instead of rule by rule. */
+  readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
   readonly recovery?: readonly Recovery[];
   readonly servers?: {

@@ -18,6 +18,7 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
+  fileGroup: "ensemble",
   check: (facts) => [
     ...findingsOf("wildcard-address", findSilentPeers, facts),
     ...checkEachConfig(facts, checkOwnAddress),

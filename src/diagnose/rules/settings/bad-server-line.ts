@@ -15,6 +15,7 @@ export const badServerLineRule: Rule<"bad-server-line"> = {
   basis: "observed",
   tags: ["config-error", "config-line"],
   recovery: ["later-status"],
+  fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, findBadLines),
   perFileFields: ["key", "keys", "value"],
 };

@@ -11,6 +11,7 @@ export const idTwiceRule: Rule<"id-twice"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-line"],
+  fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, findRepeatedIds),
 };
 

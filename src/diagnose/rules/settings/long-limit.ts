@@ -10,6 +10,7 @@ export const longLimitRule: Rule<"long-limit"> = {
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "values",
   check: (facts) => checkEachConfig(facts, checkLimits),
 };
 

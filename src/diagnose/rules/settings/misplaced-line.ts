@@ -9,6 +9,7 @@ export const misplacedLineRule: Rule<"misplaced-line"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
+  fileGroup: "values",
   check: (facts) => findingsOf("misplaced-line", findMisreadLines, facts),
   perFileFields: ["key", "keys"],
 };

@@ -11,5 +11,6 @@ export const misreadKeyRule: Rule<"misread-key"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
+  fileGroup: "values",
   check: (facts) => findingsOf("misread-key", findMisreadLines, facts),
 };

@@ -11,6 +11,7 @@ export const misreadValueRule: Rule<"misread-value"> = {
   basis: "observed",
   tags: ["config-error", "config-line"],
   recovery: ["later-status"],
+  fileGroup: "values",
   check: (facts) => findingsOf("misread-value", findMisreadLines, facts),
   perFileFields: ["key", "keys", "read"],
 };

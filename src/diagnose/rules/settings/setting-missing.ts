@@ -12,6 +12,7 @@ export const settingMissingRule: Rule<"setting-missing"> = {
   basis: "observed",
   tags: ["config-error", "config-line"],
   recovery: ["later-status"],
+  fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, (config, sids) => findMissingLimits(config, sids, facts)),
   perFileFields: ["key", "keys"],
 };

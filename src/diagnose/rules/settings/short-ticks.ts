@@ -10,6 +10,7 @@ export const shortTicksRule: Rule<"short-ticks"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "values",
   check: (facts) => checkEachConfig(facts, checkTickTime),
   explains: [
     {

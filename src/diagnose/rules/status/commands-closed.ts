@@ -10,6 +10,7 @@ export const commandsClosedRule: Rule<"commands-closed"> = {
   severities: ["note"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, checkWhitelist),
 };
 

@@ -9,6 +9,7 @@ export const evenEnsembleRule: Rule<"even-ensemble"> = {
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "ensemble",
   check: (facts) => ofKind("even-ensemble", checkEachConfig(facts, checkEnsembleSize)),
   causedBy: ensembleSizeCauses,
 };

@@ -10,6 +10,7 @@ export const grouplessRule: Rule<"groupless"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, findServersWithoutGroup),
 };
 

@@ -9,5 +9,6 @@ export const observerUntoldRule: Rule<"observer-untold"> = {
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",
   tags: ["server-trait"],
+  fileGroup: "ensemble",
   check: (facts) => findingsOf("observer-untold", findPeerTypeMismatches, facts),
 };

@@ -9,5 +9,6 @@ export const observerVotesRule: Rule<"observer-votes"> = {
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",
   tags: ["server-trait"],
+  fileGroup: "ensemble",
   check: (facts) => findingsOf("observer-votes", findPeerTypeMismatches, facts),
 };

@@ -14,6 +14,7 @@ export const portCollisionRule: Rule<"port-collision"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "ensemble",
   check: (facts) => [
     ...checkEachConfig(facts, (config, [owner]) => findRepeatedPorts(config, owner)),
     ...findSharedClientPorts(facts),

@@ -9,6 +9,7 @@ export const tinyEnsembleRule: Rule<"tiny-ensemble"> = {
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "ensemble",
   check: (facts) => ofKind("tiny-ensemble", checkEachConfig(facts, checkEnsembleSize)),
   causedBy: ensembleSizeCauses,
 };

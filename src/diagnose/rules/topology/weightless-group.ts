@@ -8,6 +8,7 @@ export const weightlessGroupRule: Rule<"weightless-group"> = {
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  fileGroup: "ensemble",
   check: (facts) =>
     checkEachConfig(facts, ({ groups, weights }, sids) =>
       groups
