@@ -2,14 +2,14 @@ import type { Header } from "../trace/format/events.ts";
 import type { Difference } from "./difference.ts";
 import type { Row } from "./row.ts";
 
-/** The same cluster and the same failure under several protocols. */
+/** The results of running one scenario under several protocols. */
 export interface Comparison {
-  /** As a trace of ZooKeeper's own protocol has it. */
+  /** The scenario's trace header, as it would appear in a ZooKeeper trace. */
   readonly header: Header;
   readonly rows: readonly Row[];
   readonly differences: readonly Difference[];
-  /** Runs of each protocol in which chance has a say. */
+  /** Number of runs for each protocol that uses randomness. */
   readonly count: number;
-  /** Seeds of the first and the last run; the same where there is one. */
+  /** The seeds of the first and last run. They are equal if there is only one run. */
   readonly seeds: readonly [number, number];
 }

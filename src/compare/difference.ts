@@ -2,96 +2,101 @@ import type { Support } from "../trace/cluster/quorum.ts";
 import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Row, Runs } from "./row.ts";
 
-/** The least and the most. */
+/** A range of values: the minimum and the maximum. */
 export type Span = readonly [least: number, most: number];
 
-/** What some protocols have in common. */
+/** A group of protocols that share the value `is`. */
 export interface Group<T> {
   readonly protocols: readonly string[];
   readonly is: T;
 }
 
-/** A difference that matters in this scenario, as far as the numbers of these runs show it. */
+/** A notable difference between the protocols, based on the measurements of this scenario. */
 export type Difference =
-  /** All end with the same leader, or with none. */
+  /** All protocols end with the same leader, or all end without one. */
   | { readonly kind: "same"; readonly leader: number | null }
-  /** Who leads where. */
+  /** The protocols end with different leaders. They are grouped by leader. */
   | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
-  /** Some have no leader. `short`: fewer servers are up than a majority. */
+  /** The protocols in `without` end with no leader. `short` is set if fewer than a majority of servers are up. */
   | {
       readonly kind: "nobody";
       readonly without: readonly string[];
       readonly short: Support | null;
-      /** Enough are up, but no side of the network that is split in the end is a majority. */
+      /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
       readonly split: boolean;
-      /** Those of them under which somebody believes to lead all the same. */
+      /** The leaderless protocols in which some servers still consider themselves leader, grouped by those servers. */
       readonly believing: readonly Group<readonly number[]>[];
-      /** Those that have one although, asking a ZooKeeper that runs elsewhere. */
+      /** The protocols that still have a leader because they use an external ZooKeeper service. */
       readonly elsewhere: readonly string[];
     }
-  /** Some wait until a session expires, and others do not: for less than any of those, or for as long and longer. */
+  /**
+   * Some protocols wait for a session to expire before electing a leader. The others are split by whether their time
+   * without a leader is `shorter` than that of every waiting protocol, or not (`longer`).
+   */
   | {
       readonly kind: "sessions";
       readonly waiting: Group<Span>;
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
-      /** Those that ask ZooKeeper, too, but whose leader was there all the time. */
+      /** The protocols that also use the ZooKeeper service but never lost their leader. */
       readonly spared: readonly string[];
     }
-  /** Who is without a leader for the shortest and for the longest time; `all` have one in the end. */
+  /** The protocols with the shortest and longest time without a leader. `all`: every protocol ends with a leader. */
   | {
       readonly kind: "times";
       readonly shortest: Group<number>;
       readonly longest: Group<number>;
       readonly all: boolean;
     }
-  /** Two believe to lead at once. */
+  /** In some protocols, two servers consider themselves leader at the same time. */
   | {
       readonly kind: "two";
       readonly groups: readonly Group<Two>[];
       readonly never: readonly string[];
-      /** Under which nothing stops what both write elsewhere. */
+      /** The protocols in which nothing stops both leaders from writing to other systems. */
       readonly unguarded: readonly string[];
-      /** Under which the others refuse the older one. */
+      /** The protocols in which the other servers reject the older leader. */
       readonly refused: readonly string[];
-      /** Under which both go on until a later step, or for good. */
+      /** The protocols in which both leaders keep working until a later step, or to the end. */
       readonly both: readonly string[];
     }
-  /** What becomes of the writes that were not committed; `outside`: those that leave the data to others. */
+  /** The outcome of uncommitted writes. `outside` lists the protocols that only elect and do not manage data. */
   | {
       readonly kind: "writes";
       readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
       readonly outside: readonly string[];
     }
-  /** In some runs another leads. */
+  /** The leader varies from run to run. */
   | {
       readonly kind: "chance";
       readonly count: number;
       readonly protocols: readonly { readonly protocol: string; readonly leaders: Runs["leaders"] }[];
     }
-  /** One server alone could have been elected, or several. */
+  /** In some protocols only one server could have been elected, and in others several. */
   | {
       readonly kind: "choice";
       readonly one: readonly Group<number>[];
       readonly several: readonly Group<readonly number[]>[];
     }
-  /** How many watches fire, where all that watch one znode need more than those in line: most first. */
+  /**
+   * The protocols that watch a single znode fire more watches than Curator's queue. Grouped by count, highest first.
+   */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
-/** For how long, or what ended it: a later step, or nothing. */
+/** How long two leaders overlapped: a duration in ms, or until a later step or the end of the run. */
 export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
-/** What the columns of the tables show. */
+/** The kinds of difference that the tables already show. */
 const shown = ["same", "leaders", "times", "choice"] as const;
 
-/** A difference that takes a sentence. */
+/** A difference that the tables do not show, so it needs a sentence. */
 export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof shown)[number] }>;
 
 export function needsSentence(difference: Difference): difference is NarratedDifference {
   return !(shown as readonly string[]).includes(difference.kind);
 }
 
-/** Groups rows by what they have in common, in the order in which that comes first. */
+/** Groups the rows' protocols by the value that `of` returns, in order of first appearance. */
 export function groupRows<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
   const groups = new Map<string, { protocols: string[]; is: T }>();
   for (const row of rows) {

@@ -5,7 +5,7 @@ import type { Row } from "./row.ts";
 
 const most = 6;
 
-/** The differences between protocols that their runs show, those that matter most first; none for one protocol alone. */
+/** Finds the differences between the protocols' results, most important first. Returns none for a single protocol. */
 export function findDifferences(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   if (rows.length < 2) return [];
   const found = [
@@ -50,7 +50,7 @@ function nobody(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   ];
 }
 
-/** Whether the network is split in the end, and no side of it is a majority. */
+/** Whether the run ends with a network partition in which no side has a majority. */
 function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
   const last = stepsOf(cluster).findLast(({ partition, heal }) => partition !== undefined || heal !== undefined);
   const sides = (last?.["partition"] ?? []) as readonly (readonly number[])[];
@@ -71,19 +71,21 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
 }
 
 /**
- * Whether the cluster starts without a leader, and in more than one step: for how long a step of too few servers is
- * waited for depends on the patience of the protocol, and tells nothing of the protocol.
+ * Whether the cluster begins without a leader and starts its servers in several steps. Times are then not comparable,
+ * because they depend on how long the simulator waits in the steps that have too few servers.
  */
 function inSeveralStarts(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
-/** Whether nobody led until something that a later step did: how long that was says when the step came. */
+/**
+ * Whether only a later step ended the time without a leader. That time then reflects the scenario, not the protocol.
+ */
 function untilStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
 }
 
-/** Those without a leader at the end have no such time, whoever believes to lead. */
+/** Compares the times without a leader. Protocols that end without a leader are excluded. */
 function times(rows: readonly Row[]): Difference[] {
   const timed = rows.flatMap((row) =>
     row.withoutLeaderMs === null || row.leader === null ? [] : [{ row, ms: row.withoutLeaderMs }],
@@ -136,13 +138,13 @@ function two(rows: readonly Row[]): Difference[] {
   ];
 }
 
-/** These say who leads, and no more: neither a term nor a vote goes with what their leader does. */
+/** The protocols that only elect a leader. They attach no term or epoch to its actions, so they cannot fence it. */
 const onlyElecting = ["znode-race", "curator"];
 
-/** Under these a leader's words carry the number of its election, and who knows a newer one refuses them. */
+/** The protocols in which a leader's messages carry its term or epoch, so servers can reject a stale leader. */
 const numbered = ["zookeeper", "raft", "kafka-controller"];
 
-/** Under these a leader needs as many servers as a setting says, which may be too few. */
+/** The protocols whose quorum size is a setting, which may be too low to prevent two leaders. */
 const counting = ["elasticsearch"];
 
 function hasTwo({ twoLeadersMs }: Row): boolean {
@@ -176,13 +178,13 @@ function choice(rows: readonly Row[]): Difference[] {
   return [{ kind: "choice", one, several }];
 }
 
-/** Of one without a leader it is not told; nor where other seeds had leaders that could not have been elected in this. */
+/** Whether the row has a leader and its eligible servers include the winners of all runs. */
 function isWholeChoice({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));
 }
 
-/** Under these all watch one znode, the leader's. */
+/** The protocols in which all servers watch the leader's znode. */
 const ofOneZnode = ["znode-race", "kafka-controller"];
 
 function watches(rows: readonly Row[]): Difference[] {

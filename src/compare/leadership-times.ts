@@ -3,28 +3,30 @@ import type { AnyEvent } from "../trace/format/protocol-events.ts";
 import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
-/** Virtual time, in ms, since a leader was expected; of the quiet time at a step's end nothing is counted. */
+/**
+ * Durations in virtual ms, counted from when a leader is first expected. Idle time at the end of a step is excluded.
+ */
 export interface MeasuredTimes {
-  /** Nobody led. */
+  /** Time without a leader. */
   readonly withoutMs: number;
-  /** The same, but only after somebody had led. */
+  /** Time without a leader, counted only after the first leader existed. */
   readonly lostMs: number;
-  /** Two or more led. */
+  /** Time with two or more leaders. */
   readonly twoMs: number;
-  /** What ended it, where that went on from one step into another. */
+  /** The step or end of the run at which an overlap of leaders ended, if it outlasted the step in which it began. */
   readonly twoUntil: TwoLeadersUntil;
 }
 
 /**
- * How long two led at once: `end`, to the end of the run; a number, until something that step (the first is 1) did,
- * before which nothing had ended it; null, for as long as it took within a step, or never. The last time counts, but
- * `end` and a step go before null.
+ * When an overlap of two leaders ended. `end`: it lasted to the end of the run. A number: it lasted until that later
+ * step (numbered from 1) ended it. Null: it ended within its own step, or there was none. With several overlaps the
+ * last one counts, but `end` and step numbers take precedence over null.
  */
 export type TwoLeadersUntil = "end" | number | null;
 
 /**
- * For how long nobody leads, or more than one server. A leader is expected from the beginning where there is one then,
- * else from the first start.
+ * Measures the time with no leader and the time with several leaders. Measuring starts at the beginning if there is an
+ * initial leader, and otherwise when the first server starts.
  */
 export class LeadershipTimes {
   readonly #tracker: LeadershipTracker;
@@ -34,24 +36,24 @@ export class LeadershipTimes {
   #led: boolean;
   #twoMs = 0;
   #twoUntil: TwoLeadersUntil = null;
-  /** Two led when this step began, and have done so since. */
+  /** Whether there have been several leaders continuously since this step began. */
   #twoBefore = false;
-  /** Of this step; the first is 1. */
+  /** Number of the current step, starting at 1. */
   #step = 0;
   #vacant = false;
 
-  /** @param leader the one that leads before the first event */
+  /** @param leader the initial leader, or null if there is none */
   constructor(leader: number | null) {
     this.#tracker = new LeadershipTracker(leader === null ? [] : [leader]);
     this.#led = leader !== null;
   }
 
-  /** Whether nobody led at any time since a leader was expected. */
+  /** Whether there has been any moment without a leader since one was first expected. */
   get vacant(): boolean {
     return this.#vacant;
   }
 
-  /** Who leads now, in sid order. */
+  /** The current leaders, in sid order. */
   get leaders(): number[] {
     return this.#tracker.leaders;
   }
@@ -64,7 +66,7 @@ export class LeadershipTimes {
     this.#look();
   }
 
-  /** @param t when the trace ends */
+  /** Returns the measured times. `t` is the time at which the trace ends. */
   finish(t: number): MeasuredTimes {
     this.#pass(this.#clock.to(t));
     return {
@@ -75,7 +77,7 @@ export class LeadershipTimes {
     };
   }
 
-  /** Takes note of who is left after something has changed. */
+  /** Updates the flags after the set of leaders may have changed. */
   #look(): void {
     if (this.#tracker.isVacant) this.#vacant = true;
     if (this.#tracker.count > 0) this.#led = true;
@@ -89,7 +91,7 @@ export class LeadershipTimes {
     this.#twoBefore = this.#tracker.count > 1;
   }
 
-  /** Counts ms that have passed. */
+  /** Adds elapsed time to the totals that apply to the current set of leaders. */
   #pass(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {

@@ -4,46 +4,46 @@ import { LeadershipTimes } from "./leadership-times.ts";
 import type { Run } from "./row.ts";
 import type { Summary } from "./summary.ts";
 
-/** What every trace's last line says. */
+/** The fields that every protocol's result line has. */
 export interface RunResult {
   readonly leader: number | null;
   readonly t: number;
-  /** How many messages were sent, where the trace says so. */
+  /** Number of messages sent, if the result line includes it. */
   readonly messages?: number;
   readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
 }
 
-/** What a protocol adds to what is measured in the same way for all. */
+/** The measurements that each protocol supplies itself, in addition to those that `RunMeter` takes. */
 export type ProtocolMeasurements = Summary & {
-  /** Who could be elected as things are at the end. */
+  /** The servers that could be elected at the end of the run. */
   readonly eligible: readonly number[];
 };
 
-/** Measures a run while its events go by; nothing of them is kept. */
+/** Measures a run from its stream of events, without storing them. */
 export class RunMeter {
   readonly #times: LeadershipTimes;
-  /** Nobody leads before the first event. */
+  /** Whether the run began without a leader. */
   readonly #beganVacant: boolean;
   #messages = 0;
   #service = false;
   #waitedForSession = false;
-  /** Nobody led when the session of one that is gone expired, and nobody has led since. */
+  /** Whether a crashed or paused server's session expired during the current period without a leader. */
   #expired = false;
-  /** Who has crashed, or is paused. */
+  /** The servers that are currently down or paused. */
   readonly #gone = new Set<number>();
-  /** Whether somebody has led, and whether that one was lost. */
+  /** Whether there has been a leader at any time. */
   #led: boolean;
   #lostLeader = false;
-  /** Who could have been elected when this step began, if nobody was in office then. */
+  /** The servers that were eligible when this step began. Undefined if there was a leader at that time. */
   #ready: readonly number[] | undefined;
-  /** The same, when the office was last vacant. */
+  /** The servers that were eligible the last time there was no leader. */
   #eligible: readonly number[] | undefined;
-  /** The office is vacant now. */
+  /** Whether there is currently no leader. */
   #isVacant: boolean;
-  /** Who led last and has not given up since: one that crashed or is paused cannot. */
+  /** The most recent leader, unless it has stepped down. Crashing or being paused does not count as stepping down. */
   #holding: number | null;
 
-  /** @param leader who leads before the first event */
+  /** @param leader the initial leader, or null if there is none */
   constructor(leader: number | null) {
     this.#times = new LeadershipTimes(leader);
     this.#holding = leader;
@@ -52,15 +52,15 @@ export class RunMeter {
     this.#isVacant = leader === null;
   }
 
-  /** A step has begun, and nobody is in office as the protocol has it: these could be elected. */
+  /** Records the eligible servers when a step begins and the protocol reports no leader. */
   vacant(eligible: readonly number[]): void {
     this.#ready = eligible;
-    // A leader that is paused or out of reach keeps its office until it gives up, or another is elected.
+    // A paused or unreachable leader still counts as leader until it steps down or another is elected.
     if (this.#isVacant) this.#eligible = eligible;
   }
 
   add(event: AnyEvent): void {
-    // Repeated runs are measured without messages: what comes of one is told by other events.
+    // Skip messages, so that the times match those of repeated runs, which have no message events.
     if (event.type !== "message") this.#times.add(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
@@ -105,7 +105,10 @@ export class RunMeter {
     if (Array.isArray(resume)) for (const sid of resume) this.#gone.delete(sid);
   }
 
-  /** Nobody leads until then: the leader's own znode was in the way, or that of another who was next in line. */
+  /**
+   * Records whether an expired session was blocking the election: that of the old leader, or of the next server in
+   * line.
+   */
   #expires(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#holding) this.#waitedForSession = true;
@@ -137,7 +140,10 @@ export class RunMeter {
     };
   }
 
-  /** What was so when a step began may have changed within it: who leads in the end could be elected. */
+  /**
+   * Returns the servers that were eligible in the last election. Falls back to `atEnd` if the recorded list lacks the
+   * final leader, because eligibility can change within a step.
+   */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;
     return known && (leader === null || known.includes(leader)) ? known : atEnd;

@@ -1,85 +1,93 @@
-/** What a comparison says of each protocol: data alone, which become tables, sentences, CSV or JSON. */
+/** The language-independent results of each protocol, from which tables, sentences, CSV and JSON are rendered. */
 
 import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Summary } from "./summary.ts";
 
-/** One run of one protocol. */
+/** The measurements of one run of one protocol. */
 export interface Run extends Summary {
-  /** Leads at the end. */
+  /** The leader at the end, or null if there is none. */
   readonly leader: number | null;
-  /** Who believes to lead at the end, in sid order. */
+  /** The servers that consider themselves leader at the end, in sid order. */
   readonly leading: readonly number[];
   /**
-   * Who could have been elected when the office was last vacant; null where it never was. A leader that is paused or cut
-   * off keeps it until it gives up, or another is elected.
+   * The servers that could have been elected the last time there was no leader. Null if there always was one. A paused
+   * or unreachable leader counts as leader until it steps down or another is elected.
    */
   readonly eligible: readonly number[] | null;
   readonly messages: number;
-  /** Virtual time without a leader; null when there is none at the end. */
+  /** Virtual time without a leader, in ms. Null if the run ends without one. */
   readonly withoutLeaderMs: number | null;
   /**
-   * Virtual time after a failure in which no leader could do its work: it has a majority for that, or the ZooKeeper that
-   * it asks. 0 where that was never lost, null when nobody can at the end.
+   * Virtual time after a failure, in ms, in which no leader could work because none reached a majority or its ZooKeeper
+   * service. It is 0 if service was never lost, and null if the run ends without service.
    */
   readonly withoutServiceMs: number | null;
-  /** The step that ended it, the first is 1, where it had outlasted all that happened before: how long it was is not known. */
+  /**
+   * The step (numbered from 1) that restored service, if it would not have recovered by itself. The length of the
+   * outage is then unknown. Otherwise null.
+   */
   readonly withoutServiceUntil: number | null;
-  /** Virtual time in which two or more believe to lead; null where a later step ended that, or nothing. */
+  /** Virtual time with two or more leaders, in ms. Null if this lasted until a later step or to the end. */
   readonly twoLeadersMs: number | null;
-  /** What ended it then. */
+  /** If `twoLeadersMs` is null, the step that ended the overlap of leaders, or `end` if none did. */
   readonly twoLeadersUntil: TwoLeadersUntil;
-  /** Whether it asked a ZooKeeper that runs elsewhere. */
+  /** Whether the protocol uses an external ZooKeeper service. */
   readonly service: boolean;
-  /** Whether nobody led until the session of a server that crashed or was paused expired there. */
+  /** Whether the election had to wait for the session of a crashed or paused server to expire. */
   readonly waitedForSession: boolean;
-  /** Whether a leader that was there was lost, or another took its place. */
+  /** Whether a leader was lost or replaced during the run. */
   readonly lostLeader: boolean;
-  /** Who is up at the end. */
+  /** The servers that are up at the end. */
   readonly up: readonly number[];
 }
 
-/** The numbers that differ from seed to seed. */
+/** The measurements that vary between seeds. */
 export interface Numbers {
-  /** Null: none at the end, which is worse than any time. */
+  /** Time without a leader, in ms. Null means no leader at the end, which ranks as worse than any duration. */
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
-  /** As of one run; what a later step ended is worse than any time. */
+  /**
+   * The step that restored service, or null. An outage that lasts until a later step ranks as worse than any duration.
+   */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;
-  /** Null where tries mean nothing to the protocol. */
+  /** Number of election attempts, or null if the protocol has no such concept. */
   readonly attempts: number | null;
-  /** As of one run; what a later step ended is worse than any time, and what nothing ended worse than that. */
+  /**
+   * Time with two or more leaders, in ms. Null if this lasted until a later step, which ranks as worse than any
+   * duration, or to the end, which ranks worst.
+   */
   readonly twoLeadersMs: number | null;
   readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
-/** Runs in which that much time, from `fromMs` to less than `toMs`, passed without a leader. */
+/** A histogram bucket: the number of runs whose time without a leader was at least `fromMs` and less than `toMs`. */
 export interface Bucket {
   readonly fromMs: number;
   readonly toMs: number;
   readonly runs: number;
 }
 
-/** What many runs, each with a seed of its own, came to. */
+/** Statistics over many runs, each with a different seed. */
 export interface Runs {
   readonly count: number;
-  /** Whether anything was drawn; without that every run is the same, and one is enough. */
+  /** Whether the runs used randomness. If not, all runs are identical, so one is enough. */
   readonly chance: boolean;
   readonly median: Numbers;
   readonly worst: Numbers;
-  /** How often who led at the end, most often first. */
+  /** Number of runs that ended with each leader, most frequent first. */
   readonly leaders: readonly { readonly leader: number | null; readonly runs: number }[];
   readonly histogram: {
     readonly buckets: readonly Bucket[];
-    /** Runs that ended without a leader. */
+    /** Number of runs that ended without a leader. */
     readonly none: number;
   };
-  /** How often what became of the writes that were not committed, most often first. */
+  /** Number of runs with each outcome for uncommitted writes, most frequent first. */
   readonly writes: readonly { readonly write: Run["write"]; readonly runs: number }[];
 }
 
 export interface Row extends Run {
   readonly protocol: string;
-  /** Where several were asked for. */
+  /** Statistics over all runs. Present only if several runs were requested. */
   readonly runs?: Runs;
 }

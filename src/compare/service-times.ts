@@ -4,17 +4,17 @@ import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";
 import type { Summary } from "./summary.ts";
 
-/** What the leader of a protocol needs to do its work. */
+/** The conditions under which a protocol's leader can serve requests. */
 export interface ServiceRequirements {
-  /** Whether it has that now. */
+  /** Whether the leader can currently reach the servers or the service that it needs. */
   isServed(leader: number, reachability: Reachability): boolean;
-  /** The event with which a new leader begins. Absent: it does as soon as it leads. */
+  /** Whether a new leader starts serving with this event. If absent, a leader serves as soon as it is elected. */
   begins?(event: AnyEvent): boolean;
 }
 
 type Times = Required<Pick<Summary, "withoutServiceMs" | "withoutServiceUntil">>;
 
-/** For how long, after a failure, no leader had what it needs; quiet time is left out. */
+/** Measures how long no leader could serve after a failure. Idle time at the end of a step is excluded. */
 export function measureTimeWithoutService(
   { header: { cluster }, events }: ProtocolTrace,
   needs: ServiceRequirements,
@@ -29,7 +29,7 @@ export function measureTimeWithoutService(
   let wasServed = served;
   let total = 0;
   let step = 0;
-  /** Nothing more would have happened when a step ended without service. */
+  /** Whether a step settled during the outage, which means that the cluster would not recover by itself. */
   let isStuck = false;
   let until: number | null = null;
   for (const event of events as readonly AnyEvent[]) {

@@ -1,21 +1,23 @@
 import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Bucket, Numbers, Run, Runs } from "./row.ts";
 
-/** The middle one; of an even count halfway between the two in the middle. Infinity when that touches an infinite one. */
+/**
+ * Returns the median. For an even count it is the mean of the two middle values, which is infinite if either one is.
+ */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const upper = sorted[sorted.length >> 1] ?? Number.NaN;
   return sorted.length % 2 === 1 ? upper : ((sorted[sorted.length / 2 - 1] ?? Number.NaN) + upper) / 2;
 }
 
-/** At most that many bars, so that a histogram stays small. */
+/** Maximum number of bars in a histogram. */
 const maxBuckets = 10;
 
 /**
- * Counts values in buckets of equal width: 1, 2 or 5 times a power of ten, the least with which there are at most ten
- * from the smallest value to the largest. A bucket begins at a multiple of its width; empty ones between others are kept.
+ * Counts values in at most ten buckets of equal width. The width is the smallest that fits among 1, 2 or 5 times a
+ * power of ten. Each bucket starts at a multiple of the width, and empty buckets in between are kept.
  *
- * @param values integers from 0
+ * @param values non-negative integers
  */
 export function buildHistogram(values: readonly number[]): Bucket[] {
   if (values.length === 0) return [];
@@ -40,7 +42,7 @@ function widthFor(least: number, most: number): number {
   }
 }
 
-/** Gathers runs, of which it keeps their numbers alone. */
+/** Collects the measurements of many runs and computes their statistics. */
 export class RunStatistics {
   readonly #without: number[] = [];
   readonly #withoutService: Span[] = [];
@@ -90,13 +92,13 @@ export class RunStatistics {
   }
 }
 
-/** Time in a run, and what ended it where that was not the run itself. */
+/** A duration in ms. `until` is set if the period lasted until a later step or to the end of the run. */
 interface Span {
   readonly ms: number | null;
   readonly until: TwoLeadersUntil;
 }
 
-/** As of numbers; but between two of which one is no time there is no middle, and the worse of them counts. */
+/** Returns the median span. If the two middle spans are not both plain durations, returns the worse one. */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);
   const upper = sorted[sorted.length >> 1] ?? { ms: Number.NaN, until: null };
@@ -109,7 +111,10 @@ function worstSpan(all: readonly Span[]): Span {
   return all.reduce((a, b) => (shorterFirst(a, b) < 0 ? b : a));
 }
 
-/** First what ended within its step, by its time, then what later steps ended, by those, and last what nothing ended. */
+/**
+ * Orders spans: plain durations by length, then those ended by a later step by step number, then those that never
+ * ended.
+ */
 function shorterFirst(a: Span, b: Span): number {
   return stepsOf(a) - stepsOf(b) || (a.ms ?? 0) - (b.ms ?? 0);
 }
@@ -120,7 +125,7 @@ function stepsOf({ until }: Span): number {
 
 type Led = Runs["leaders"][number];
 
-/** Of equals the smaller sid first, nobody last. */
+/** Orders leaders by number of runs, descending. On a tie, the lower sid comes first and "no leader" comes last. */
 function mostFirst(a: Led, b: Led): number {
   return b.runs - a.runs || (a.leader ?? Number.POSITIVE_INFINITY) - (b.leader ?? Number.POSITIVE_INFINITY);
 }

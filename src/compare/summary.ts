@@ -1,24 +1,24 @@
-/** What a comparison takes from a whole trace beside what every trace tells (who led from when to when, messages). */
+/** The protocol-specific measurements of a run. Leadership times and message counts are measured generically. */
 export interface Summary {
-  /** Watches that fired; null where there are none. */
+  /** Number of watches that fired, or null if the protocol has no watches. */
   readonly watches: number | null;
-  /** How often it was tried, in the protocol's own unit; null where that means nothing. */
+  /** Number of election attempts, in the protocol's own unit. Null if the protocol has no such concept. */
   readonly attempts: { readonly count: number; readonly unit: "round" | "term" | "attempt" | "turn" } | null;
   /**
-   * What became of the writes that were not committed when a leader was lost: `kept`, `lost`, `split` (one kept, another
-   * lost); `open`: nobody leads at the end who could say; `none`: there were none; `outside`: the protocol elects, and
-   * leaves the data to whoever uses it. `committed-lost`, whatever became of the others: writes were lost that had been
-   * committed.
+   * The outcome of the writes that were uncommitted when a leader was lost: `kept`, `lost` or `split` (some of each).
+   * `open`: undecided, because the run ends without a leader. `none`: there were no such writes. `outside`: the
+   * protocol only elects and does not manage data. `committed-lost`: committed writes were lost; this overrides the
+   * other values.
    */
   readonly write: "kept" | "lost" | "split" | "committed-lost" | "open" | "none" | "outside";
   /**
-   * For how long no leader could do its work after a failure, in ms of virtual time; null when none can at the end. Absent
-   * where elections are followed no further than to the decisions: then it is as long as nobody led.
+   * Virtual time after a failure, in ms, in which no leader could serve. Null if the run ends without service. Absent
+   * if only the election is simulated; the time without a leader is then used instead.
    */
   readonly withoutServiceMs?: number | null;
   /**
-   * The step that ended this, the first is 1, where nothing else would have: then the ms are those that passed before
-   * nothing more happened, and not for how long it was. Null: it ended by itself, or never.
+   * The step (numbered from 1) that restored service, if it would not have recovered by itself. `withoutServiceMs` then
+   * covers only the time until the cluster went idle. Null if service recovered by itself, or never.
    */
   readonly withoutServiceUntil?: number | null;
 }

@@ -8,9 +8,9 @@ import { createMeasuredRuns } from "./measured-runs.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 /**
- * A protocol whose servers are actors, as the program uses it.
+ * Creates the service that simulates, prints and explains a protocol whose servers are modelled as actors.
  *
- * @param part what a cluster description may say to it
+ * @param part the protocol's scenario extension, which supplies its options
  */
 export function createActorService(part: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
   const { protocol, presenter } = loaded;

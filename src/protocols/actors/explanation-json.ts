@@ -5,21 +5,21 @@ import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-
 import { hexZxid } from "../../zxid.ts";
 import type { Fact, ProtocolExplanation, Statement } from "../api/presenter.ts";
 
-/** A fact, and the events that prove it: their lines in the trace; the header is line 1. */
+/** A fact with the trace line numbers of the events that prove it. The header is line 1. */
 type Proven<F extends Fact> = F & { readonly events: readonly number[] };
 
-/** What is told together: a step, or what is true of the whole run. */
+/** A group of related facts: those of one step, or those about the whole run. */
 interface PartDocument<F extends Fact> {
-  /** From 1. */
+  /** Position of the part, starting at 1. */
   readonly number: number;
-  /** The step that it tells of, the first is 0; null for what belongs to none. */
+  /** The scenario step that this part describes (`index` starts at 0), or null if it is not about one step. */
   readonly step: { readonly index: number; readonly action: StepAction } | null;
-  /** When the step begins, in ms since the first event. */
+  /** Start time of the step, in ms since the first event. */
   readonly start?: number;
-  /** What the part is about. */
+  /** The fact that serves as the part's heading. */
   readonly heading: F;
   readonly facts: readonly (Proven<F> & {
-    /** Whom or what it is about, where it stands in a list: a sid, a partition. */
+    /** The subject of the fact, such as a sid or a partition, if the fact is a list item. */
     readonly label?: string;
   })[];
 }
@@ -27,24 +27,24 @@ interface PartDocument<F extends Fact> {
 interface Envelope {
   readonly type: "explanation";
   readonly version: 1;
-  /** Whose election it is, as `--protocol` names it. */
+  /** The protocol's name, as passed to `--protocol`. */
   readonly protocol: string;
 }
 
-/** What comes after the parts. */
+/** The fields that follow the parts in a full explanation. */
 interface Ending<F extends Fact> {
-  /** What today's releases do otherwise, and what the simulation leaves out. */
+  /** Notes on how current releases differ, and on what the simulation omits. */
   readonly today: readonly F[];
-  /** The last line of the trace; absent where that is cut short. */
+  /** The trace's result line. Absent if the trace is truncated. */
   readonly result?: ProtocolResult | undefined;
 }
 
 interface BriefDocument<F extends Fact> extends Envelope {
-  /** Who leads and by which rule, or why nobody does. */
+  /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Proven<F>;
-  /** What the trace does not show: it stops after this line. */
+  /** Missing information. If the trace is truncated, `line` is its last usable line. */
   readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
-  /** The leader that the scenario expects, and whether it came out so. */
+  /** The leader that the scenario expects, and whether the expectation was met. */
   readonly expect?: { readonly leader: number | null; readonly met: boolean };
 }
 
@@ -52,29 +52,29 @@ interface WholeDocument<F extends Fact> extends BriefDocument<F>, Ending<F> {
   readonly parts: readonly PartDocument<F>[];
 }
 
-/** `--format document`: the shape that explanations of all protocols have. */
+/** The output of `explain --format document`, which has the same shape for all protocols. */
 export type ProtocolExplanationDocument<F extends Fact> = WholeDocument<F> | BriefDocument<F>;
 
-/** `--json`: each fact apart from its lines. */
+/** The output of `explain --json`. Each fact and its trace line numbers are separate fields. */
 export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Partial<Ending<F>> {
-  /** Who leads and by which rule, or why nobody does. */
+  /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
-  /** The last line that can be told, of a trace that is cut short. */
+  /** The last usable line, if the trace is truncated. */
   readonly cutAfter?: number;
-  /** Absent with `--brief`. */
+  /** The facts, grouped by step. Absent with `--brief`. */
   readonly parts?: ProtocolExplanation<F>["parts"];
 }
 
 interface Asked {
   readonly format: "json" | "document";
-  /** The answer alone. */
+  /** Whether to output only the answer. */
   readonly brief?: true | undefined;
   readonly cutAfter: number | undefined;
-  /** The line of the text on which a line of the trace stands. */
+  /** Converts a trace line number to its line number in the input file. */
   readonly placeOf: (line: number) => number;
 }
 
-/** The facts as one JSON document; zxids as `"0x…"`. */
+/** Renders an explanation as one JSON document, with zxids as `"0x…"` strings. */
 export function renderExplanationJson(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
@@ -121,7 +121,7 @@ function together(
   return { ...short, parts: told, today, result };
 }
 
-/** Of the heading of a step, which every protocol has in the same form. */
+/** Returns the step that a heading refers to, or null. Step headings have the same shape in every protocol. */
 function stepOf(
   heading: Fact & { readonly number?: number; readonly action?: StepAction },
 ): PartDocument<Fact>["step"] {

@@ -25,19 +25,19 @@ import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-service.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 
-/** A trace, and on which line of its text each event stands; the last line where it is cut short. */
+/** A trace with the input line number of each event (`places`) and, if it is truncated, its last usable line. */
 interface Placed {
   readonly trace: ProtocolTrace;
   readonly places: readonly number[];
   readonly cutAfter: number | undefined;
 }
 
-/** What explains a trace: the protocol's name and words, and how a cluster is simulated. */
+/** The parts of a protocol that are needed to explain a scenario or a trace. */
 interface Explaining extends Pick<ProtocolService, "name" | "simulate"> {
   readonly presenter: ProtocolModule["presenter"];
 }
 
-/** Explains a scenario or a trace of a protocol in its own words. */
+/** Explains a scenario (which is simulated first) or a trace, using the protocol's own messages. */
 export async function explainActorProtocol(
   { presenter, simulate }: Explaining,
   source: Source,
@@ -64,10 +64,10 @@ export async function explainActorProtocol(
   const frame = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, look);
-  // Lines are named sentence by sentence.
+  // `--source` needs the full explanation, because only that lists the trace lines for each sentence.
   if (presenter.short && !options.full && !options.source) {
     const short = presenter.short.words(language);
-    // Who has not won where a trace is cut may win yet.
+    // In a truncated trace any server might still win, so do not explain why the others lost.
     const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
     const story = { ...inShort(explanation, { all, short }, placed.trace, step), others, cut: cutText };
     if (options.brief) return { text: briefly(story.answer, cutText, language), met };
@@ -84,24 +84,24 @@ export async function explainActorProtocol(
   return { text: print(blocks), met };
 }
 
-/** With the part of one step alone; the first is 1. */
+/** Keeps only the part for the given step (numbered from 1). Keeps everything if `step` is undefined. */
 function ofStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
   if (step === undefined) return explanation;
   return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
 }
 
-/** One line: the answer, and up to where it holds. */
+/** Formats the answer as one line, followed by the truncation notice if there is one. */
 function briefly(answer: string, cut: string | undefined, language: Language): string {
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
-/** The answer to a trace that is cut short: who believed to lead there. */
+/** The answer for a truncated trace: the servers that considered themselves leader at its last line. */
 interface Cut extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
 }
 
-/** What a protocol concludes from the end holds only where a trace has one. */
+/** Replaces the answer with a `cut` fact if the trace is truncated, because the final outcome is then unknown. */
 function asFarAsKnown(explanation: ProtocolExplanation<Fact>, trace: ProtocolTrace): ProtocolExplanation<Fact> {
   if (trace.result) return explanation;
   const leaders = viewOf(trace).leadersAt(trace.events.length);
@@ -138,7 +138,7 @@ async function readWhole({ name, lines }: Extract<Source, { kind: "trace" }>): P
       }
     }
   } catch (error) {
-    // Up to where it is cut it can be told.
+    // A truncated trace can still be explained up to its last complete line.
     if (!(header && error instanceof TraceError && error.cut)) throw addFileToError(name, error);
     cutAfter = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
@@ -146,12 +146,12 @@ async function readWhole({ name, lines }: Extract<Source, { kind: "trace" }>): P
   return { trace: { header, events, result }, places, cutAfter };
 }
 
-/** The line of the text on which a line of the trace stands, were there no others between. */
+/** Returns a function that converts a trace line number to its line in the input, which may contain other lines. */
 function placeIn({ places }: Placed): (line: number) => number {
   return (line) => places[line - 2] ?? line;
 }
 
-/** A paragraph a step; what has been told before is told shorter, or not at all. */
+/** Builds the short explanation: one paragraph per step, with repeated rules shortened or omitted. */
 function inShort(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
@@ -170,10 +170,10 @@ function inShort(
     .filter(({ at }) => at !== undefined)
     .map((part, at) => ({
       number: at + 1,
-      // What several partitions have in common comes out as the same sentence.
+      // Facts about different partitions can produce the same sentence, so remove duplicates.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(say))],
     }));
-  // What is true of no single step; what is labelled is about one of the others, who are told apart.
+  // Collect the facts that belong to no step. Labelled facts are about non-leaders, which are listed separately.
   const asides = parts.flatMap(({ at, told: all }) => (at === undefined ? all.filter(({ label }) => !label) : []));
   return {
     answer: say(answer.fact).join(""),

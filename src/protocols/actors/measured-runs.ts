@@ -9,7 +9,7 @@ import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { MeasuredRuns } from "../api/protocol-service.ts";
 
-/** Runs one cluster again and again, for comparisons. */
+/** Creates a runner that simulates one cluster repeatedly with different seeds and measures each run for `compare`. */
 export function createMeasuredRuns(
   { protocol, presenter }: ProtocolModule,
   cluster: Cluster,

@@ -20,7 +20,7 @@ import { checkStep } from "../api/check-step.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { TableOptions, TracePrinter } from "../api/protocol-service.ts";
 
-/** The board of a trace, or tables with every message. */
+/** Creates a printer that collects a trace and renders it in the requested format: board, tables, CSV or animation. */
 export function createTracePrinter(
   presenter: ProtocolModule["presenter"],
   options: TableOptions,
@@ -67,7 +67,7 @@ export function createTracePrinter(
   }
 }
 
-/** In every language. */
+/** Builds the trace's animation in every language, keyed by language. */
 function filmsOf({ board }: ProtocolModule["presenter"], trace: ProtocolTrace): Record<string, Film | undefined> {
   const options = { signs: symbolsFor(false), full: true, step: undefined };
   return Object.fromEntries(

@@ -1,4 +1,4 @@
-/** What a protocol says about itself: its events' schemas, its tables, its explanation, in words of every language. */
+/** The interface through which a protocol provides its event schemas, tables, board and explanation. */
 import type { Summary } from "../../compare/summary.ts";
 import { protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
@@ -8,93 +8,99 @@ import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/
 import type { LineSchema } from "../../trace/format/schema.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
-/** A fact that is told in one sentence, or a few; `kind` chooses the words, the rest goes into them. */
+/** A language-independent statement about a run. `kind` selects the message; other fields are its parameters. */
 export interface Fact {
   readonly kind: string;
 }
 
-/** A fact, and the lines of the trace that prove it (the header is line 1). */
+/** A fact with the trace line numbers that prove it. The header is line 1. */
 export interface Statement<F extends Fact> {
   readonly fact: F;
   readonly lines: readonly number[];
 }
 
-/** Facts under a heading: a step, a term, an attempt. */
+/** A group of facts under one heading, such as a step, a term or an attempt. */
 export interface Part<F extends Fact> {
   readonly heading: F;
-  /** Of a step: when it begins, in ms of the run. Times in its sentences are counted from there. */
+  /** Start time of the step in ms, if this part describes a step. Times in its facts are relative to this. */
   readonly at?: number;
-  /** A label, a sid say, stands before the sentence. */
+  /** The part's facts. An optional label, such as a sid, is printed before the sentence. */
   readonly told: readonly (Statement<F> & { readonly label?: string })[];
 }
 
 export interface ProtocolExplanation<F extends Fact> {
-  /** Who leads and by which rule, or why nobody does. */
+  /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
   readonly parts: readonly Part<F>[];
-  /** What the articles say that today's releases no longer do; what the simulation leaves out. */
+  /** Notes on how current releases differ from the articles, and on what the simulation omits. */
   readonly today: readonly F[];
 }
 
-/** Words for every fact of a protocol; the type holds all languages to it. */
+/** One message function per fact kind. The type ensures that every language covers every kind. */
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * Sentences of the short explanation. A kind without any is told as in the full one; undefined leaves the fact out.
+ * Message functions for the short explanation. A kind without a function uses the message of the full explanation. A
+ * function returns undefined to omit the fact.
  *
- * `isNew`: whether a rule has not been told yet; from then on it has.
+ * `isNew(rule)` returns true only on the first call for a rule, so that each rule is explained once.
  */
 export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
 };
 
-/** Servers of which the same is true, and what. */
+/** A sentence that applies to all of the listed servers. */
 export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;
 }
 
-/** One step of a trace, and what followed from it. */
+/** One step of a trace with the events that followed it. */
 export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
 
 export interface BoardOptions {
   readonly language: Language;
   readonly signs: Symbols;
-  /** Every step, however long the story is. */
+  /** Whether to show every step instead of collapsing a long run. */
   readonly full: boolean;
-  /** Only this step; the first is 1. */
+  /** Show only this step (numbered from 1). */
   readonly step: number | undefined;
-  /** Whether it becomes a slide, which has room for fewer rows. */
+  /** Whether the board is rendered as a slide, which has room for fewer rows. */
   readonly isSlide?: boolean;
 }
 
-/** @template E the protocol's own events, F its facts */
+/**
+ * Renders and explains the traces of one protocol.
+ *
+ * @template E the protocol's own event type
+ * @template F the protocol's fact type
+ */
 export interface Presenter<E extends OwnEvent, F extends Fact> {
-  /** Of the protocol's own events. */
+  /** Schemas of the protocol's own events. */
   readonly schemas: readonly LineSchema[];
-  /** Of its traces as CSV: every field that an event or a message can have. */
+  /** CSV columns for traces: every field that an event or a message can have. */
   readonly columns: readonly string[];
-  /** What one step came to, as tables; the heading of the step is there already. */
+  /** Renders the events of one step as tables. The caller prints the step's heading. */
   section(section: Section<E>, trace: ProtocolTrace<E>, language: Language, signs: Symbols): Block[];
-  /** The whole trace on one screen: what happened, the board with a column a server, and why it came so. */
+  /** Renders the whole trace on one screen: a headline, a board with one column per server, and the reasons. */
   board?(trace: ProtocolTrace<E>, options: BoardOptions): Block[];
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
-  /** Of a protocol that explains itself in short, unless everything is asked for. */
+  /** The short explanation. If present, it is used unless `--full` or `--source` is given. */
   readonly short?: {
     words(language: Language): ShortFactMessages<F>;
-    /** Why the others do not lead. */
+    /** Explains why each of the other servers is not the leader. */
     others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };
-  /** Of a trace in which `message` events may have been left out. */
+  /** Summarizes a trace for `compare`. The trace may lack `message` events. */
   summary(trace: ProtocolTrace<E>): Summary;
-  /** What the one is called whom it elects: a leader, a controller, a master. */
+  /** Returns the protocol's term for the elected server: leader, controller or master. */
   leaderTitle(language: Language): string;
-  /** For comparisons: by which rule it decides, in a few words. */
+  /** Describes the protocol's election rule in a few words, for `compare`. */
   decides(language: Language): string;
 }
 
-/** For those that call it a leader. */
+/** Returns "leader" in the given language, for protocols that have no special term. */
 export function defaultLeaderTitle(language: Language): string {
   return protocolMessagesOf(language).leader;
 }

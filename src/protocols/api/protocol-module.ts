@@ -1,18 +1,18 @@
-/** What there is of a protocol beside its part of a cluster description, as one thing. */
+/** Bundles a protocol's rules with its presenter. The protocol's scenario extension is defined separately. */
 
 import type { Message, Protocol, UntimedEvent } from "../../simulation/actors/protocol.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Fact, Presenter } from "./presenter.ts";
 
-/** A protocol and how it is told. The types within it are its own affair. */
+/** A protocol's rules and presenter, with their protocol-specific types erased. */
 export interface ProtocolModule {
   // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
   readonly protocol: Protocol<any, any, any, any>;
-  // biome-ignore lint/suspicious/noExplicitAny: the same
+  // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
   readonly presenter: Presenter<any, any>;
 }
 
-/** Holds the parts of one protocol together by type; what comes out no longer shows them. */
+/** Checks at compile time that the rules and the presenter use the same event type, then erases the types. */
 export function defineProtocolModule<
   S,
   M extends Message,

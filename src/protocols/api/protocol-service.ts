@@ -1,4 +1,4 @@
-/** A protocol as the program uses it, ZooKeeper's own and every other one alike. */
+/** The interface that the application uses for every protocol, including ZooKeeper's own. */
 import type { Run } from "../../compare/row.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { PictureFormat } from "../../render/picture/picture.ts";
@@ -9,86 +9,88 @@ import type { Change } from "../../scenario/model/what-if-change.ts";
 import type { AnyEvent, AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
 
-/** What only some protocols can be asked; each is an option of the command line, without its dashes. */
+/** Command-line options (without the dashes) that only some protocols support. */
 export type ProtocolQueryOption = "rounds" | "phases" | "server" | "round" | "why-not" | "what-if";
 
-/** What is explained: a cluster, which is simulated first, or a trace that comes in. */
+/** The input to explain: either a cluster, which is simulated first, or an existing trace. */
 export type Source =
   | { readonly kind: "cluster"; readonly cluster: Cluster }
   | {
       readonly kind: "trace";
-      /** For messages. */
+      /** Name of the input, for error messages. */
       readonly name: string;
       readonly protocol: string;
-      /** All of them, the header first; of a trace that is cut short the error comes after what can be told. */
+      /** Batches of trace lines, header first. A truncated trace yields its usable lines and then throws. */
       readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
     };
 
-/** How a trace is shown; `film`: as JSON for the page that plays, a film a language. */
+/** Options for printing a trace. The `film` format is JSON for the web page, with one animation per language. */
 export interface TableOptions {
   readonly format: "table" | "markdown" | "csv" | "film" | PictureFormat;
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
   readonly server?: readonly number[] | undefined;
   readonly phases?: true | undefined;
-  /** Tables with every message, in place of the board. */
+  /** Print tables that list every message instead of the board. */
   readonly messages?: true | undefined;
-  /** Every step of a long story. */
+  /** Show every step instead of collapsing a long run. */
   readonly full?: true | undefined;
-  /** Only this step; the first is 1. */
+  /** Show only this step (numbered from 1). */
   readonly step?: number | undefined;
-  /** For pictures: the command that prints this, to stand below. */
+  /** The command that produced the output. Pictures show it at the bottom. */
   readonly command?: string | undefined;
 }
 
-/** What is asked of an election. */
+/** Options of the `explain` command. */
 export interface ExplainOptions {
-  /** `document`: JSON in the shape that all protocols have; `json` in that of 0.1. */
+  /** `document` is the JSON shape shared by all protocols; `json` is the older shape from version 0.1. */
   readonly format: "text" | "markdown" | "json" | "document";
   readonly whyNot?: number | undefined;
   readonly whatIf?: string | undefined;
   readonly server?: readonly number[] | undefined;
   readonly round?: { readonly from: number; readonly to: number } | undefined;
-  /** The answer alone, in one line. */
+  /** Print only the answer, on one line. */
   readonly brief?: true | undefined;
-  /** Every comparison. */
+  /** Print the full explanation, including every vote comparison. */
   readonly full?: true | undefined;
   readonly step?: number | undefined;
-  /** With the lines of the trace, and the methods of the source, behind each sentence. */
+  /** Append the trace lines and the source methods to each sentence. */
   readonly source?: true | undefined;
 }
 
-/** What a protocol is handed for its explanations, because it concerns descriptions, or whoever asks. */
+/** Callbacks that `explain` needs from the application, for handling scenarios and reporting to the user. */
 export interface ExplainTools {
-  /** Asked for only when there are words to write. */
+  /** Returns the output style. It is a function so that messages are loaded only for text output. */
   readonly style: () => Style;
   readonly normalize: (description: Description) => Cluster;
   readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
-  /** The arguments of a command line that name the cluster, or the text of its description. */
+  /** Returns the command-line arguments that describe the cluster, or else the text of a scenario file. */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
-  /** A trace is cut short after this line, and the scenario in its header is run again instead. */
+  /** Reports that the trace is truncated after `line`, so the scenario in its header is simulated instead. */
   readonly runsAgain: (line: number) => void;
 }
 
 export interface ExplainResult {
   readonly text: string;
-  /** Whether the scenario's expectation held, where it has one. */
+  /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /** Of a cluster that was explained in short: what it came to. */
+  /** The simulation result. Present only for the short explanation of a cluster. */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }
 
-/** Takes a trace line by line. */
+/** Collects a trace line by line and renders it once it is complete. */
 export interface TracePrinter {
-  /** @returns the tables, when the last line has come; undefined before */
+  /** Adds a line. Returns the rendered output after the last line, and undefined before that. */
   add(line: AnyLine): string | undefined;
 }
 
-/** Runs one cluster again and again, for comparisons. */
+/** Simulates one cluster repeatedly with different seeds, for `compare`. */
 export interface MeasuredRuns {
   /**
-   * @param seed of the network and the timers
-   * @param again it has been run before, and only its numbers are wanted
-   * @returns `drawn`: chance had a say, so that another seed may come to something else
+   * Simulates and measures one run.
+   *
+   * @param seed the random seed for the network and the timers
+   * @param again true for a repeated run, of which only the numbers are needed
+   * @returns the measurements; `drawn` is true if randomness was used, so another seed may give another result
    */
   run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };
 }
@@ -97,18 +99,26 @@ export interface ProtocolService {
   readonly name: string;
   readonly questions: readonly ProtocolQueryOption[];
   /**
-   * Runs the steps of the cluster. The same cluster gives the same events and the same result.
+   * Runs the cluster's steps. The same cluster always gives the same events and result.
    *
-   * @param emit given each event as it happens
+   * @param emit called with each event as it happens
    * @param options `keepsEvents`: the caller keeps the events in memory, so a wait may add only a limited number
-   * @throws InputError if the run exceeds the limit on events, or a wait is going to
+   * @throws InputError if the run exceeds the event limit, or a wait would exceed it
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
-  /** @throws InputError for a step or a server that the trace does not have */
+  /**
+   * Creates a printer for this protocol's traces.
+   *
+   * @throws InputError if the options name a step or server that is not in the trace
+   */
   tables(options: TableOptions, style: () => Style): Promise<TracePrinter>;
-  /** @throws InputError for what the trace does not have */
+  /**
+   * Explains a cluster or a trace.
+   *
+   * @throws InputError if the options name something that is not in the trace
+   */
   explain(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<ExplainResult>;
-  /** For comparisons: by which rule it decides, in a few words. */
+  /** Describes the protocol's election rule in a few words, for `compare`. */
   decides(language: Language): string;
   measured(cluster: Cluster): MeasuredRuns;
 }

@@ -1,5 +1,3 @@
-/** What a protocol gives to its board. */
-
 import type { Block } from "../../render/blocks.ts";
 import type { BoardCell } from "../../render/board/board.ts";
 import type { StepAction } from "../../trace/format/events.ts";
@@ -7,47 +5,45 @@ import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
-/** What a protocol says on its board, beside what is the same for all. Its texts are in one language. */
+/** The protocol-specific content of a board. All strings are already in the user's language. */
 export interface BoardExtension<E extends OwnEvent> {
-  /** What it calls the one whom it elects, without an article. */
+  /** The protocol's term for the elected server, without an article. */
   readonly leaderTitle: string;
-  /** Lines between the headline and the board: what it takes to be elected, and by which rule. */
+  /** Lines between the headline and the board, which state the election rule. */
   readonly above: readonly string[];
-  /** Above the counts of its rows, if they have any. */
+  /** Heading of the column that shows each row's `count`. */
   readonly counts?: string;
-  /** A column behind the servers', such as that of the ZooKeeper service which they ask. */
+  /** An extra column after the servers' columns, for example for the ZooKeeper service. */
   readonly beside?: {
     readonly head: string;
-    /** @param index into the events: just before that one */
+    /** Returns the column's cell just before the event at `index`. */
     cell(index: number): BoardCell;
   };
   /**
-   * What a server is that runs, in the protocol's own words; undefined: as all boards say it. Servers that do not run
-   * are never asked for.
-   *
-   * @param index into the events: just before that one
+   * Returns the cell of a running server just before the event at `index`, or undefined to use the default cell. It is
+   * never called for a server that is not running.
    */
   cell?(sid: number, status: ServerStatus, index: number): BoardCell | undefined;
-  /** The label of a step that only this protocol has: a `command`. */
+  /** Returns the label of a protocol-specific step (a `command`), or undefined to use the default label. */
   step?(action: StepAction): string | undefined;
-  /** The label of a row in which they come to lead, where nobody elects them. */
+  /** Returns the label of a row in which `sids` become leader. Used by protocols that have no voting. */
   elected?(sids: readonly number[]): string;
-  /** Rows that only this protocol has, such as its terms or attempts, in their order. Alike ones are folded already. */
+  /** Returns a step's protocol-specific rows, such as terms or attempts, in order and with repeats already merged. */
   rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
-  /** Below the board: why it came so, and what became of the writes, of the steps that are shown. */
+  /** Returns the text below the board for the given steps: the reasons for the result, and the outcome of writes. */
   below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
 }
 
-/** Something that happens between two steps, or after the last one. */
+/** A protocol-specific board row for something that happens within a step. */
 export interface ProtocolRow {
-  /** Of the event with which it begins. */
+  /** Index of the event at which the row begins. */
   readonly index: number;
   readonly label: string;
-  /** The moment that the row shows, where it is another than that just before `index`. */
+  /** The row shows the state just before the event at this index. Defaults to `index`. */
   readonly at?: number;
-  /** By sid. Who is not in it shows what it was at that moment. */
+  /** Cells by sid. Servers that are not in the map show their normal state. */
   readonly cells: ReadonlyMap<number, BoardCell>;
   readonly count?: string;
-  /** Whether the count is enough. */
+  /** Whether `count` is enough to decide the election. */
   readonly decides?: boolean;
 }

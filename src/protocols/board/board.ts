@@ -1,15 +1,12 @@
 /**
- * The board of any protocol but ZooKeeper's own: an election on one screen, a column a server, time running down.
+ * Builds the board for every protocol except ZooKeeper's own. A board shows an election on one screen, with one column
+ * per server and time running downwards.
  *
- * What is the same for all is made here, from the view of a trace: the headline, the row `at first`, a row for each step
- * with what every server then is, a row where somebody comes to lead or steps down, two leaders at once, the folding of
- * long stories, `--step` and `--full`, and the closing line. A protocol gives its `BoardPart`, and uses it so:
+ * This file builds the shared parts: the headline, the initial row, one row per step, rows for leader changes, notes on
+ * overlapping leaders, and the closing line. It also collapses long runs and handles `--step` and `--full`.
  *
- *     board: (trace, options) => protocolBoard(trace, options, partOf(trace, options.language)),
- *
- * The least that it needs is `office`, `above` (the rule in a line or two) and `below` (why it came so). `cell` says what
- * a running server is in the protocol's own words, `rows` adds terms or attempts, `beside` a column for a service.
- * Without `cell` a server leads, follows, observes or waits.
+ * A protocol supplies the rest in a `BoardExtension`. Only `leaderTitle`, `above` and `below` are required. Without
+ * `cell`, a running server is shown as leading, following, observing or waiting.
  */
 
 import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
@@ -29,7 +26,7 @@ import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./chapte
 import { collapseChapters, maxScreenRows } from "./collapse.ts";
 import { describeLeaderlessTime, describeLeaderOverlaps, describeOutcome, describeSubject } from "./outcome.ts";
 
-/** @param options `step` must be one of the trace's */
+/** Renders the board of a trace with its headline and footer. The caller must have validated `step`. */
 export function renderProtocolBoard<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { language, full, step, isSlide = false }: Omit<BoardOptions, "signs">,
@@ -43,7 +40,7 @@ export function renderProtocolBoard<E extends OwnEvent>(
   const shown =
     full || step !== undefined ? asked : collapseChapters(asked, words, isSlide ? maxSlideRows : maxScreenRows);
   const outcome = describeOutcome(asked, context);
-  // A title is about the whole story.
+  // The scenario's title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
   const subject = title ?? describeSubject(asked, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
@@ -65,7 +62,7 @@ export function renderProtocolBoard<E extends OwnEvent>(
     ...part.below(asked.map(({ segment }) => segment)).map(cleaned),
     ...[
       ...describeLeaderOverlaps(asked, context),
-      // Of a long board the terminal shows only the end: there the result stands once more.
+      // The headline of a long board scrolls out of view, so repeat the result at the end.
       ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
       describeLeaderlessTime(asked, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
@@ -73,7 +70,7 @@ export function renderProtocolBoard<E extends OwnEvent>(
   ];
 }
 
-/** What all were before the first step that is shown; nothing where nobody had started. */
+/** Returns the row with the servers' states before the first step shown, or no row if no server had started. */
 function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {
   const { view, words } = context;
   const index = first?.segment.from ?? 0;
@@ -81,7 +78,7 @@ function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: B
   return isUp ? [{ label: words.first, cells: cellsAt(index, context) }] : [];
 }
 
-/** What has not changed since the row above is told quietly. */
+/** Marks cells that are unchanged from the row above, so that they are dimmed. Also sanitizes all cell text. */
 function quiet(rows: readonly BoardRow[]): BoardRow[] {
   return rows.map((row, at) => ({
     ...row,
@@ -92,7 +89,7 @@ function quiet(rows: readonly BoardRow[]): BoardRow[] {
   }));
 }
 
-/** Servers that share a column, and beside them what is none. */
+/** Builds the heading of merged columns: the servers as one list, followed by any other headings. */
 function joined(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");

@@ -9,12 +9,12 @@ import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
 import type { BoardExtension, ProtocolRow } from "./board-extension.ts";
 import { findLeaderChanges } from "./leader-changes.ts";
 
-/** A step and the rows that it takes; the first is that of the step itself. */
+/** A step with its board rows. The first row is the step itself. */
 export interface Chapter<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
   readonly label: string;
   readonly rows: readonly BoardRow[];
-  /** Who is elected in it, the last one first. */
+  /** The servers elected during this step, most recent first. */
   readonly elected: readonly number[];
 }
 
@@ -25,7 +25,7 @@ export interface BoardContext<E extends OwnEvent> {
   readonly own: ProtocolBoardMessages;
 }
 
-/** A row before its cells are known: they show what all are when the next one begins. */
+/** A row whose cells may not be known yet. They will show the servers' states at the start of the next row. */
 type Draft = { readonly index: number; readonly label: string } | ProtocolRow;
 
 export function buildChapter<E extends OwnEvent>(
@@ -39,7 +39,7 @@ export function buildChapter<E extends OwnEvent>(
   const drafts: Draft[] = [
     ...ownRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
-      // What happens between two leaders comes before the second one.
+      // If protocol rows lie between the old leader stepping down and the new election, put this row after them.
       const isBetween = ownRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };
@@ -52,7 +52,7 @@ export function buildChapter<E extends OwnEvent>(
     const within = segment.step !== undefined && at > 0;
     return { ...rowOf(draft, all[at + 1]?.index ?? segment.to, context), ...(within && { within }) };
   });
-  // That a leader stays needs no row where the one above shows it.
+  // Drop the closing "still leads" row if it only repeats the row above.
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
 }
@@ -91,7 +91,7 @@ function stepLabel<E extends OwnEvent>(
     : words.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
-/** What every server is just before the event at `index`. */
+/** Returns the cells of all columns just before the event at `index`. `instead` overrides cells by sid. */
 export function cellsAt<E extends OwnEvent>(
   index: number,
   context: BoardContext<E>,

@@ -4,12 +4,12 @@ import { foldChapters } from "../../render/board/fold.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Chapter } from "./chapters.ts";
 
-/** Maximum number of rows that fit a screen, with the text above and below them. */
+/** Maximum number of board rows that fit on a screen together with the text above and below. */
 export const maxScreenRows = 20;
-/** Of a story that is too long even when folded, so many steps are shown at its beginning. */
+/** Number of leading steps that are kept when the middle of a long run is omitted. */
 const atFirst = 3;
 
-/** A long story as short as so many rows want it: the last election in full, each other step in one row. */
+/** Collapses steps to fit the row limit. The last election stays in full, and each other step takes one row. */
 export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   words: BoardMessages,

@@ -1,23 +1,23 @@
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
 
-/** After one moment, others lead than before it. */
+/** A moment at which the set of leaders changes. */
 export interface LeaderChange {
-  /** Of the first event that brought it about. */
+  /** Index of the first event of the change. */
   readonly index: number;
-  /** Of the event with which the new ones lead; where they take over soon after another stepped down, later. */
+  /** Index of the event at which the new leaders take over. It is after `index` if a step-down was merged in. */
   readonly electedAt: number;
   readonly elected: readonly number[];
-  /** Who no longer leads. */
+  /** The servers that stopped leading. */
   readonly left: readonly number[];
 }
 
-/** Who is elected so soon after another has stepped down takes over from it: one row. */
+/** A step-down and an election within this many ms are shown as one row. */
 const atOnceMs = 100;
 
 /**
- * When others came to lead, for 1 ms or longer. What the step itself does, such as to stop a leader or let a paused one
- * go on, is not among them.
+ * Finds the leader changes within a step, ignoring leaderships shorter than 1 ms. Direct effects of the step, such as
+ * stopping a leader or resuming a paused one, are not included.
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
@@ -37,7 +37,7 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
   return changes;
 }
 
-/** When leaderships begin or end: the first and the last event of each such ms. */
+/** Returns each millisecond in which leaderships begin or end, with the indexes of the first and last such event. */
 function momentsIn<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
   const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));

@@ -1,11 +1,11 @@
-/** How the story ends, in words: above the board and below it. */
+/** The sentences above and below the board that describe how the run ends. */
 
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { Span } from "../../trace/view/leaderships.ts";
 import type { BoardContext, Chapter } from "./chapters.ts";
 
-/** A clause without a capital or a full stop. */
+/** Describes who leads at the end, as a clause without a capital letter or full stop. */
 export function describeOutcome<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   { view, part, own }: BoardContext<E>,
@@ -20,7 +20,7 @@ export function describeOutcome<E extends OwnEvent>(
   return elected.length === 1 ? own.becomes(part.leaderTitle, leader) : own.isInTheEnd(part.leaderTitle, leader);
 }
 
-/** What a story without a title is about: its step, if it has only one. */
+/** Returns a headline for a run without a title: its only step, or undefined if there is not exactly one. */
 export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   { view, part, words, own }: BoardContext<E>,
@@ -39,7 +39,7 @@ export function describeSubject<E extends OwnEvent>(
   );
 }
 
-/** Two leaders at once are seen as two: for how long they were. */
+/** Describes how long several servers were leader at the same time. Returns at most two sentences. */
 export function describeLeaderOverlaps<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   context: BoardContext<E>,
@@ -56,7 +56,7 @@ export function describeLeaderOverlaps<E extends OwnEvent>(
   return [...together.values()].slice(0, 2).map(({ sids, ms }) => own.overlap(part.leaderTitle, sids, ms));
 }
 
-/** For how long nobody led; undefined where that never was. */
+/** Describes how long there was no leader. Returns undefined if there always was one. */
 export function describeLeaderlessTime<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   context: BoardContext<E>,
@@ -67,7 +67,7 @@ export function describeLeaderlessTime<E extends OwnEvent>(
   return times.length === 0 ? undefined : own.vacancy(part.leaderTitle, times as number[]);
 }
 
-/** Of a step that is shown alone: whether something was over in it. What has no end belongs to the end of the story. */
+/** Returns a test for whether a span ends within the given steps. A span that never ends belongs to the last step. */
 function endsIn<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   { view }: BoardContext<E>,
@@ -76,7 +76,7 @@ function endsIn<E extends OwnEvent>(
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
 }
 
-/** In ms; undefined: to the end of the trace. */
+/** Returns the span's duration in ms, or undefined if it lasts to the end of the trace. */
 function lengthOf({ began, ended }: Span): number | undefined {
   return ended && ended.event.t - (began?.event.t ?? 0);
 }

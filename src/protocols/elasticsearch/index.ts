@@ -9,7 +9,7 @@ import { shortExplanation } from "./presenter/short-explanation.ts";
 import { renderSection } from "./presenter/tables.ts";
 import { zen } from "./rules/protocol.ts";
 
-/** Elasticsearch's Zen discovery, and what it says about itself. */
+/** The rules and presenter of Elasticsearch's Zen discovery. */
 export const elasticsearch = defineProtocolModule(zen, {
   schemas,
   columns: csvColumns,

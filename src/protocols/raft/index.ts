@@ -25,5 +25,5 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   decides: (language) => messagesOf(language).decides,
 };
 
-/** Raft, and what it says about itself. */
+/** Raft's rules and presenter. */
 export const raft = defineProtocolModule(protocol, presenter);

@@ -22,7 +22,7 @@ import {
 
 type CuratorStep = Step<CuratorTrace["events"][number]>;
 
-/** Why who leads does: its place in line. */
+/** Builds the explanation of a Curator trace. The leader is the server that is first in the queue. */
 export function explain(trace: CuratorTrace): ProtocolExplanation<CuratorFact> {
   const inTurns = turnsOf(trace);
   const own: CuratorFact = inTurns ? { kind: "rounds", inTurns } : { kind: "keeps" };
@@ -46,7 +46,7 @@ function wasInterrupted(trace: CuratorTrace): boolean {
     .some(({ event }) => event.change === "interrupted");
 }
 
-/** Null: it is a LeaderLatch. */
+/** Returns the LeaderSelector's requeue mode, or null if the recipe is LeaderLatch. */
 function turnsOf(trace: CuratorTrace): RequeueMode | null {
   const { recipe, autoRequeue } = optionsOf(trace);
   if (recipe === "LeaderLatch") return null;
@@ -80,7 +80,7 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
     ...overlapAndFencingFacts(trace, step),
     ...expiryNoticeFacts(trace, step),
     ...(inTurns ? turns(step, options.turnMs, inTurns) : [...wakings(step), ...leads(step), ...waits(step)]),
-    // Handing on a turn takes a few ms; for longer than a turn nobody leads only where somebody has failed.
+    // Handing over a turn takes a few ms. Report only gaps longer than a turn, which mean that a server failed.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
@@ -95,7 +95,7 @@ function line({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   return sids.length === 0 ? [] : [{ fact: { kind: "line", sids }, lines: [lineOf(at)] }];
 }
 
-/** Who stopped leading by itself, or left, or came back. */
+/** Returns facts about leaders that gave up after losing their connection, and about servers that were closed. */
 function stops({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
   const resumed = parseSidList(step.action["resume"]);
   return (events as readonly TracedCuratorEvent[]).flatMap((event, at): Statement<CuratorFact>[] => {
@@ -112,7 +112,7 @@ function stops({ events, lineOf, start, step }: CuratorStep, silence: number): S
   });
 }
 
-/** Each znode that went, and whose watches fired for it. */
+/** Returns one fact per deleted queue znode, naming the servers whose watches fired. */
 function wakings({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -140,7 +140,7 @@ function leads({ events: any, lineOf, start }: CuratorStep): Statement<CuratorFa
   });
 }
 
-/** Who now watches another than before. */
+/** Returns a fact for each server that starts watching the znode ahead of its own. */
 function waits({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -156,17 +156,17 @@ function waits({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
 function turns({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   const began = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
-  // Whoever had the turn when the step began comes first.
+  // The server that had the turn when the step began comes first.
   const order = began.filter(({ event }, at) => event.change === "begins" || at === 0).map(({ event }) => event.sid);
   const last = began.at(-1)?.event;
   if (order.length === 0) return [];
-  // Its second turn in a step, which does not end there.
+  // A server's second turn within a step lasts until the next step.
   const turnsOfLast = began.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: began.map(({ line }) => line) }];
 }
 
-/** For comparisons: watches that fired, and turns, or how often somebody looked whether it is first in line. */
+/** Summarizes a trace for `compare`. Attempts are turns (LeaderSelector) or leadership checks (LeaderLatch). */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
   const count = (fits: (event: TracedCuratorEvent) => boolean) => events.filter(fits).length;
@@ -183,7 +183,10 @@ export function summarize(trace: CuratorTrace): Summary {
   };
 }
 
-/** It looked: it leads now, or watches the one before its own, or that one is gone already. */
+/**
+ * Whether the event is the result of a leadership check: becoming leader, setting a watch, or finding the preceding
+ * znode already deleted.
+ */
 function looked(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";
   if (event.type === "refused") return event.request === "get";

@@ -7,20 +7,20 @@ export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
 
 export type CuratorFact =
   | SessionFact
-  /** `inTurns`: how a LeaderSelector goes on after a turn; null: it is a LeaderLatch. */
+  /** `leader` owns the first znode. `inTurns` is the LeaderSelector's requeue mode, or null for a LeaderLatch. */
   | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
-  /** `empty`: nobody stands in line. */
+  /** There is no leader. `down`: all servers are down. `empty`: the queue is empty. */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
-  /** Who stands in line when the step begins. */
+  /** The servers in the queue when the step begins, in order. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
-  /** A znode went: `woken` watched it, `asleep` wait on. */
+  /** The znode of server `gone` was deleted. `woken` were watching it; `asleep` counts the other queued servers. */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
-  /** It was woken, or came, and waits behind another. */
+  /** Server `sid` is waiting in the queue directly behind server `behind`. */
   | { readonly kind: "behind"; readonly sid: number; readonly behind: number }
-  /** It stopped leading by itself. */
+  /** The leader gave up `since` ms into the step, after `silence` ms without hearing from ZooKeeper. */
   | { readonly kind: "stopped"; readonly sid: number; readonly since: number; readonly silence: number }
-  /** It was paused, and led for so long after it until it was told that its connection is SUSPENDED. */
+  /** A paused leader resumed and kept leading for `ms`, until its connection was reported as SUSPENDED. */
   | { readonly kind: "led-on"; readonly sid: number; readonly ms: number }
   | { readonly kind: "closed"; readonly sid: number; readonly led: boolean }
   | {
@@ -31,16 +31,16 @@ export type CuratorFact =
       readonly inTurns: RequeueMode;
     }
   | { readonly kind: "keeps" }
-  /** When a latch stops leading by itself. */
+  /** A note on when a LeaderLatch gives up leadership by itself. */
   | { readonly kind: "policy" }
-  /** When a selector does; `interrupted`: one has. */
+  /** A note on when a LeaderSelector gives up leadership. `interrupted`: this happened in the run. */
   | { readonly kind: "listener"; readonly interrupted: boolean }
   | { readonly kind: "names"; readonly znode: string }
   | { readonly kind: "timeout"; readonly ms: number }
   | { readonly kind: "container" }
   | { readonly kind: "rounds"; readonly inTurns: RequeueMode };
 
-/** Whether who has had its turn queues again (autoRequeue). */
+/** Whether a LeaderSelector rejoins the queue after its turn (autoRequeue). */
 export type RequeueMode = "again" | "once";
 
 export function optionsOf({ header }: CuratorTrace): CuratorOptions {
@@ -61,7 +61,7 @@ export interface QueuePlace {
   readonly znode: string;
 }
 
-/** Who stands in line at the beginning and at the end of a stretch of events. */
+/** Returns the first and the last state of the queue within the given events. */
 export function findQueues(events: CuratorTrace["events"]): {
   readonly before: readonly QueuePlace[];
   readonly after: readonly QueuePlace[];

@@ -39,7 +39,9 @@ const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
   ),
 });
 
-/** What a description says to curator. Any cluster will do: whoever comes queues, whatever it has logged. */
+/**
+ * Curator's scenario options and commands. Any cluster is valid, because the queue does not depend on a server's data.
+ */
 export const curatorExtension: ProtocolExtension<CuratorOptions> = {
   schema: shape,
   options: (data, cluster) => {
@@ -57,7 +59,11 @@ export const curatorExtension: ProtocolExtension<CuratorOptions> = {
   ignores: serverOnlySettings,
 };
 
-/** @throws InputError for each sid in a `close` that no server has */
+/**
+ * Validates the `close` commands.
+ *
+ * @throws InputError listing each sid that is not in the cluster
+ */
 function checkClosed({ steps, servers }: Cluster): void {
   const faults = findStepCommands(steps, "close").flatMap(({ argument, path }) =>
     findUnknownSids(path, argument as number[], servers),

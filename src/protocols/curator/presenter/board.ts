@@ -1,4 +1,4 @@
-/** The board: who stands in line at ZooKeeper, and who watches whom. */
+/** Curator's board, which shows the queue in ZooKeeper and which server watches which. */
 import type { BoardCell } from "../../../render/board/board.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
@@ -17,7 +17,7 @@ import { shortExplanation } from "./short-explanation.ts";
 
 type View = TraceView<CuratorTrace["events"][number]>;
 
-/** Of a longer line the first ones are shown. */
+/** Maximum number of queued servers shown in a cell. */
 const longest = 6;
 
 export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (
@@ -46,7 +46,7 @@ export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, Curat
   });
 };
 
-/** Who stands in line just before the event at `index`, the first first. */
+/** Returns the sids in the queue, in order, just before the event at `index`. */
 function lineAt(view: View, index: number): readonly number[] {
   const queues = view.ofType("queue");
   const last = queues.findLast((queue) => queue.index < index) ?? queues[0];
@@ -68,7 +68,10 @@ function cellOf(
   return runningCell(view, server, { leads: words.leads, follows }, words);
 }
 
-/** Each session that ends with a place in line. Who leaves by itself has no row: the next one leads at once. */
+/**
+ * Returns a row for each queue znode deleted by session expiry. A server that closes gets no row, because the next one
+ * takes over immediately.
+ */
 function rowsOf(view: View, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
   const gone = serviceEventsOfType(view, "znode", range).filter(
     ({ event }) => event.change === "deleted" && event.owner !== null && event.why === "session-expired",

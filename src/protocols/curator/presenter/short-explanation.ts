@@ -11,7 +11,7 @@ import {
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
-/** The short explanation: who is first in line, and why the others are not. */
+/** Curator's short explanation: which server is first in the queue, and why the others are not. */
 export const shortExplanation: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {

@@ -13,7 +13,7 @@ import {
 import type { CuratorTraceEvent } from "./en/explain-full.ts";
 import { messagesOf } from "./messages.ts";
 
-/** A LeaderLatch's line before and after; a LeaderSelector's turns. */
+/** Renders one step as a table: the queue before and after (LeaderLatch), or the turns (LeaderSelector). */
 export function renderSection(
   { events }: Section<TracedCuratorEvent>,
   trace: CuratorTrace,
@@ -61,7 +61,7 @@ interface Line extends QueuePlace {
   readonly happenings: { readonly t: number; readonly happening: CuratorTraceEvent }[];
 }
 
-/** A line for each znode that stood in line: what happened to it, and to its server while that was its newest. */
+/** Returns one entry per queue znode, with its events. A server's events are attached to its newest znode. */
 function linesOf(events: readonly TracedCuratorEvent[]): Line[] {
   const lines: Line[] = [];
   let places: readonly QueuePlace[] = [];

@@ -1,7 +1,12 @@
 /**
- * One server with a LeaderLatch or a LeaderSelector of Curator 5.9: an ephemeral sequential znode each, whose lowest
- * leads; every other watches the one before its own. Both give leadership up when the connection is SUSPENDED
- * (StandardConnectionStateErrorPolicy), a selector because its listener is a LeaderSelectorListenerAdapter and heeds interrupts. With a new session a znode is made at once, where Curator first looks for the old one.
+ * One server running Curator 5.9's LeaderLatch or LeaderSelector. Each server creates an ephemeral sequential znode.
+ * The owner of the lowest znode leads, and every other server watches the znode just before its own.
+ *
+ * Both recipes give up leadership when the connection is SUSPENDED (StandardConnectionStateErrorPolicy). For the
+ * selector, this assumes a LeaderSelectorListenerAdapter that responds to interrupts.
+ *
+ * Simplification: after getting a new session, a server creates a znode immediately. Curator first looks for the old
+ * one.
  */
 import type { Input } from "../../../simulation/actors/protocol.ts";
 import { clientStep, clientWithLeader, type SessionNews } from "../../znodes/rules/client.ts";
@@ -27,7 +32,7 @@ interface Draft {
   readonly effects: CuratorEffect[];
 }
 
-/** Handles one input of a contender. */
+/** Handles one input and returns the contender's new state and effects. */
 export function contenderStep(contender: Contender, input: Input<CuratorMessage>): Done {
   if (input.kind === "initial-leader") return withLeader(contender, input.leader, input.up);
   const step = clientStep(contender.client, input);
@@ -42,12 +47,12 @@ export function contenderStep(contender: Contender, input: Input<CuratorMessage>
   return draft;
 }
 
-/** In line behind the leader all others stand in sid order. */
+/** Returns the initial queue: the leader first, then the other running servers in sid order. */
 export function initialQueue(leader: number, up: readonly number[]): number[] {
   return [leader, ...up.filter((sid) => sid !== leader)];
 }
 
-/** Path of the znode that a place in line has when a run begins, the first being 0. */
+/** Returns the path of the znode at position `place` (starting at 0) in the initial queue. */
 export function initialPath(options: Contender["options"], place: number): string {
   return prefixOf(options) + String(place).padStart(10, "0");
 }
@@ -70,7 +75,8 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
 
 function hear(draft: Draft, news: SessionNews): void {
   if (draft.contender.role === "OBSERVING") {
-    // A selector that was interrupted while cut off deletes its znode only now (LockInternals.deleteOurPathQuietly).
+    // A selector that was interrupted while disconnected deletes its znode only after it reconnects
+    // (LockInternals.deleteOurPathQuietly).
     if (news === "reconnected") leave(draft);
     else if (news === "expired") draft.contender = { ...draft.contender, node: null };
     return;
@@ -85,7 +91,7 @@ function hear(draft: Draft, news: SessionNews): void {
       break;
     case "reconnected":
       if (draft.contender.creating) break;
-      // A latch keeps its place (LeaderLatch.handleStateChange); a selector was interrupted, and queues again.
+      // A latch keeps its place (LeaderLatch.handleStateChange). A selector was interrupted, so it queues again.
       if (selector) requeue(draft);
       else look(draft);
       break;
@@ -110,7 +116,7 @@ function read(draft: Draft, reply: Reply): void {
       if (reply.path === draft.contender.before?.path) wait(draft, reply.znode?.owner ?? null);
       break;
     case "failed":
-      // The one before is gone already.
+      // The preceding znode was already deleted, so check the queue again.
       if (reply.request === "get" && reply.path === draft.contender.before?.path) look(draft);
       break;
     case "watch":
@@ -124,7 +130,10 @@ function read(draft: Draft, reply: Reply): void {
   }
 }
 
-/** The rule: the lowest leads, every other watches the one before (LeaderLatch.checkLeadership). */
+/**
+ * Becomes leader if this server's znode is the lowest; otherwise watches the one before it
+ * (LeaderLatch.checkLeadership).
+ */
 function judge(draft: Draft, names: readonly string[]): void {
   const { node, options, client } = draft.contender;
   if (node === null) return;
@@ -147,7 +156,7 @@ function lead(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   tell(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // Its second turn in a step would begin the round again: it lasts until the next step.
+  // Only the first turn in a step is timed. A second turn lasts until the next step, or the rotation would never end.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -157,7 +166,10 @@ function wait(draft: Draft, owner: number | null): void {
   become(draft, "FOLLOWING", "behind");
 }
 
-/** takeLeadership returns: it lets the next one in and queues again (LeaderSelector.doWork). */
+/**
+ * Ends the turn when takeLeadership returns: deletes the znode and, with autoRequeue, queues again
+ * (LeaderSelector.doWork).
+ */
 function endTurn(draft: Draft): void {
   const { role, options } = draft.contender;
   if (role !== "LEADING") return;
@@ -171,14 +183,14 @@ function requeue(draft: Draft): void {
   if (draft.contender.options.autoRequeue) enter(draft);
 }
 
-/** A step begins: whoever holds the second turn lets go after the usual time. */
+/** Resets the turn count at the start of a step. A leader that was holding its second turn now starts its timer. */
 function release(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   draft.contender = { ...draft.contender, turns: 0 };
   if (role === "LEADING" && turns > 1) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
-/** It no longer leads, or no longer knows what it waits for. */
+/** Gives up leadership, or stops waiting for the preceding znode. */
 function stop(draft: Draft, reason: "suspended" | "session-expired" | "closed"): void {
   const { role, sid, options } = draft.contender;
   if (role === "LEADING" && options.recipe === "LeaderSelector") {
@@ -191,8 +203,9 @@ function stop(draft: Draft, reason: "suspended" | "session-expired" | "closed"):
 }
 
 /**
- * LeaderLatch.internalClose: nothing but this, or its session's end, makes a latch let go. Its znode goes, then its watch
- * (WatcherRemoveCuratorFramework.removeWatchers); an interrupted selector leaves its watch behind (LockInternals).
+ * Handles the `close` command (LeaderLatch.internalClose). A latch releases its znode only on close or when its session
+ * ends. It deletes the znode and then removes its watch (WatcherRemoveCuratorFramework.removeWatchers). An interrupted
+ * selector leaves its watch in place (LockInternals).
  */
 function close(draft: Draft, sids: unknown): void {
   if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;

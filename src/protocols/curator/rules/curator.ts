@@ -18,7 +18,9 @@ import {
   type Service,
 } from "./types.ts";
 
-/** Curator's LeaderLatch and LeaderSelector: a queue of ephemeral sequential znodes, whose first leads. */
+/**
+ * Curator's LeaderLatch and LeaderSelector: servers queue with ephemeral sequential znodes, and the first one leads.
+ */
 export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, CuratorOptions> = {
   name: "curator",
   begin({ servers, options }) {
@@ -39,11 +41,11 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return { state: role, leader: role === "LEADING" ? sid : null, behind: before?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
-    // A session that nobody keeps alive ends within its timeout, and whoever comes back learns of it at its next ping.
+    // An idle session expires within its timeout, and a returning client learns of the expiry at its next ping.
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // A latch waits for nothing but the service's answers and its watches; a selector's turn ends by itself.
+  // A latch only waits for replies and watches. A selector is never at rest, because its turn ends on a timer.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -112,8 +114,10 @@ function nameOf(path: string): string {
 }
 
 /**
- * The leader is who believes to lead and owns the first znode, in a session that lives. Eligible is the first in line of
- * those who are there; while nobody of them stands in line yet, all of them.
+ * Determines the result. The leader is the running server that owns the first znode and considers itself leader.
+ *
+ * Among the servers that are running and can reach ZooKeeper, the first one in the queue is eligible. If none of them
+ * is queued yet, all of them are.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

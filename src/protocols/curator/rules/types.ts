@@ -6,11 +6,11 @@ import type { Reply, Request } from "../../znodes/rules/messages.ts";
 
 export interface CuratorOptions {
   readonly recipe: "LeaderLatch" | "LeaderSelector";
-  /** In ms, as the ZooKeeper server has granted it. */
+  /** The session timeout in ms, as granted by the ZooKeeper server. */
   readonly sessionTimeout: number;
-  /** LeaderSelector: how long takeLeadership lasts. */
+  /** Duration of takeLeadership in ms (LeaderSelector only). */
   readonly turnMs: number;
-  /** LeaderSelector: whether it queues again after its turn. */
+  /** Whether a server rejoins the queue after its turn (LeaderSelector only). */
   readonly autoRequeue: boolean;
 }
 
@@ -22,23 +22,23 @@ export const defaultSessionTimeoutMs = 40_000;
 
 export type CuratorMessage = Request | Reply;
 
-/** OBSERVING is who does not stand, or no longer: it was closed, or had its only turn. */
+/** A contender's state. OBSERVING means that it has left the election: it was closed, or has had its only turn. */
 export type Role = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
 
-/** A server with a latch, or a selector. */
+/** The state of a server that runs a LeaderLatch or a LeaderSelector. */
 export interface Contender {
   readonly kind: "contender";
   readonly sid: number;
   readonly options: CuratorOptions;
   readonly client: Client;
   readonly role: Role;
-  /** Path of its znode; null: it has none, or does not know yet. */
+  /** Path of this server's znode, or null if it has none or has not received the path yet. */
   readonly node: string | null;
-  /** It has asked for one, and waits for the answer. */
+  /** Whether a request to create the znode is awaiting its reply. */
   readonly creating: boolean;
-  /** The path that it watches, and whose that is. */
+  /** The preceding znode in the queue, which this server watches, and its owner. */
   readonly before: { readonly path: string; readonly owner: number | null } | null;
-  /** Turns that it has begun since the step began. */
+  /** Number of turns that this server has started in the current step. */
   readonly turns: number;
 }
 
@@ -50,11 +50,11 @@ export interface Service {
 
 export type CuratorState = Contender | Service;
 
-/** Who stands in line, the first first: when a step begins, and whenever that changes. */
+/** The queue, in order. Emitted at the start of each step and whenever the queue changes. */
 export interface QueueEvent {
   readonly type: "queue";
   readonly places: readonly { readonly sid: number; readonly znode: string }[];
-  /** Watches that the service holds. */
+  /** Number of watches that ZooKeeper holds. */
   readonly held: number;
 }
 
@@ -76,15 +76,16 @@ export type CuratorEvent = ZnodeEvent | QueueEvent | TurnEvent | CuratorRoleEven
 export type CuratorEffect = Effect<CuratorMessage, CuratorEvent>;
 export type CuratorStep = Step<CuratorState, CuratorMessage, CuratorEvent>;
 
-/** Where they queue. */
+/** Returns the path of the znode under which the servers queue. */
 export function parentOf({ recipe }: CuratorOptions): string {
   return recipe === "LeaderLatch" ? "/latch" : "/selector";
 }
 
 /**
- * What their znodes' names begin with (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME). Curator puts `_c_`, a UUID and
- * a hyphen before that, to find its own znode again after a lost answer (ProtectedUtils); the order is that of the numbers
- * at the end alone (LockInternals.getSortedChildren).
+ * Returns the path prefix of the queue znodes (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME).
+ *
+ * Real Curator also prepends `_c_<UUID>-`, so that it can find its znode after a lost reply (ProtectedUtils). This does
+ * not affect the order, which depends only on the trailing number (LockInternals.getSortedChildren).
  */
 export function prefixOf(options: CuratorOptions): string {
   return `${parentOf(options)}/${options.recipe === "LeaderLatch" ? "latch-" : "lock-"}`;

@@ -1,4 +1,4 @@
-/** What happened in a step of a trace, as facts with the lines that prove them. */
+/** Converts the events of a step into facts, each with the trace lines that prove it. */
 
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
@@ -9,10 +9,10 @@ import type { ZenFact } from "./facts.ts";
 
 export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
 export type ZenStatement = Statement<ZenFact>;
-/** An event of the protocol's own, told apart by its type. */
+/** An Elasticsearch event with its time. */
 type Own = ZenEvent & { readonly t: number };
 
-/** The events of the protocol's own, with their places; steps, messages and crashes are others' affair. */
+/** Lists the events in a range with their positions, skipping `step`, `message` and `settled` events. */
 export function listZenEvents(
   trace: ZenTrace,
   { from, to }: Range = { from: 0, to: trace.events.length },
@@ -27,7 +27,7 @@ export function listZenEvents(
   return own;
 }
 
-/** What happened from one event up to another, each fact where it began; alike ones are told together. */
+/** Converts a range of events into facts, in order of first occurrence. Similar facts are merged. */
 export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
   const told: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
@@ -43,7 +43,7 @@ export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement
   return told;
 }
 
-/** How long after the step began, and how many pings of that node had been in vain. */
+/** Context of an event: ms since the step began, and the number of the node's unanswered pings. */
 interface Counts {
   readonly afterMs: number;
   readonly tries: number;
@@ -93,12 +93,12 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...counts };
     default:
-      // Told with the event that says why, or not known to this version.
+      // The reason is either reported by a separate event or unknown to this version.
       return undefined;
   }
 }
 
-/** Joins what several did alike, and rounds that ended alike, with what was told before. */
+/** Appends a fact, or merges it into an earlier one that differs only in its nodes, time or repeat count. */
 function add(told: ZenStatement[], fact: ZenFact, line: number): void {
   const at = told.findLastIndex((earlier) => sameBut(earlier.fact) === sameBut(fact));
   const earlier = told[at];
@@ -106,7 +106,7 @@ function add(told: ZenStatement[], fact: ZenFact, line: number): void {
   else told.push({ fact, lines: [line] });
 }
 
-/** A fact without those to whom it happened, and when. */
+/** Returns a key for merging facts. It ignores the affected nodes, the time and the repeat count. */
 function sameBut(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

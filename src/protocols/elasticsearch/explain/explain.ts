@@ -6,7 +6,7 @@ import type { NotMaster, ZenFact } from "./facts.ts";
 import { findMasterOverlaps, sidesAt } from "./masters.ts";
 import { isDecidedByStateVersion, ordersByStateVersion } from "./order.ts";
 
-/** Who is master and why, what happened step by step, why not the others, and what is otherwise today. */
+/** Builds the explanation: the master and why it won, each step, why the others lost, and notes on current releases. */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   return {
     answer: answerOf(trace),
@@ -15,18 +15,18 @@ export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   };
 }
 
-/** How many nodes may become master. */
+/** Counts the master-eligible nodes. */
 export function countEligibleNodes({ header }: ZenTrace): number {
   return header.cluster.servers.filter(({ role }) => role !== "observer").length;
 }
 
-/** minimumMasterNodes, as the last event that names it has it; without one the default. */
+/** Returns minimumMasterNodes from the last `pinged` event, or the default (a majority) if there is none. */
 export function minimumMasterNodesOf(trace: ZenTrace): number {
   const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
   return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));
 }
 
-/** The round in which a node chose itself, and its election after that. */
+/** Finds a master's last election: the ping round in which it chose itself, its join count, and the trace lines. */
 function electionOf(trace: ZenTrace, master: number) {
   const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
   const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");
@@ -105,7 +105,7 @@ function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
   return told.length > 0 ? [{ heading: { kind: "overlaps" }, told }] : [];
 }
 
-/** Where somebody was elected: by what each of the others came behind. */
+/** Returns the part that explains why each other node is not master. It is empty unless exactly one was elected. */
 function othersPart(trace: ZenTrace): Part<ZenFact>[] {
   const [side, another] = sidesAt(trace, trace.events.length);
   const election = side && electionOf(trace, side.master);

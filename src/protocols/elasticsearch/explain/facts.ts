@@ -1,41 +1,41 @@
-/** What is to be told of a trace, in no language yet. */
+/** The language-independent facts that explain an Elasticsearch trace. */
 import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../rules/events.ts";
 
-/** A master, and who takes it for theirs, itself among them. */
+/** A master and the nodes that accept it, including the master itself. */
 export interface Side {
   readonly master: number;
   readonly nodes: readonly number[];
 }
 
-/** How a round of pings ended, for those for whom it ended alike. */
+/** The result of a ping round, shared by all nodes in `sids`. */
 export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
   readonly kind: "round";
   readonly sids: readonly number[];
-  /** So often in a row. */
+  /** Number of rounds that ended with this result. */
   readonly times: number;
 }
 
-/** Why a node that may become master did not; numbers are those that were compared. */
+/** The reason why a node did not become master. */
 export type NotMaster =
   | "down"
   | "paused"
   | "data-only"
   | "higher-id"
   | "older-state"
-  /** It came when there was a master. */
+  /** The node joined when there already was a master. */
   | "late"
-  /** The master did not see it, and it does not follow. */
+  /** The master did not see the node during the election, and the node has not joined it. */
   | "unseen";
 
 export type ZenFact =
-  /** The answer. */
+  /** Node `sid` was elected master. */
   | {
       readonly kind: "master";
       readonly sid: number;
       readonly sees: readonly number[];
-      /** The version by which it came first; undefined: it did by its id alone. */
+      /** The cluster state version that made it win. Undefined if only its id decided. */
       readonly newest: number | undefined;
-      /** Versions count, and those seen had all the same one. */
+      /** True if versions are compared but all candidates had the same version. */
       readonly alike: boolean;
       readonly have: number;
       readonly need: number;
@@ -44,7 +44,7 @@ export type ZenFact =
   | { readonly kind: "stays"; readonly sid: number; readonly nodes: readonly number[] }
   | { readonly kind: "two"; readonly sides: readonly Side[]; readonly need: number; readonly majority: number }
   | { readonly kind: "nobody"; readonly most: number; readonly need: number; readonly eligible: number }
-  /** What happened. */
+  /** The heading of a step. */
   | {
       readonly kind: "step";
       readonly number: number;
@@ -99,7 +99,10 @@ export type ZenFact =
       readonly yields: number;
     }
   | { readonly kind: "sides"; readonly sides: readonly Side[] }
-  /** Two were master at once: from when to when (null: to the end, or to where the trace is cut), and whether enough would have had to agree. */
+  /**
+   * Several nodes were master at once between `from` and `to` (in ms). `to` is null if this lasted to the end of the
+   * trace. `need` is minimumMasterNodes.
+   */
   | {
       readonly kind: "overlap";
       readonly masters: readonly number[];
@@ -110,11 +113,11 @@ export type ZenFact =
       readonly majority: number;
       readonly eligible: number;
     }
-  /** The network is whole again, and nobody knows that there are several masters. */
+  /** The network has healed, but no node has noticed that there are several masters. */
   | { readonly kind: "unaware"; readonly masters: readonly number[] }
   | { readonly kind: "overlaps" }
-  /** Why not the others. */
+  /** The heading of the list of reasons why the other nodes are not master. */
   | { readonly kind: "others" }
   | { readonly kind: "not"; readonly why: NotMaster; readonly sid: number; readonly than: number }
-  /** What is no longer so, or is left out. */
+  /** Notes on how current releases differ, and on what the simulation omits. */
   | { readonly kind: "today" | "default" | "left-out" };

@@ -1,19 +1,19 @@
-/** Who took whom for the master, and when. */
+/** Tracks which master each node accepts over the course of a trace. */
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
 import type { ZenTrace } from "./collect-facts.ts";
 import type { Side } from "./facts.ts";
 
-/** Two or more were master at once. */
+/** A period in which two or more nodes were master at once. */
 export interface Overlap {
   readonly masters: readonly number[];
   readonly from: number;
-  /** null: to the end. */
+  /** End time in ms, or null if the overlap lasts to the end of the trace. */
   readonly to: number | null;
   readonly lines: readonly number[];
 }
 
-/** Whom each node takes for the master, itself if it is one; undefined: nobody. */
+/** Returns the history of each node's master: its own sid for a master, and undefined for a node without one. */
 const mastersOf = oncePerTrace((trace: ZenTrace) => {
   const view = viewOf(trace);
   const { leader } = trace.header.cluster;
@@ -29,7 +29,7 @@ const mastersOf = oncePerTrace((trace: ZenTrace) => {
   });
 });
 
-/** Every master before the event at `to`, and who takes it for theirs. */
+/** Returns each master and the nodes that accept it, just before the event at index `to`. */
 export function sidesAt(trace: ZenTrace, to: number): Side[] {
   const masters = [...mastersOf(trace).at(to)];
   const leaders = viewOf(trace).leadersAt(to);
@@ -39,7 +39,7 @@ export function sidesAt(trace: ZenTrace, to: number): Side[] {
   }));
 }
 
-/** When there were several masters at once; when others are, another time begins. */
+/** Finds the periods with several masters. A new period starts whenever the set of masters changes. */
 export function findMasterOverlaps(trace: ZenTrace): Overlap[] {
   return viewOf(trace).overlaps.map(({ leaderships, began, ended }) => ({
     masters: sortUnique(leaderships.map(({ sid }) => sid)),

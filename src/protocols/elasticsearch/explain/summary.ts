@@ -4,8 +4,8 @@ import { listZenEvents, type ZenTrace } from "./collect-facts.ts";
 import { minimumMasterNodesOf } from "./explain.ts";
 
 /**
- * For comparisons. A round is one of pings: between two losses of a master, of whoever needed most of them. Who is told
- * of a master only joins it. Nothing is written through a master.
+ * Summarizes a trace for `compare`. Attempts are ping rounds: for each election, the most rounds that any node needed.
+ * A round that finds an existing master is not counted. Client writes do not go through the master.
  */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;
@@ -21,7 +21,7 @@ export function summarize(trace: ZenTrace): Summary {
   return { watches: null, attempts: { count, unit: "round" }, write: "outside", ...served(trace) };
 }
 
-/** A master changes the cluster state only while it reaches enough master-eligible nodes. */
+/** Measures the time without a usable master, meaning one that can reach enough master-eligible nodes. */
 function served(trace: ZenTrace) {
   const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));

@@ -1,4 +1,4 @@
-/** What a cluster description says to Elasticsearch's discovery, and what it says in vain. */
+/** Elasticsearch's scenario options, and the scenario fields that it ignores. */
 import * as v from "valibot";
 import { InputError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
@@ -7,7 +7,7 @@ import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/m
 import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
 import { defaultOrder, majority, type ZenOptions } from "../rules/options.ts";
 
-/** Zero would have it go on without end at one moment. */
+/** A duration of at least 1 ms. With 0, timers would fire forever without time advancing. */
 const ms = integer(1, maxMs, "milliseconds");
 
 const faultDetection = objectSchema(["objectSuchAs", "{ interval: 1000, timeout: 30000, retries: 3 }"], {
@@ -40,9 +40,9 @@ export const elasticsearchExtension: ProtocolExtension<ZenOptions> = {
 };
 
 /**
- * A description always has a participant, so somebody is master-eligible.
+ * Fills in the default options. A scenario always has a participant, so at least one node is master-eligible.
  *
- * @throws InputError when there is a master that too few could ever have elected
+ * @throws InputError if there is an initial master but too few master-eligible nodes to have elected it
  */
 function optionsOf(data: v.InferOutput<typeof schema>, { servers, leader }: Cluster): ZenOptions {
   const { order = defaultOrder, pingTimeout = 3_000, joinTimeout = Math.min(20 * pingTimeout, maxMs) } = data;

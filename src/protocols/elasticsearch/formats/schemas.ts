@@ -1,4 +1,4 @@
-/** The shape of each event in a trace. */
+/** Schemas of Elasticsearch's trace events. */
 import * as v from "valibot";
 import { stateEventSchema } from "../../../trace/format/schema.ts";
 import { count, sid, sids, time as t } from "../../../trace/format/schema-fields.ts";

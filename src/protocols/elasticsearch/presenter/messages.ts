@@ -4,10 +4,10 @@ import type { ZenFact } from "../explain/facts.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** What Elasticsearch says about itself. */
+/** Returns Elasticsearch's messages in the given language. */
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
-/** The words of a language, and how a fact is said in them. */
+/** Returns the messages of the full explanation, plus a `say` function that formats any fact. */
 export function fullMessagesOf(language: Language) {
   const { words } = messagesOf(language);
   return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };

@@ -5,7 +5,7 @@ import type { ZenFact } from "../explain/facts.ts";
 import type { ZenEvent } from "../rules/events.ts";
 import { fullMessagesOf, messagesOf } from "./messages.ts";
 
-/** The short explanation: whose id is the lowest of those that see each other. */
+/** Elasticsearch's short explanation: which candidate ranked first, and why the other nodes are not master. */
 export const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number }, ZenFact>["short"]> = {
   words: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {

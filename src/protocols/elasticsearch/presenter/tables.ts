@@ -12,7 +12,7 @@ import { isDecidedByStateVersion } from "../explain/order.ts";
 import type { ZenEvent } from "../rules/events.ts";
 import { fullMessagesOf, type ZenFactFormatter } from "./messages.ts";
 
-/** What came before, the rounds of pings, and who is master after them. */
+/** Renders one step: the events that caused the election, a table of ping rounds, and the resulting masters. */
 export function renderSection(
   part: Section<ZenEvent & { readonly t: number }>,
   trace: ZenTrace,
@@ -42,13 +42,13 @@ export function renderSection(
 
 const asLine: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
-/** Master-eligible nodes; with their versions, the best first, where these decide. */
+/** Formats the master-eligible nodes seen in a round. If versions decided, lists them with versions, best first. */
 function seen({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
   return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
 }
 
-/** What came of a round for each of those for whom it ended so, until they pinged again. */
+/** Builds the table cell that shows what happened next to each node after the ping round. */
 function outcomes(
   trace: ZenTrace,
   { sids, times }: RoundFact,

@@ -6,8 +6,9 @@ interface Candidate {
 }
 
 /**
- * Candidates, the best first: the newest cluster state, then the lowest id (ElectMasterService.MasterCandidate.compare,
- * 5.0 to 6.8); or that id alone (ElectMasterService.electMaster, up to 1.3). A node that has started has no state yet.
+ * Sorts candidates, best first. The `version` order prefers the newest cluster state and then the lowest id
+ * (ElectMasterService.MasterCandidate.compare, 5.0 to 6.8). The `id` order uses only the lowest id
+ * (ElectMasterService.electMaster, up to 1.3). A node that has just started has no cluster state yet.
  */
 export function rankCandidates(candidates: readonly Candidate[], order: "id" | "version"): Candidate[] {
   const byId = (a: Candidate, b: Candidate) => a.sid - b.sid;
@@ -19,11 +20,13 @@ type Choice =
   | { readonly why: "too-few"; readonly chosen: null };
 
 /**
- * Whom a round of pings leads to: the master that others name, of several the lowest id
- * (ElectMasterService.tieBreakActiveMasters); else the first candidate, if there are `need` of them
- * (ElectMasterService.hasEnoughCandidates, electMaster). A named master that did not answer cannot be joined.
+ * Chooses a master after a ping round.
  *
- * @param masters whom others name; itself is not among them
+ * If other nodes report masters, the one with the lowest id is chosen (ElectMasterService.tieBreakActiveMasters), but
+ * it cannot be joined unless it answered too. Otherwise the best candidate is chosen, provided that there are at least
+ * `need` candidates (ElectMasterService.hasEnoughCandidates, electMaster).
+ *
+ * @param masters the masters that other nodes report, in id order and excluding this node
  */
 export function chooseMaster(
   masters: readonly number[],

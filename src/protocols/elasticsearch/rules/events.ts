@@ -1,18 +1,18 @@
-/** What happens to nodes, for the trace. */
+/** The trace events of Elasticsearch nodes. */
 import type { ActorState } from "../../../simulation/actors/protocol.ts";
 
-/** Why a node has no master, or no longer is one. */
+/** The reason for a node's state change. */
 export type Reason =
   | "start"
   | "restart"
   | "elected"
   | "joined"
-  /** MasterFaultDetection: the connection broke; no answer; what the answer said. */
+  /** The master's connection broke. This and the next three reasons come from MasterFaultDetection. */
   | "master-crashed"
   | "master-silent"
   | "no-longer-master"
   | "not-in-cluster"
-  /** A master gives up: `stepped-down` says more. */
+  /** The master stepped down. A separate `stepped-down` event gives the details. */
   | "stepped-down";
 
 export interface StateEvent {
@@ -21,47 +21,47 @@ export interface StateEvent {
   readonly from: ActorState;
   readonly to: ActorState;
   readonly reason: Reason;
-  /** Whom it has joined, or lost. */
+  /** The master that the node joined or lost. */
   readonly master?: number;
 }
 
-/** How a round of pings ended: ZenDiscovery.findMaster. */
+/** The result of a ping round (ZenDiscovery.findMaster). */
 export interface PingRoundEvent {
   readonly type: "pinged";
   readonly sid: number;
-  /** The master-eligible nodes that answered, and itself if it is one, the best candidate first. */
+  /** The master-eligible nodes that answered, plus this node if it is eligible. The best candidate is first. */
   readonly sees: readonly number[];
-  /** Of each of these, how new its cluster state is. */
+  /** The cluster state version of each node in `sees`. */
   readonly versions: readonly number[];
-  /** Whom those that answered take for the master. */
+  /** The masters that the answering nodes reported. */
   readonly masters: readonly number[];
-  /** minimumMasterNodes. */
+  /** The value of minimumMasterNodes. */
   readonly need: number;
   readonly chosen: number | null;
-  /** `named`: by those that answered; `unreachable`: so named, but without an answer itself. */
+  /** `named`: other nodes reported `chosen` as master. `unreachable`: they did, but `chosen` itself did not answer. */
   readonly why: "named" | "unreachable" | "first" | "too-few";
 }
 
-/** Who elected itself counts joins: NodeJoinController. */
+/** A node that elected itself counts the joins that it has received (NodeJoinController). */
 export interface JoinsEvent {
   readonly type: "joins";
   readonly sid: number;
   readonly from: readonly number[];
-  /** Master-eligible nodes for it so far, itself among them. */
+  /** Number of master-eligible nodes that have joined so far, including this node. */
   readonly have: number;
   readonly need: number;
 }
 
-/** An attempt failed, and it pings again. */
+/** An attempt to join or become master failed, so the node starts pinging again. */
 export interface RetryEvent {
   readonly type: "again";
   readonly sid: number;
-  /** Whom it wanted to join; itself when it was elected. */
+  /** The master that the node had chosen, which may be the node itself. */
   readonly chosen: number;
   readonly why: "refused" | "no-answer" | "crashed" | "too-few-joins" | "failed-to-publish";
 }
 
-/** A master's cluster state is committed: these are its nodes now. */
+/** A master committed a cluster state that contains `nodes`. */
 export interface NodesEvent {
   readonly type: "nodes";
   readonly sid: number;
@@ -69,7 +69,7 @@ export interface NodesEvent {
   readonly nodes: readonly number[];
 }
 
-/** Fault detection: the other side did not answer a ping in time. */
+/** A fault detection ping to node `from` timed out. */
 export interface UnansweredPingEvent {
   readonly type: "unanswered";
   readonly sid: number;
@@ -78,7 +78,7 @@ export interface UnansweredPingEvent {
   readonly of: number;
 }
 
-/** A master takes a node out of its cluster. */
+/** A master removed a node from its cluster. */
 export interface NodeRemovedEvent {
   readonly type: "removed";
   readonly sid: number;
@@ -86,23 +86,23 @@ export interface NodeRemovedEvent {
   readonly why: "crashed" | "silent";
 }
 
-/** A master learns that there is another one: ZenDiscovery.handleAnotherMaster. */
+/** A master discovered another master (ZenDiscovery.handleAnotherMaster). */
 export interface AnotherMasterEvent {
   readonly type: "another-master";
   readonly sid: number;
   readonly other: number;
   readonly version: number;
   readonly otherVersion: number;
-  /** Who is to give it up: the one with the older cluster state, of equals the other. */
+  /** The master that must step down: the one with the older cluster state, or `other` on a tie. */
   readonly yields: number;
 }
 
-/** A master gives up. */
+/** A master stepped down. */
 export interface SteppedDownEvent {
   readonly type: "stepped-down";
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
-  /** Master-eligible nodes that it has left, or that acknowledged, itself among them. */
+  /** Number of master-eligible nodes that remain or that acknowledged, including the master. */
   readonly have: number;
   readonly need: number;
 }

@@ -1,6 +1,6 @@
 /**
- * A master pings its nodes and is heard by that: NodesFaultDetection and MasterFaultDetection. In Elasticsearch nodes
- * ping their master besides; here they do so only when it has been silent for too long.
+ * Fault detection between a master and its nodes (NodesFaultDetection, MasterFaultDetection). The master's pings also
+ * show the nodes that it is alive. Real nodes ping their master regularly; here they do so only after a timeout.
  */
 import type { Reason } from "./events.ts";
 import { maxPingsFromAnotherMaster } from "./options.ts";
@@ -18,8 +18,8 @@ import {
 } from "./state.ts";
 
 /**
- * It is time to ping that node. Until it answers it is pinged once every interval, as TCP would send again what got
- * lost: silence means that nothing at all came through.
+ * Sends a periodic ping from the master to a node. The ping is repeated every interval until it is answered. This
+ * models TCP retransmission: a timeout means that no message got through at all.
  */
 export function pingNode(node: Node, to: number): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(to)) return idle(node);
@@ -41,7 +41,7 @@ function askAgain({ version, options }: Node, to: number, attempt: number): ZenE
   ];
 }
 
-/** A node answered. */
+/** Handles a node's reply to the master's ping: resets its timers and its count of missed pings. */
 export function onNodeAlive(node: Node, from: number): ZenStep {
   const { role } = node;
   if (role.kind !== "master" || !members(node).includes(from)) return idle(node);
@@ -51,7 +51,7 @@ export function onNodeAlive(node: Node, from: number): ZenStep {
   return { state: { ...node, role: { ...role, unanswered } }, effects };
 }
 
-/** A node did not answer in time: it is asked again, or given up. */
+/** Handles a ping timeout on the master: pings the node again, or removes it after the last retry. */
 export function onNodeTimeout(node: Node, from: number): ZenStep {
   const { role } = node;
   if (role.kind !== "master" || !members(node).includes(from)) return idle(node);
@@ -62,14 +62,14 @@ export function onNodeTimeout(node: Node, from: number): ZenStep {
     const state: Node = { ...node, role: { ...role, unanswered: { ...role.unanswered, [from]: attempt } } };
     return { state, effects: [told, ...askAgain(node, from, attempt + 1)] };
   }
-  // In Elasticsearch it learns that from the answer to its own next ping (NodeDoesNotExistOnMasterException).
+  // A real node learns this from the reply to its own next ping (NodeDoesNotExistOnMasterException).
   const message = { kind: "not-in-cluster" } as const;
   return chainSteps({ state: node, effects: [told, { kind: "send", to: from, message }] }, (state) =>
     evictNode(state, from, "silent"),
   );
 }
 
-/** A master takes a node out of its cluster. */
+/** Removes a node from the master's cluster and stops pinging it. */
 export function evictNode(node: Node, gone: number, why: "crashed" | "silent"): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(gone)) return idle(node);
   const { [gone]: _, ...unanswered } = node.role.unanswered;
@@ -80,7 +80,7 @@ export function evictNode(node: Node, gone: number, why: "crashed" | "silent"): 
   );
 }
 
-/** A master pings: its own, or, of two masters, the other one. Whoever it is, a node answers. */
+/** Handles a ping from a master. The node always replies, even if the sender is not its own master. */
 export function onPingFromMaster(node: Node, from: number, version: number, attempt: number): ZenStep {
   const answer: ZenEffect = {
     kind: "send",
@@ -99,8 +99,9 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
 }
 
 /**
- * NodeFaultDetectionListener.onPingReceived: a few such pings may be left over; then there is another master, and
- * ZenDiscovery.handleAnotherMaster: the one with the older cluster state is to give up, of equals the other.
+ * Handles a ping that a master receives from another master. A few such pings are tolerated, because they may be stale
+ * (NodeFaultDetectionListener.onPingReceived). After that, the master with the older cluster state must step down; on a
+ * tie, the other master must (ZenDiscovery.handleAnotherMaster).
  */
 function rival(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
@@ -114,12 +115,12 @@ function rival(node: Node, other: number, otherVersion: number): ZenStep {
   return chainSteps(told, (state) => ({ state, effects: [{ kind: "send", to: other, message: { kind: "rejoin" } }] }));
 }
 
-/** RejoinClusterRequestHandler; a master that gave up meanwhile has done so already. */
+/** Steps down at another master's request (RejoinClusterRequestHandler). Does nothing if no longer master. */
 export function onRejoinRequest(node: Node): ZenStep {
   return node.role.kind === "master" ? stepDown(node, "told-to", countEligible(node, members(node))) : idle(node);
 }
 
-/** Its master has been silent: it asks, or gives it up. */
+/** Handles a timeout of the node's master: pings the master, or gives up on it after the last retry. */
 export function onMasterTimeout(node: Node): ZenStep {
   const { role, sid } = node;
   if (role.kind !== "following") return idle(node);
@@ -138,7 +139,7 @@ export function onMasterTimeout(node: Node): ZenStep {
   };
 }
 
-/** A node asks for a sign of life: MasterFaultDetection.MasterPingRequestHandler. */
+/** Answers a node that checks whether its master is alive (MasterFaultDetection.MasterPingRequestHandler). */
 export function onPingFromNode(node: Node, from: number): ZenStep {
   const mine = node.role.kind === "master";
   const kind = !mine ? "not-master" : members(node).includes(from) ? "master-alive" : "not-in-cluster";
@@ -151,7 +152,7 @@ export function onMasterAlive(node: Node, from: number): ZenStep {
   return { state: { ...node, role: { ...role, unanswered: 0 } }, effects: resetMasterTimeout(node) };
 }
 
-/** ZenDiscovery.handleMasterGone: whoever follows it looks for another. */
+/** Starts looking for a new master if the node was following the lost one (ZenDiscovery.handleMasterGone). */
 export function onMasterGone(node: Node, master: number, reason: Reason): ZenStep {
   if (node.role.kind !== "following" || node.role.master !== master) return idle(node);
   return chainSteps(changeRole(node, { kind: "pinging", answers: null }, reason, master), startPingRound);

@@ -1,4 +1,3 @@
-/** The time for answers is over: ZenDiscovery.findMaster. */
 import { answersBySid } from "./answers.ts";
 import { chooseMaster, rankCandidates } from "./choose-master.ts";
 import type { PingRoundEvent } from "./events.ts";
@@ -7,7 +6,7 @@ import { startPingRound } from "./pinging.ts";
 import { refuseJoins } from "./publishing.ts";
 import { chainSteps, idle, isEligible, isRedundant, type Node, type ZenStep } from "./state.ts";
 
-/** The round of pings is over: it joins the master that it heard of, or elects one (ZenDiscovery.findMaster). */
+/** Ends a ping round: joins a master that other nodes reported, or elects one (ZenDiscovery.findMaster). */
 export function findMaster(node: Node): ZenStep {
   if (node.role.kind !== "pinging") return idle(node);
   const heard = [...answersBySid(node.role.answers).values()];
@@ -17,7 +16,7 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // Not itself: whoever takes it for the master has not noticed yet that it no longer is.
+  // Ignore reports that this node is the master: their senders have not yet noticed that it stepped down.
   const named = heard.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(named)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, heard, candidates, need);
@@ -37,7 +36,7 @@ function follow(node: Node, { why, chosen }: ReturnType<typeof chooseMaster>): Z
   return chainSteps(refuseJoins(node), (state) => requestJoin(state, chosen));
 }
 
-/** Rounds that end alike, one after another, bring nothing new. */
+/** Records the round's result and counts consecutive identical results, so that repeats can be marked redundant. */
 function remember(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
   const times = node.last.result === result ? node.last.times + 1 : 1;

@@ -1,11 +1,11 @@
-/** Joins, which are the votes: ZenDiscovery.joinElectedMaster, NodeJoinController. */
+/** Join requests, which act as votes (ZenDiscovery.joinElectedMaster, NodeJoinController). */
 import type { RetryEvent } from "./events.ts";
 import { joinAttempts, joinRetryDelayMs } from "./options.ts";
 import { startPingRound } from "./pinging.ts";
 import { abandonElection, publish, startFaultDetection } from "./publishing.ts";
 import { chainSteps, countEligible, idle, isRedundant, members, type Node, type ZenStep } from "./state.ts";
 
-/** Asks the one that it has chosen to let it in. */
+/** Sends a join request to the chosen master and starts the join timeout. */
 export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   return {
     state: { ...node, role: { kind: "joining", master, refusals } },
@@ -16,7 +16,7 @@ export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   };
 }
 
-/** NotMasterException: who was chosen has chosen otherwise, or not yet. It asks again, a few times. */
+/** Handles a refused join (NotMasterException): retries a few times, because the chosen node may yet become master. */
 export function onJoinRefused(node: Node, from: number): ZenStep {
   if (node.role.kind !== "joining" || node.role.master !== from) return idle(node);
   const refusals = node.role.refusals + 1;
@@ -27,12 +27,12 @@ export function onJoinRefused(node: Node, from: number): ZenStep {
   };
 }
 
-/** It was refused, and asks once more after the delay (ZenDiscovery.joinElectedMaster). */
+/** Resends a refused join request after the retry delay (ZenDiscovery.joinElectedMaster). */
 export function retryJoin(node: Node): ZenStep {
   return node.role.kind === "joining" ? requestJoin(node, node.role.master, node.role.refusals) : idle(node);
 }
 
-/** Who was to be joined cannot be: back to the pings. */
+/** Abandons the attempt to join the chosen master and starts a new ping round. */
 export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
   if (node.role.kind !== "joining") return idle(node);
   const event = { type: "again", sid: node.sid, chosen: node.role.master, why } as const;
@@ -42,7 +42,7 @@ export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
   );
 }
 
-/** It has chosen itself. It waits for joins; those that have come already count. */
+/** Starts waiting for joins after the node has chosen itself. Joins that arrived earlier count too. */
 export function electSelf(node: Node): ZenStep {
   const ms = Math.floor(node.options.joinTimeout / 2);
   const waiting: Node = { ...node, role: { kind: "elected" } };
@@ -51,7 +51,10 @@ export function electSelf(node: Node): ZenStep {
   );
 }
 
-/** Joins come: to a master, to one that waits for them, to one that may yet be elected; anybody else refuses. */
+/**
+ * Handles a join request. A master adds the node, a self-elected node counts the join, and a node that is still pinging
+ * stores it for later. Any other node refuses.
+ */
 export function onJoinRequest(node: Node, from: number): ZenStep {
   const joins = node.joins.includes(from) ? node.joins : [...node.joins, from];
   switch (node.role.kind) {
@@ -68,7 +71,10 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
   }
 }
 
-/** NodeJoinController.checkPendingJoinsAndElectIfNeeded: only master-eligible nodes count, itself among them. */
+/**
+ * Counts the joins of master-eligible nodes, including this one, and publishes a cluster state if there are enough
+ * (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
+ */
 function count(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);
   const have = countEligible(node, nodes);
@@ -81,14 +87,14 @@ function count(node: Node, from: readonly number[]): ZenStep {
   return have < need ? counted : chainSteps(counted, (state) => publish(state, nodes));
 }
 
-/** They did not come in time. Once there were enough, it is the publication that counts. */
+/** Abandons the election if too few joins arrived in time. The timeout is ignored once publishing has started. */
 export function onJoinTimeout(node: Node): ZenStep {
   return node.role.kind === "elected" && node.publication === null
     ? abandonElection(node, "too-few-joins")
     : idle(node);
 }
 
-/** One that had joined is gone before it was master. */
+/** Handles the loss of a node that joined this one while its election is still in progress. */
 export function onJoinerGone(node: Node, gone: number): ZenStep {
   const joins = node.joins.filter((sid) => sid !== gone);
   const next = { ...node, joins };

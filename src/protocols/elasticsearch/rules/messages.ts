@@ -1,14 +1,14 @@
-/** What nodes say to each other, by the action of Elasticsearch that it stands for. */
+/** The messages between nodes. Each comment names the Elasticsearch class that the message models. */
 
-/** UnicastZenPing: who has no master asks everybody; `round` tells its rounds apart. */
+/** Sent to all other nodes by a node without a master (UnicastZenPing). `round` identifies the ping round. */
 interface Ping {
   readonly kind: "ping";
   readonly round: number;
-  /** It has asked before, and was told the same; so nobody need count this, or the answer. */
+  /** Set if earlier rounds kept giving the same result. The ping and its reply then count as heartbeats. */
   readonly vain?: true;
 }
 
-/** ZenPing.PingResponse: whom it takes for the master, and how new its cluster state is. */
+/** The reply to a ping: the sender's master and cluster state version (ZenPing.PingResponse). */
 interface PingResponse {
   readonly kind: "ping-response";
   readonly round: number;
@@ -16,17 +16,17 @@ interface PingResponse {
   readonly version: number;
 }
 
-/** MembershipAction: "make me a node of your cluster"; for one that stands for election it is a vote. */
+/** A request to join the receiver's cluster (MembershipAction). During an election, it acts as a vote. */
 interface Join {
   readonly kind: "join";
 }
 
-/** NotMasterException. */
+/** The reply to a join request if the receiver is not the master (NotMasterException). */
 interface JoinRefused {
   readonly kind: "join-refused";
 }
 
-/** PublishClusterStateAction, first phase: a new cluster state, of which only the nodes matter here. */
+/** Phase one of publishing a cluster state (PublishClusterStateAction). Only its node list is modelled. */
 interface Publish {
   readonly kind: "publish";
   readonly version: number;
@@ -38,20 +38,20 @@ interface PublishAck {
   readonly version: number;
 }
 
-/** PublishClusterStateAction, second phase: enough have it, apply it. */
+/** Phase two of publishing (PublishClusterStateAction): enough nodes have the state, so the receiver can apply it. */
 interface Commit {
   readonly kind: "commit";
   readonly version: number;
 }
 
-/** NodesFaultDetection: a master asks a node for a sign of life; from the second attempt on this is news. */
+/** A master checks that a node is alive (NodesFaultDetection). Only the first attempt counts as a heartbeat. */
 interface NodePing {
   readonly kind: "node-ping";
   readonly version: number;
   readonly attempt: number;
 }
 
-/** MasterFaultDetection: a node asks the master that has been silent for too long. */
+/** A node checks that its master is alive after a timeout (MasterFaultDetection). */
 interface MasterPing {
   readonly kind: "master-ping";
 }
@@ -60,12 +60,12 @@ interface Alive {
   readonly kind: "node-alive" | "master-alive";
 }
 
-/** What a node's ping to its master is answered with: it is no master, or has no such node (any more). */
+/** A negative reply to a node's ping: the sender is not a master, or the node is not in its cluster. */
 interface NotYours {
   readonly kind: "not-master" | "not-in-cluster";
 }
 
-/** ZenDiscovery.RejoinClusterRequest: two are master, and this one is to give it up. */
+/** Tells the receiver, one of two masters, to step down (ZenDiscovery.RejoinClusterRequest). */
 interface Rejoin {
   readonly kind: "rejoin";
 }

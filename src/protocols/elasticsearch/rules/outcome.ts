@@ -3,20 +3,27 @@ import { rankCandidates } from "./choose-master.ts";
 import type { ZenOptions } from "./options.ts";
 import { countEligible, isEligible, masterOf, type Node, stateOf } from "./state.ts";
 
-/** A node's line in the result. */
+/** Returns a node's entry in the trace's result line. */
 export function status(node: Node) {
   return { state: stateOf(node), leader: masterOf(node), version: node.version };
 }
 
-/** Within that time masters ping their nodes, and nodes without a master everybody; whatever they wait for is awaited. */
+/**
+ * Returns how long the cluster must be quiet for a step to count as settled. This covers one fault detection interval
+ * and one ping round. Longer timers are marked as awaited.
+ */
 export function quietMs({ options }: Ensemble<ZenOptions>): number {
   return options.faultDetection.interval + options.pingTimeout;
 }
 
 /**
- * The leader is a master whom enough master-eligible nodes that it reaches follow, itself counted; of several, whom most
- * nodes follow, of equals the lowest id. All of them are in `masters`. Eligible is of those who reach each other the one
- * in office, or else the first in order, where they are enough: sides of a partition can have one each.
+ * Determines the result. `masters` lists all running masters.
+ *
+ * The leader is a master that has enough reachable master-eligible followers, counting itself. If several qualify, the
+ * one with the most followers wins, then the lowest id.
+ *
+ * Each side of a partition can have one eligible node: its current master, or else its best candidate if the side has
+ * enough master-eligible nodes.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

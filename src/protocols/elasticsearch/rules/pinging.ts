@@ -1,8 +1,8 @@
-/** A node without a master asks everybody whom they see: UnicastZenPing, ZenDiscovery.pingAndWait. */
+/** Master discovery: a node without a master pings all other nodes (UnicastZenPing, ZenDiscovery.pingAndWait). */
 import { answersBySid, type Heard } from "./answers.ts";
 import { chainSteps, idle, isRedundant, masterOf, type Node, withRole, type ZenEffect, type ZenStep } from "./state.ts";
 
-/** A round of pings begins: three times within pingTimeout it asks whoever has not answered yet. */
+/** Starts a ping round. Within pingTimeout, each node is pinged up to three times, until it answers. */
 export function startPingRound(node: Node): ZenStep {
   const state: Node = {
     ...node,
@@ -20,12 +20,12 @@ export function startPingRound(node: Node): ZenStep {
   return chainSteps({ state, effects }, sendPings);
 }
 
-/** Whatever a node has waited for, it no longer does. */
+/** Effects that cancel all timers of the current attempt to find, join or follow a master. */
 export const endAttempt: readonly ZenEffect[] = ["round", "ask 2", "ask 3", "join", "joins", "commit", "master"].map(
   (name) => ({ kind: "cancel", name }),
 );
 
-/** Asks whoever has not answered. */
+/** Pings the nodes that have not answered in this round. */
 export function sendPings(node: Node): ZenStep {
   const { role, round } = node;
   if (role.kind !== "pinging") return idle(node);
@@ -39,13 +39,13 @@ export function sendPings(node: Node): ZenStep {
   };
 }
 
-/** Says whom it takes for the master. */
+/** Replies to a ping with this node's master and cluster state version. */
 export function answerPing(node: Node, from: number, asked: { round: number; vain?: true }): ZenStep {
   const message = { kind: "ping-response", round: asked.round, master: masterOf(node), version: node.version } as const;
   return { state: node, effects: [{ kind: "send", to: from, message, ...(asked.vain && { heartbeat: true }) }] };
 }
 
-/** Somebody answers; to an earlier round it comes too late. */
+/** Records a ping reply. Replies to an earlier round are ignored. */
 export function onPingResponse(node: Node, what: Heard, round: number): ZenStep {
   if (node.role.kind !== "pinging" || round !== node.round) return idle(node);
   return idle(withRole(node, { kind: "pinging", answers: { newest: what, earlier: node.role.answers } }));

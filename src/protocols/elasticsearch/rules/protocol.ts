@@ -7,8 +7,8 @@ import { crash, createInitialNodes, type Node } from "./state.ts";
 import { step } from "./step.ts";
 
 /**
- * Zen discovery, as Elasticsearch 5.0 to 6.8 elects its master (org.elasticsearch.discovery.zen; classes and methods are
- * named as in 6.8). Shards, and whatever else a cluster state holds beside its nodes, are left out.
+ * Zen discovery, the master election of Elasticsearch 5.0 to 6.8 (org.elasticsearch.discovery.zen). Comments use the
+ * class and method names of 6.8. The cluster state is modelled only as a list of nodes, without shards.
  */
 export const zen: Protocol<Node, ZenMessage, ZenEvent, ZenOptions> = {
   name: "elasticsearch",

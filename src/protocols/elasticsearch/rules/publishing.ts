@@ -1,4 +1,4 @@
-/** A master's cluster state gets to its nodes: PublishClusterStateAction, and what follows when it does not. */
+/** Publishing a master's cluster state to its nodes (PublishClusterStateAction), and handling failures to publish. */
 import type { SteppedDownEvent } from "./events.ts";
 import { commitTimeoutMs } from "./options.ts";
 import { endAttempt, startPingRound } from "./pinging.ts";
@@ -16,7 +16,7 @@ import {
   type ZenStep,
 } from "./state.ts";
 
-/** Sends a new cluster state with these nodes; one that is not committed yet is overtaken. */
+/** Publishes a new cluster state with the given nodes. It replaces any publication that is not yet committed. */
 export function publish(node: Node, nodes: readonly number[]): ZenStep {
   const version = (node.publication ?? node).version + 1;
   const effects: ZenEffect[] = [
@@ -27,7 +27,7 @@ export function publish(node: Node, nodes: readonly number[]): ZenStep {
   return chainSteps({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
 }
 
-/** A node has the new cluster state. Once enough have it, it is committed; who is late commits at once. */
+/** Handles an acknowledgement, and commits the state once there are enough. A late node gets its commit immediately. */
 export function onPublishAck(node: Node, from: number, version: number): ZenStep {
   const { publication } = node;
   if (publication?.version === version) {
@@ -37,7 +37,7 @@ export function onPublishAck(node: Node, from: number, version: number): ZenStep
   return { state: node, effects: [{ kind: "send", to: from, message: { kind: "commit", version } }] };
 }
 
-/** A node takes another one for its master; too many of these, and the publication has failed. */
+/** Handles a refusal by a node that has another master. The publication fails if too few eligible nodes remain. */
 export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
   if (node.publication?.version !== version) return idle(node);
   const publication = { ...node.publication, refused: [...node.publication.refused, from] };
@@ -46,7 +46,7 @@ export function onPublishRefused(node: Node, from: number, version: number): Zen
   return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : idle(next);
 }
 
-/** commit_timeout is over, or enough refused: it cannot be master. */
+/** Steps down or abandons the election, after commit_timeout expired or too many nodes refused. */
 export function onPublishFailed(node: Node): ZenStep {
   if (node.publication === null) return idle(node);
   const have = countEligible(node, node.publication.acked);
@@ -75,7 +75,7 @@ function becomeMaster(node: Node): ZenStep {
   };
 }
 
-/** NodesFaultDetection: a node is pinged after an interval, and may then be silent for a while. */
+/** Returns the timers for monitoring a node: the next ping and its timeout (NodesFaultDetection). */
 export function startFaultDetection({ options }: Node, sid: number): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [
@@ -89,8 +89,8 @@ export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
 }
 
 /**
- * A master gives up, and looks for another (ZenDiscovery.rejoin). Its nodes learn it from the answer to their next ping
- * (MasterFaultDetection, within its interval); here it tells them, which saves these pings.
+ * Makes a master step down and look for another master (ZenDiscovery.rejoin). Real nodes learn this from the reply to
+ * their next ping (MasterFaultDetection). Here the master notifies them, so those pings need not be simulated.
  */
 export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;
@@ -101,21 +101,21 @@ export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number)
   return chainSteps({ state, effects: [{ kind: "event", event }, ...effects, ...ended, ...told] }, startPingRound);
 }
 
-/** It was elected, and yet will not be master: those who joined it are refused. */
+/** Abandons a failed self-election: refuses the pending joins and starts a new ping round. */
 export function abandonElection(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
   const event = { type: "again", sid: node.sid, chosen: node.sid, why } as const;
   const told: ZenEffect = { kind: "event", event, ...(isRedundant(node) && { redundant: true as const }) };
   return chainSteps(refuseJoins(node), (state) => chainSteps({ state, effects: [told] }, startPingRound));
 }
 
-/** NodeJoinController.stopElectionContext: whoever asked to join is told that this is no master. */
+/** Refuses all pending join requests (NodeJoinController.stopElectionContext). */
 export function refuseJoins(node: Node): ZenStep {
   return { state: { ...node, joins: [] }, effects: toOthers(node, node.joins, { kind: "join-refused" }) };
 }
 
 /**
- * A new cluster state: taken from any master while it has none (ZenDiscovery.validateStateIsFromCurrentMaster), from
- * its own unless it is an older one.
+ * Handles a published cluster state. A node without a master accepts it from any sender. Otherwise it must come from
+ * the node's own master and must not be older (ZenDiscovery.validateStateIsFromCurrentMaster).
  */
 export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);
@@ -125,7 +125,7 @@ export function onStatePublished(node: Node, from: number, version: number, node
   return { state, effects: [{ kind: "send", to: from, message: { kind, version } }] };
 }
 
-/** Enough have what it acknowledged: it applies that, and has a master. */
+/** Handles a commit: applies the acknowledged cluster state and starts following its sender. */
 export function onStateCommitted(node: Node, from: number, version: number): ZenStep {
   const { pending } = node;
   if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return idle(node);
@@ -144,13 +144,13 @@ export function onStateCommitted(node: Node, from: number, version: number): Zen
   };
 }
 
-/** MasterFaultDetection: for that long the master need not say anything. */
+/** Restarts the timer that detects a silent master (MasterFaultDetection). */
 export function resetMasterTimeout({ options }: Node): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [{ kind: "timer", name: "master", ms: interval + timeout, awaited: true }];
 }
 
-/** A node is gone; with too few left, so is the mastership (NodeRemovalClusterStateTaskExecutor). */
+/** Publishes a state without the lost node, or steps down if too few remain (NodeRemovalClusterStateTaskExecutor). */
 export function removeNode(node: Node, gone: number): ZenStep {
   const nodes = members(node).filter((sid) => sid !== gone);
   const have = countEligible(node, nodes);

@@ -5,44 +5,44 @@ import type { Reason, ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";
 
-/** What a node is doing. */
+/** A node's current role, with the data that belongs to that role. */
 export type Role =
   | { readonly kind: "down" }
-  /** It has no master, and collects answers. */
+  /** The node has no master and is collecting ping replies. */
   | { readonly kind: "pinging"; readonly answers: Answers }
-  /** It has asked to join; `refusals` so far. */
+  /** The node has asked to join `master` and has been refused `refusals` times. */
   | { readonly kind: "joining"; readonly master: number; readonly refusals: number }
-  /** It has chosen itself, and waits for joins. */
+  /** The node has chosen itself and is waiting for joins. */
   | { readonly kind: "elected" }
   | { readonly kind: "following"; readonly master: number; readonly unanswered: number }
-  /** `pings`: how many came from another master. */
+  /** The node is master. `pings` counts the pings received from another master. */
   | { readonly kind: "master"; readonly unanswered: MissedPings; readonly pings: number };
 
-/** Pings in a row to which a node gave no answer; it is missing while it answers. */
+/** Number of consecutive unanswered pings, by sid. Responsive nodes have no entry. */
 export type MissedPings = Readonly<Record<number, number>>;
 
-/** One node. It knows who is configured and who of them may become master, not who is up. */
+/** The state of one node. It knows which nodes are configured and master-eligible, but not which are running. */
 export interface Node {
   readonly sid: number;
   readonly options: ZenOptions;
-  /** All others. */
+  /** The sids of all other nodes. */
   readonly peers: readonly number[];
-  /** Every master-eligible node. */
+  /** The sids of all master-eligible nodes. */
   readonly eligible: ReadonlySet<number>;
   readonly role: Role;
-  /** Rounds of pings that it has begun. */
+  /** Number of ping rounds started so far. */
   readonly round: number;
-  /** Version of the last cluster state that it applied. A process that starts has none: 0. */
+  /** Version of the last applied cluster state. It is 0 after the process starts. */
   readonly version: number;
-  /** The nodes of that cluster state. */
+  /** The nodes in the last applied cluster state. */
   readonly nodes: readonly number[];
-  /** NodeJoinController's election context: who asked to join while it had no master. */
+  /** The nodes that asked to join while this node had no master (NodeJoinController's election context). */
   readonly joins: readonly number[];
-  /** What it publishes; null when everything is committed. */
+  /** The cluster state being published, or null if everything is committed. */
   readonly publication: Publication | null;
-  /** A cluster state that it acknowledged, and that is not committed yet. */
+  /** A cluster state that this node has acknowledged but that is not yet committed. */
   readonly pending: (ClusterState & { readonly from: number }) | null;
-  /** How the last round of pings ended, and how often in a row it ended so. */
+  /** The result of the last ping round, and the number of consecutive rounds with that result. */
   readonly last: { readonly result: string; readonly times: number };
 }
 
@@ -52,7 +52,7 @@ interface ClusterState {
 }
 
 export interface Publication extends ClusterState {
-  /** Who has acknowledged it, itself among them. */
+  /** The nodes that have acknowledged the state, including the publisher. */
   readonly acked: readonly number[];
   readonly refused: readonly number[];
 }
@@ -60,7 +60,7 @@ export interface Publication extends ClusterState {
 export type ZenEffect = Effect<ZenMessage, ZenEvent>;
 export type ZenStep = Step<Node, ZenMessage, ZenEvent>;
 
-/** Everybody, down. */
+/** Creates the initial state of every node. All nodes are down. */
 export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOptions>): ReadonlyMap<Address, Node> {
   const newest = servers.find(({ sid }) => sid === leader)?.zxid;
   const sids = servers.map(({ sid }) => sid);
@@ -68,8 +68,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // Of those who serve before the first step: the counter of the zxid stands for what their master has published.
-      // They have at least its first cluster state; 0 is left to nodes that have none.
+      // For nodes that run before the first step, the zxid's counter is used as the cluster state version. It is at
+      // least 1, because 0 means that a node has no cluster state.
       const version = Math.max(1, counterOf(newest !== undefined && newest < zxid ? newest : zxid));
       return [sid, { ...blank, sid, options, peers, eligible, version }];
     }),
@@ -86,7 +86,10 @@ const blank = {
   last: { result: "", times: 0 },
 } as const;
 
-/** What a crash leaves. The version is lost too: a node that has not recovered its cluster state counts as having none. */
+/**
+ * Returns a node's state after a crash. The version becomes 0: a node counts as having no cluster state until it
+ * recovers one.
+ */
 export function crash({ sid, options, peers, eligible, round }: Node): Node {
   const { role, nodes, joins, publication, pending, last } = blank;
   return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, last };
@@ -102,23 +105,23 @@ export function isEligible(node: Node, sid = node.sid): boolean {
   return node.eligible.has(sid);
 }
 
-/** Of a master: its nodes, as it has them, committed or not. */
+/** Returns the nodes in a master's newest cluster state, whether or not it is committed. */
 export function members(node: Node): readonly number[] {
   return (node.publication ?? node).nodes;
 }
 
-/** How many of these may become master. */
+/** Counts the master-eligible nodes among `sids`. */
 export function countEligible(node: Node, sids: readonly number[]): number {
   return sids.filter((sid) => node.eligible.has(sid)).length;
 }
 
-/** Whom it takes for the master. */
+/** Returns the sid of the node's master (its own sid if it is master), or null if it has none. */
 export function masterOf({ sid, role }: Node): number | null {
   if (role.kind === "master") return sid;
   return role.kind === "following" ? role.master : null;
 }
 
-/** As a trace names it: a data-only node only watches who is elected. */
+/** Maps the node's role to a trace state. A data-only node that has a master is OBSERVING. */
 export function stateOf(node: Node): ActorState {
   switch (node.role.kind) {
     case "down":
@@ -132,7 +135,7 @@ export function stateOf(node: Node): ActorState {
   }
 }
 
-/** It becomes that, and tells when a trace has another name for it. */
+/** Changes the node's role, and emits a `state` event if its trace state changes too. */
 export function changeRole(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
   const next = { ...node, role };
   const [from, to] = [stateOf(node), stateOf(next)];
@@ -142,18 +145,18 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
   return { state: next, effects: [{ kind: "event", event }] };
 }
 
-/** One thing after another. */
+/** Runs `next` on the state that `step` produced, and concatenates their effects. */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
   return { state, effects: [...step.effects, ...effects] };
 }
 
-/** Nothing happens. */
+/** Returns a step with the given state and no effects. */
 export function idle(state: Node): ZenStep {
   return { state, effects: [] };
 }
 
-/** Whether an attempt has ended in the same way again and again. */
+/** Whether more than two consecutive ping rounds had the same result. */
 export function isRedundant({ last }: Node): boolean {
   return last.times > 2;
 }

@@ -17,7 +17,7 @@ import {
 } from "./publishing.ts";
 import { chainSteps, changeRole, countEligible, idle, members, type Node, type ZenStep } from "./state.ts";
 
-/** What a node does about what it is given. Clients' writes are none of its business: they go to shards, not to masters. */
+/** Handles one input of a node. Client writes are ignored, because they go to shards and not to the master. */
 export function step(node: Node, input: Input<ZenMessage>): ZenStep {
   switch (input.kind) {
     case "initial-leader":
@@ -50,7 +50,7 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
   return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
 }
 
-/** A description can put a master at the start that has too few nodes: it then is no master for long. */
+/** Steps down if the master has too few eligible nodes, which can happen with a scenario's initial master. */
 function enoughYet(node: Node): ZenStep {
   if (node.role.kind !== "master") return idle(node);
   const have = countEligible(node, members(node));
@@ -93,7 +93,7 @@ function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
   }
 }
 
-/** After a blank there is which of several: for a node's, its sid. */
+/** Handles an expired timer. A timer name may end in a space and a suffix, such as the sid in `ping 3`. */
 function timer(node: Node, timerName: string): ZenStep {
   const [name, sid] = timerName.split(" ");
   switch (name) {
@@ -120,7 +120,7 @@ function timer(node: Node, timerName: string): ZenStep {
   }
 }
 
-/** A connection broke: transport disconnected. */
+/** Handles a broken connection to node `gone` (Elasticsearch's "transport disconnected"). */
 function disconnected(node: Node, gone: number): ZenStep {
   const { role } = node;
   switch (role.kind) {

@@ -1,4 +1,4 @@
-/** A trace to what is told of it: the answer, then step by step. */
+/** Builds the explanation of a Kafka trace: the answer, followed by the facts of each step. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
@@ -19,7 +19,7 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // Where the story is about such an election, it says when Kafka holds one.
+  // If the last step is a preferred leader election, that step also explains when Kafka runs one automatically.
   const endsSo = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;
@@ -50,7 +50,7 @@ function isPreferredElection({ command }: StepAction): boolean {
   return typeof command === "object" && command !== null && "preferred-election" in command;
 }
 
-/** Who is there before the first step. */
+/** Returns a fact that describes the brokers and partitions before the first step. */
 function beginning(trace: KafkaTrace): T[] {
   const [first] = viewOf(trace).ofType("partitions");
   if (!first) return [];
@@ -69,7 +69,7 @@ function standing(trace: KafkaTrace): ReplicaState {
   };
 }
 
-/** The leader of each partition as the trace has told it. */
+/** Returns each partition's leader at the end of the trace. */
 function partitionsAtEnd({ events }: KafkaTrace): Map<string, number | null> {
   const leaders = new Map<string, number | null>();
   for (const event of events) {
@@ -107,7 +107,7 @@ function answer(trace: KafkaTrace): T {
   return { fact: { kind: "wonRace", sid, epoch, tried, ...end }, lines };
 }
 
-/** Who asked for /controller since it last went, before ZooKeeper gave it to one of them. */
+/** Finds the brokers that tried to create /controller between its last deletion and its creation before `line`. */
 function raceBefore(trace: KafkaTrace, line: number): { tried: number[]; lines: number[] } {
   const { events } = trace;
   const before = events.slice(0, line - 1);

@@ -1,24 +1,24 @@
-/** What is told of a trace of Kafka. */
+/** The language-independent facts that explain a Kafka trace. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../rules/model/events.ts";
 import type { Selector } from "../rules/model/selectors.ts";
 
-/** Partitions to which the same happened: how many, and the first of them. */
+/** A group of partitions with the same outcome: their number and the first few names. */
 export interface Alike {
   readonly count: number;
   readonly names: readonly string[];
 }
 
-/** How the partitions stand at the end, and what has been lost. */
+/** Totals at the end of the run: partitions, offline partitions and lost records. */
 export interface ReplicaState {
   readonly partitions: number;
   readonly offline: number;
-  /** Committed records that were lost. */
+  /** Number of committed records that were lost. */
   readonly lost: number;
 }
 
 export type KafkaFact =
-  /** Several asked for /controller, and the first got it; `tried`: all of them, in the order in which they asked. */
+  /** Broker `sid` won the race for /controller. `tried` lists all contenders in the order of their attempts. */
   | ({
       readonly kind: "wonRace";
       readonly sid: number;
@@ -35,7 +35,7 @@ export type KafkaFact =
       readonly partitions: number;
       readonly replicas: number;
     }
-  /** A session ended, `ms` into the step, and its znodes with it. */
+  /** A broker's session ended `ms` into the step, which deleted its znodes. */
   | {
       readonly kind: "ended";
       readonly sid: number;
@@ -44,8 +44,8 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * /controller went: `woken` watches told of it, and `again` of its being created; with `followers` in all, as many
-   * watches would have been woken if each watched its partition's leader.
+   * /controller was deleted, which fired `woken` watches; its re-creation fired `again` watches. For comparison,
+   * `followers` watches would fire if every follower watched its partition's leader.
    */
   | {
       readonly kind: "woken";
@@ -62,9 +62,12 @@ export type KafkaFact =
       readonly ms: number;
     }
   | { readonly kind: "unopposed"; readonly sid: number; readonly epoch: number; readonly ms: number }
-  /** For so long nobody took himself for the controller. */
+  /** No broker considered itself the controller for `ms`. */
   | { readonly kind: "vacant"; readonly ms: number }
-  /** Another is the controller, and this one does not know: for `ms`, or until a later step; both null: to the end. */
+  /**
+   * Broker `sid` has been replaced as controller but does not know it. This lasts for `ms`, or until the later `step`.
+   * If both are null, it lasts to the end.
+   */
   | {
       readonly kind: "stale";
       readonly sid: number;
@@ -84,7 +87,7 @@ export type KafkaFact =
       readonly by: number;
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
-      /** Nobody has run before: the leader that ZooKeeper names is one that led at some earlier time. */
+      /** True if the cluster has just started, so the previous leader (`was`) is only a leftover in ZooKeeper. */
       readonly fromBefore: boolean;
       readonly leader: number | null;
       readonly isrWas: readonly number[];
@@ -92,9 +95,9 @@ export type KafkaFact =
       readonly epoch: number | null;
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;
-      /** The new leader does not run; ZooKeeper has yet to miss it. */
+      /** True if the new leader is not running, but its session has not expired yet. */
       readonly leaderStill: boolean;
-      /** Of the replicas that it moves to: those that do not run. */
+      /** The target replicas of a reassignment that are not running. */
       readonly missing: readonly number[];
     }
   | { readonly kind: "more"; readonly partitions: number }
@@ -102,7 +105,7 @@ export type KafkaFact =
       readonly kind: "kept";
       readonly partitions: Alike;
       readonly by: number;
-      /** They have no leader that they could keep. */
+      /** True if the partitions have no leader. */
       readonly offline: boolean;
       readonly selector: Selector;
       readonly reason: PartitionKeptReason;
@@ -114,7 +117,7 @@ export type KafkaFact =
       readonly leaderAndIsr: readonly number[];
       readonly updateMetadata: readonly number[];
       readonly stopReplica: readonly number[];
-      /** None of it has come when the step is over. */
+      /** True if none of the RPCs had arrived by the end of the step. */
       readonly underway: boolean;
     }
   | {
@@ -133,17 +136,17 @@ export type KafkaFact =
       readonly fell: readonly number[];
       readonly isr: readonly number[];
     }
-  /** Clients write while no partition has a leader that runs. */
+  /** Clients wrote while no partition had a running leader. */
   | { readonly kind: "notWritten" }
-  /** `twoLeaders`: partitions to which two brokers appended, each of which took itself for the leader. */
+  /** Clients wrote records. `twoLeaders` counts the partitions in which two brokers both appended as leader. */
   | {
       readonly kind: "written";
       readonly records: number;
-      /** Within the step in which they were written. */
+      /** Number of records committed within the step in which they were written. */
       readonly committed: number;
       readonly partitions: number;
       readonly twoLeaders: number;
-      /** How many of the others their leader commits in a later step. */
+      /** Number of the remaining records that their leader commits in a later step. */
       readonly later?: number;
     }
   | {
@@ -162,7 +165,7 @@ export type KafkaFact =
     }
   | { readonly kind: "truncated"; readonly partitions: Alike; readonly sid: number; readonly records: number }
   | { readonly kind: "registered"; readonly sids: readonly number[] }
-  /** It started while its earlier session still lived, and ended again. */
+  /** The broker failed to start, because its previous session had not expired yet. */
   | { readonly kind: "not-started"; readonly sid: number }
   | { readonly kind: "left"; readonly sid: number; readonly remaining: number }
   | { readonly kind: "nothing" }
@@ -170,5 +173,5 @@ export type KafkaFact =
   | { readonly kind: "defaults" }
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
-  /** Kafka gives partitions back to their preferred leaders without being told to; `asked`: here it has been told to. */
+  /** A note that Kafka restores preferred leaders automatically. `asked`: the scenario requests this explicitly. */
   | { readonly kind: "rebalance"; readonly asked: boolean };

@@ -3,7 +3,7 @@ import type { Alike } from "./facts.ts";
 
 const maxNames = 3;
 
-/** Items in groups of those that have the same key, in the order in which the first of each comes. */
+/** Groups items whose keys are equal as JSON. The groups are in order of first appearance. */
 export function groupByKey<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]][] {
   return groupBy(items, (item) => JSON.stringify(keyOf(item)));
 }

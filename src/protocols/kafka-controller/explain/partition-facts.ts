@@ -1,4 +1,4 @@
-/** What one step makes of the partitions: those to which the same happens are told of together. */
+/** Facts about the partition changes in one step. Partitions with the same outcome share a fact. */
 
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
@@ -9,12 +9,12 @@ import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
 
 type T = Statement<KafkaFact> & { readonly label?: string };
 
-/** Up to so many partitions each has its own sentence. */
+/** With at most this many changes, each partition gets its own sentence. */
 const maxSingle = 12;
-/** More groups than that are only counted. */
+/** Maximum number of groups that are described. Partitions in further groups are only counted. */
 const maxGroups = 8;
 
-/** What controllers make of them. */
+/** Returns facts about the controller's decisions on partition leaders in a range of events. */
 export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): T[] {
   const view = viewOf(trace);
   return [
@@ -23,7 +23,7 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
   ];
 }
 
-/** Where there was no leader at the beginning: the lines on which a partition is decided on for the first time. */
+/** Returns the trace lines of each partition's first decision. Empty if the cluster starts with a controller. */
 function firstsOf({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
   const decided = new Set<string>();
@@ -64,7 +64,7 @@ function changed(
   return [...shown, { fact: { kind: "more", partitions }, lines: rest.flat().map(({ line }) => line) }];
 }
 
-/** The replicas that a partition begins to move to: only its znode has them. */
+/** Returns the target replicas of a reassignment. They are read from the znode, because the event lacks them. */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];
   const path = statePath(event.partition);
@@ -72,7 +72,7 @@ function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"pa
   return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
 }
 
-/** The brokers that did not run on each of these lines, whatever ZooKeeper knew of that. */
+/** Maps each of the given trace lines to the brokers that were down or paused, whether or not ZooKeeper knew. */
 function stillAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): ReadonlyMap<number, ReadonlySet<number>> {
   const found = new Map<number, ReadonlySet<number>>();
   if (lines.size === 0) return found;
@@ -140,7 +140,7 @@ function kept(found: readonly IndexedEvent<"kept">[], events: readonly AnyEvent[
   );
 }
 
-/** The partitions that had no leader on each of these lines. */
+/** Maps each of the given trace lines to the partitions that had no leader at that point. */
 function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): ReadonlyMap<number, ReadonlySet<string>> {
   const found = new Map<number, ReadonlySet<string>>();
   if (lines.size === 0) return found;
@@ -155,7 +155,7 @@ function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): Rea
   return found;
 }
 
-/** What leaders themselves make of their in-sync replicas. */
+/** Returns facts about changes that partition leaders made to their in-sync replicas. */
 export function inSyncFacts(trace: KafkaTrace, from: number, to: number): T[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>

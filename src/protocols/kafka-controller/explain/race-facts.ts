@@ -1,4 +1,4 @@
-/** What happens at /controller in one step: who loses it, who is woken, who tries, who gets it. */
+/** Facts about /controller in one step: its loss, the watches that fire, and the race to create it again. */
 
 import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
@@ -24,7 +24,7 @@ export function raceFacts(trace: KafkaTrace, from: number, to: number): T[] {
   ];
 }
 
-/** Sessions that ended, and whether /controller went with them. */
+/** Returns a fact for each session that ended, including whether it owned /controller. */
 function ended(view: KafkaView, step: Range, start: number): T[] {
   return view.ofType("session", step).flatMap(({ event, line }): T[] => {
     const { sid, session, change, t } = event;
@@ -32,7 +32,7 @@ function ended(view: KafkaView, step: Range, start: number): T[] {
     const gone = view
       .ofType("znode", step)
       .filter(({ event: znode }) => znode.change === "deleted" && znode.session === session);
-    // That of a broker that could not register held nothing.
+    // Skip a session without znodes, which belongs to a broker that failed to register.
     if (gone.length === 0) return [];
     const controller = gone.some(({ event: znode }) => znode.path === controllerPath);
     const lines = [line, ...gone.map((znode) => znode.line)];
@@ -78,7 +78,7 @@ function registered(view: KafkaView, step: Range): T[] {
   return [{ fact: { kind: "registered", sids }, lines: found.map(({ line }) => line) }];
 }
 
-/** Who could not register, for an earlier session of it was still there. */
+/** Returns a fact for each broker that could not register because its previous session still existed. */
 function notStarted(view: KafkaView, step: Range): T[] {
   return view.ofType("state", step).flatMap(({ event, line }): T[] => {
     return event.reason === "already-registered"
@@ -87,7 +87,7 @@ function notStarted(view: KafkaView, step: Range): T[] {
   });
 }
 
-/** Each controller elected, with those who asked for /controller before ZooKeeper gave it to that one. */
+/** Returns a fact for each controller election, with the brokers that tried to create /controller. */
 function races(view: KafkaView, step: Range, start: number): T[] {
   let attempts: { sid: number; line: number }[] = [];
   return view.ofType("controller", step).flatMap(({ event, line }): T[] => {

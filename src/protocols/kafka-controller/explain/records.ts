@@ -1,16 +1,16 @@
-/** What becomes of records when a partition gets another leader: worked out from what leaders append and commit. */
+/** Works out which records survive a change of partition leader, by replaying the leaders' appends and commits. */
 import { lineOf } from "../../../trace/view/trace-view.ts";
 import type { AnyEvent, IndexedEvent } from "./trace.ts";
 
-/** A partition has another leader, whose log is not the one that was there. */
+/** A change of a partition's leader, with its effect on the partition's records. */
 export interface PartitionLeaderChange {
   readonly partition: string;
   /** The new leader. */
   readonly sid: number;
   readonly was: number | null;
-  /** Records that were committed, and that it does not have. */
+  /** Number of committed records that the new leader lacks. */
   readonly committedLost: number;
-  /** Records that were not committed: those that it has, and those that it has not. */
+  /** Number of uncommitted records that the new leader has. `lost` counts those that it lacks. */
   readonly kept: number;
   readonly lost: number;
   readonly line: number;
@@ -22,12 +22,12 @@ interface Known {
   committed: number;
 }
 
-/** In the order of the trace. What a replaced leader still appends is lost as well. */
+/** Lists the partition leader changes in trace order. Records appended by a replaced leader are listed as lost. */
 export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
   return replayed(events).changes;
 }
 
-/** Whether a partition is left without a leader, and has records that were not committed. */
+/** Whether any partition ends with no leader and with uncommitted records. */
 export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
   const offline = new Map<string, boolean>();
   for (const event of events) if (event.type === "partition") offline.set(event.partition, event.leader === null);
@@ -94,17 +94,17 @@ function changeOf(
   };
 }
 
-/** What one step appends, and the part of it that came to be committed. */
+/** The records appended in one step, split by whether they were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
-  /** Those of them that are committed, and what says so. */
+  /** The appends that were committed. `proofs` holds the events that committed them. */
   readonly committed: readonly IndexedEvent<"records">[];
   readonly proofs: readonly IndexedEvent<"records">[];
-  /** The others, as long as their leader has them. */
+  /** The appends that were neither committed nor truncated. */
   readonly waiting: readonly IndexedEvent<"records">[];
 }
 
-/** Of two leaders of one partition each has its own records: what one commits says nothing of those of the other. */
+/** Matches appends with their commits. If a partition has two leaders, each one's records are tracked separately. */
 export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
   const waiting = new Map<string, IndexedEvent<"records">[]>();
   const appended: IndexedEvent<"records">[] = [];
@@ -133,7 +133,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
 }
 
-/** Those of some waiting records that their leader commits in the steps that follow. */
+/** Returns the `waiting` appends that their leader commits in the later events `after`. */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

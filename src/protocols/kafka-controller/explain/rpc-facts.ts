@@ -1,4 +1,4 @@
-/** What controllers tell brokers in one step, and what those refuse. */
+/** Facts about the RPCs that controllers send in one step, and about those that brokers reject. */
 
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
@@ -34,11 +34,11 @@ interface Sent {
   readonly epoch: number;
   readonly t: number;
   readonly line: number;
-  /** It came before the step was over. */
+  /** Whether the RPC arrived before the end of the step. */
   readonly arrived: boolean;
 }
 
-/** RPCs as they leave; of two that say the same the one that leaves later arrives later. */
+/** Lists the controller RPCs in sending order. Identical RPCs are assumed to arrive in the order they were sent. */
 function sentIn(part: readonly AnyEvent[], from: number): Sent[] {
   const arrivals = new Map<string, number>();
   const sent: Sent[] = [];
@@ -74,7 +74,7 @@ function told(part: readonly AnyEvent[], from: number): T[] {
   });
 }
 
-/** What a controller tells again and again, while nothing else is told of, is told of once. */
+/** Merges consecutive facts about RPCs from the same controller into one fact. */
 export function dropRepeatedRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
   const once: F[] = [];
   for (const next of facts) {

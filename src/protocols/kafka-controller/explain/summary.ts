@@ -6,8 +6,8 @@ import { hasUndecidedRecords, leaderChanges } from "./records.ts";
 import type { KafkaTrace } from "./trace.ts";
 
 /**
- * For comparisons. Watches are those that fire because /controller went, as for a znode of any other recipe: that its
- * creation wakes the brokers once more is Kafka's own.
+ * Summarizes a trace for `compare`. To be comparable with the other recipes, it counts only the watches fired by the
+ * deletion of /controller, and not those fired by its re-creation.
  */
 export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;

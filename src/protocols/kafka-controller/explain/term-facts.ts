@@ -1,4 +1,3 @@
-/** Who takes itself for the controller, and when nobody does, or two do. */
 import type { Leadership } from "../../../trace/view/leaderships.ts";
 import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
@@ -6,12 +5,12 @@ import { initialEpoch } from "../rules/initial-leader.ts";
 import type { KafkaFact } from "./facts.ts";
 import type { KafkaTrace } from "./trace.ts";
 
-/** Of a step: how long nobody was the controller until somebody was, and who takes itself for it beside another. */
+/** Returns a step's facts about periods with no controller, and about replaced controllers that are still active. */
 export function termFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   return [...vacantFacts(trace, step), ...staleFacts(trace, step)];
 }
 
-/** Where a controller was lost and another elected within the step. */
+/** Returns a fact for each period without a controller that both begins and ends within the step. */
 function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFact>[] {
   const { leaderships, vacancies } = viewOf(trace);
   return vacancies.flatMap(({ began, ended }): Statement<KafkaFact>[] => {
@@ -21,7 +20,7 @@ function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFac
   });
 }
 
-/** Whenever one comes to lead beside another: the one of the lower epoch has been replaced, and does not know it. */
+/** Returns a fact for each overlap of two controllers. The one with the lower epoch is stale but does not know it. */
 function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   const { leaderships } = viewOf(trace);
   return leaderships.flatMap((newer, at) => {
@@ -30,7 +29,7 @@ function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
     const beside = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
     return beside.flatMap((older) => {
       const stale = epochOf(newer) < epochOf(older) ? newer : older;
-      // Over in the ms in which it began: nobody noticed.
+      // Ignore an overlap that ends in the same millisecond in which it began.
       return stale.ended?.event.t === began.event.t ? [] : [staleFact(trace, stale, began, step)];
     });
   });

@@ -1,4 +1,4 @@
-/** The events of a trace of Kafka, by type. */
+/** Types for Kafka traces and their events. */
 
 import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";

@@ -1,4 +1,4 @@
-/** What one step does to the records: written, committed, and what a new leader has of them. */
+/** Facts about the records in one step: which were written, committed, and kept or lost by a new leader. */
 
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";

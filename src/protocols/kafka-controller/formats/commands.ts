@@ -1,12 +1,10 @@
-/** Whether the commands of a description's steps are about brokers and partitions that there are. */
-
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { formatPath, type Path } from "../../../errors/path.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/steps.ts";
 
-/** Each name of a partition, and each sid, that is nobody's. */
+/** Returns an error for each unknown partition name or sid in the scenario's commands. */
 export function validateCommands({ steps, servers }: Cluster, partitions: readonly string[]): LocatedError[] {
   const known = new Set(partitions);
   const faultsOf = (path: Path, name: string): LocatedError[] =>
@@ -28,5 +26,5 @@ export function validateCommands({ steps, servers }: Cluster, partitions: readon
   return [...shutDown, ...preferred, ...moved];
 }
 
-/** So many names are a list that can be read. */
+/** Maximum number of partition names suggested in an error message. */
 const maxNamed = 12;

@@ -1,4 +1,4 @@
-/** What a cluster description says to Kafka. Its brokers are the description's servers. */
+/** Kafka's scenario options and commands. The scenario's servers are the brokers. */
 
 import * as v from "valibot";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
@@ -23,7 +23,7 @@ import { counterOf } from "../../../zxid.ts";
 import type { Options, Partition } from "../rules/model/options.ts";
 import { validateCommands } from "./commands.ts";
 
-/** More would take long, and tell no more. */
+/** Maximum number of partitions. Larger runs would be slow without showing anything new. */
 export const maxPartitions = 10_000;
 export const maxName = 249;
 
@@ -32,7 +32,7 @@ const sids = listSchema(sid, ["sidList", "[1, 2, 3]"], maxServers);
 const maybeSids = v.pipe(v.array(sid, expectedMessage(["sidList", "[1, 2]"])), v.maxLength(maxServers));
 const positiveMs = integer(1, maxMs, "milliseconds");
 const flag = v.boolean(expectedMessage(["either", "true", "false"]));
-// What Kafka takes as the name of a topic (Topic.validate).
+// The topic names that Kafka accepts (Topic.validate).
 const legalName = new RegExp(`^[A-Za-z0-9._-]{1,${maxName}}$`);
 const name = v.pipe(
   v.string(expectedMessage(["partitionName", "orders-0"])),
@@ -143,7 +143,7 @@ function options(data: unknown, cluster: Cluster): Options {
   };
 }
 
-/** Round robin, as Kafka spreads them; the first begins with the controller (AdminUtils begins anywhere). */
+/** Assigns replicas round-robin, as Kafka does. It starts at the controller, whereas AdminUtils starts at random. */
 function spread(count: number, factor: number, brokers: readonly number[], leader: number | null): PartitionData[] {
   const first = leader === null ? 0 : brokers.indexOf(leader);
   return Array.from({ length: count }, (_, index) => ({
@@ -176,7 +176,10 @@ function check(
   });
 }
 
-/** The leader is the first in-sync replica of those with the most records. Who has fewer is out of sync by default. */
+/**
+ * Builds a partition's initial state. The leader is the first in-sync replica among those with the most records. By
+ * default, replicas with fewer records are out of sync.
+ */
 function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
   const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
   const candidates = given ? replicas.filter((sid) => given.includes(sid)) : replicas;

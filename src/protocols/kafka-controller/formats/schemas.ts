@@ -1,4 +1,4 @@
-/** Shapes of the events of a trace. */
+/** Schemas of Kafka's trace events. */
 import * as v from "valibot";
 import { count, sid, sids, time as t } from "../../../trace/format/schema-fields.ts";
 import { znodeSchemas } from "../../znodes/formats/schemas.ts";

@@ -1,4 +1,4 @@
-/** The board: who has /controller, and below it whom the controller made the partitions' leaders. */
+/** Renders Kafka's board: which broker owns /controller, followed by a table of partition leaders. */
 import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Presenter } from "../../api/presenter.ts";
 import { renderProtocolBoard } from "../../board/board.ts";
@@ -24,7 +24,7 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
-  // Epochs are told where two take themselves for the controller: by them one is known to be the older.
+  // Show epochs only if two controllers overlap, because the epoch then identifies the stale one.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolBoard(trace, options, {
     leaderTitle: messagesOf(language).office,
@@ -53,13 +53,13 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
   });
 };
 
-/** Sentences below the board: why a partition has another leader, and what was odd. */
+/** Whether a fact gets a sentence below the board. Partition changes get one only if the leader changed. */
 function isTold(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
   return ["ended", "woken", "fenced", "dataLoss", "not-started", "notWritten", "rebalance"].includes(fact.kind);
 }
 
-/** The highest controller epoch so far: each new controller raises it. */
+/** Returns the highest controller epoch before the event at `index`. */
 function epochAt(view: TraceView<AnyEvent>, index: number): number {
   const elected = view.ofType("controller", { from: 0, to: index }).flatMap(({ event }) => {
     return event.change === "elected" && event.epoch !== null ? [event.epoch] : [];
@@ -67,7 +67,7 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
   return Math.max(initialEpoch, ...elected);
 }
 
-/** Brokers that refuse what a replaced controller has sent. */
+/** Returns one row per replaced controller, marking the brokers that rejected its RPCs. */
 function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;

@@ -1,4 +1,4 @@
-/** Who leads the partitions, step by step: a column a partition, or, of many, how many each broker leads. */
+/** The table of partition leaders after each step, which is shown below Kafka's board. */
 
 import { boardMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
@@ -11,7 +11,7 @@ import type { AnyEvent, KafkaTrace } from "../explain/trace.ts";
 import type { KafkaShortMessages } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
-/** More partitions than these are counted. */
+/** Maximum number of partition columns. With more partitions, the table shows how many each broker leads. */
 const most = 4;
 
 interface Partition {
@@ -36,7 +36,7 @@ export function renderPartitionBoard(
   const sids = sidsOf(trace.header.cluster.servers);
   const cellsOf = (partitions: Partitions) =>
     names.length > most ? countCells(partitions, sids) : leaderCells(partitions, names, own);
-  // Of a cluster that has yet to start ZooKeeper names leaders that are not there.
+  // Omit the initial row if no broker has started, because the leaders stored in ZooKeeper are not running.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
   const rows: BoardRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {
@@ -55,7 +55,7 @@ export function renderPartitionBoard(
   ];
 }
 
-/** What ZooKeeper holds of each partition just before the event at `index`. */
+/** Returns each partition's state in ZooKeeper just before the event at `index`. */
 function partitionsAt({ events }: KafkaTrace, index: number): Partitions {
   const partitions = new Map<string, Partition>();
   events.forEach((event, at) => {

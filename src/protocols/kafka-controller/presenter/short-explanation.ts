@@ -6,18 +6,18 @@ import type { KafkaTrace, TracedEvent } from "../explain/trace.ts";
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
-/** The short explanation: who has /controller, and whom it made the partitions' leaders. */
+/** Kafka's short explanation: which broker owns /controller, and which partition leaders it chose. */
 export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {
     const { why } = messagesOf(language).short;
     const asked = lastRace(trace);
-    // Where nobody could have become it, nobody else is to be explained.
+    // If there was no election, there is no need to explain why the other brokers lost.
     return asked ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, asked)), why) : [];
   },
 };
 
-/** Who asked for /controller when it was last given to somebody; undefined: it never was. */
+/** Returns the brokers that competed in the last controller election, or undefined if there was none. */
 function lastRace(trace: KafkaTrace): ReadonlySet<number> | undefined {
   const controllers = viewOf(trace).ofType("controller");
   const last = controllers.findLastIndex(({ event }) => event.change === "elected");

@@ -1,4 +1,4 @@
-/** One step of a trace as tables: the race, the partitions before and after, and what else is to be known. */
+/** Renders one step of a Kafka trace as tables: the race for /controller, and the partitions before and after. */
 
 import type { Language } from "../../../locales/languages.ts";
 import type { Block, Cell } from "../../../render/blocks.ts";
@@ -14,7 +14,7 @@ import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaTableMessages } from "./en/table-messages.ts";
 import { messagesOf } from "./messages.ts";
 
-/** Up to so many partitions each has a row; of more, the first few have. */
+/** Maximum number of partitions that are all listed. With more, only the first `fewRows` are. */
 const maxRows = 12;
 const fewRows = 6;
 
@@ -56,7 +56,7 @@ function endedLines(view: KafkaView, part: Range, words: KafkaTableMessages): Bl
   });
 }
 
-/** Who asked for /controller, in that order, and what came of it. */
+/** Renders a table of the attempts to create /controller, in order, with their results. */
 function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
   const told = view.ofType("controller", part).map(({ event }) => event);
@@ -71,7 +71,7 @@ function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Bl
     ];
   });
   if (asked.length === 0) return [];
-  // Of those that asked in the same ms the winner was heard first.
+  // Among attempts in the same millisecond, list the winner first, because ZooKeeper received its request first.
   const rows = asked.sort((a, b) => a.t - b.t || Number(b.won) - Number(a.won)).map(({ cells }) => cells.map(cell));
   return [
     { kind: "subheading", text: words.raceTitle },
@@ -105,14 +105,14 @@ function fencedLines(view: KafkaView, part: Range, words: KafkaTableMessages): B
 interface Row {
   readonly partition: string;
   readonly replicas: readonly number[];
-  /** Before the step, and as it was changed in it. */
+  /** The in-sync replicas before the step, followed by their value after each change. */
   readonly isrs: readonly (readonly number[])[];
   readonly leaders: readonly (number | null)[];
-  /** Why, change after change. */
+  /** The reason for each change, in order. */
   readonly why: readonly string[];
 }
 
-/** Every partition as it was before the step, and what became of it. */
+/** Returns one row per partition, with its state before the step and its changes during the step. */
 function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Row[] {
   const rows = new Map<string, Row>();
   trace.events.slice(0, part.to).forEach((event, at) => {
@@ -152,10 +152,10 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTable
   return [...rows.values()];
 }
 
-/** More changes than these are told by the first and the last of them. */
+/** Maximum number of changes shown in a cell. With more, only the first and last values are shown. */
 const mostChanges = 2;
 
-/** "3,1,2 → 1,2 → 4,1,2": what it was, and what it became. */
+/** Formats a sequence of values, for example "3,1,2 → 1,2 → 4,1,2". */
 function changesText<V>(values: readonly V[], text: (value: V) => string, arrow: string): string {
   const texts = values.map(text).filter((one, at, all) => one !== all[at - 1]);
   const shown = texts.length <= mostChanges + 1 ? texts : [texts[0], "…", texts.at(-1)];
@@ -196,7 +196,7 @@ function fewNames(names: readonly string[]): string {
   return names.length <= fewRows ? names.join(", ") : `${names.slice(0, fewRows).join(", ")} … (${names.length})`;
 }
 
-/** How many partitions each broker led, and leads. */
+/** Builds a table of how many partitions each broker led before and after the step. */
 function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   const led = ({ leaders }: Row) => leaders[0] ?? null;
   const leads = ({ leaders }: Row) => leaders.at(-1) ?? null;
@@ -211,7 +211,7 @@ function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   return { kind: "table", table: { head: words.counts, rows: cells, flexible: undefined } };
 }
 
-/** What was written in the step, and what its new leaders make of that. */
+/** Returns lines that report how many records were written in the step, and how many new leaders kept or lost. */
 function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);

@@ -6,8 +6,8 @@ import type { Broker, Replica } from "./model/state.ts";
 import type { Service } from "./service.ts";
 
 /**
- * Whether every broker that runs is registered, the controller has nothing to do, every in-sync replica runs and fetches
- * in time, and followers have what their leaders have.
+ * Whether the cluster is stable: all running brokers are registered, the controller is idle, every in-sync replica is
+ * running and fetching in time, and the followers have caught up.
  */
 export function isAtRest(
   view: ClusterView<Broker | Service>,
@@ -42,7 +42,7 @@ function ledRests(sid: number, partition: string, led: NonNullable<Replica["led"
   return led.asked === null && led.isr.every((other) => other === sid || fetches(other));
 }
 
-/** It has fetched all that there is, is in sync, and is answered when there is more. */
+/** Whether follower `sid` is in sync and has all of the leader's records, and the leader knows this. */
 function hasAll(sid: number, { epoch, log }: Replica, leader: Replica | undefined): boolean {
   if (!leader?.led || leader.epoch !== epoch) return false;
   const { end } = leader.log;

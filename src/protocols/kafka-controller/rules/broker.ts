@@ -1,4 +1,4 @@
-/** One broker: what it is given goes to the race for /controller, to the controller that it may be, or to its replicas. */
+/** A broker's input handler. It routes each input to the controller election, the controller or the replicas. */
 import type { Address, Input, Step } from "../../../simulation/actors/protocol.ts";
 import { type Client, clientStep } from "../../znodes/rules/client.ts";
 import type { Reply } from "../../znodes/rules/messages.ts";
@@ -38,7 +38,7 @@ import { onControllerRpc } from "./replicas.ts";
 
 type BrokerStep = Step<Broker, KafkaMessage, KafkaEvent | StateEvent>;
 
-/** Handles one input of a broker; one that is down takes nothing but its start. */
+/** Handles one input of a broker. A broker that is down ignores everything except `start`. */
 export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerStep {
   if (input.kind === "initial-leader") {
     const { broker: state, effects } = brokerWithLeader(broker, input.leader, input.up);
@@ -57,8 +57,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
 }
 
 /**
- * What a broker does all the time, and stays as it is; null: it is something else. Most inputs are such, for which
- * there is no need of a draft.
+ * Fast path for routine inputs that do not change the broker's state, which avoids creating a draft. Returns their
+ * effects, or null if the input needs full handling.
  */
 function heartbeatAnswers(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
@@ -79,7 +79,7 @@ function followsNow({ replicas }: Broker, sid: Address): boolean {
   return false;
 }
 
-/** Here and in `stepOf` every field is named: a spread, or a rest pattern, takes V8 many times as long. */
+/** Creates a mutable copy of a broker. Listing every field is many times faster in V8 than a spread or rest pattern. */
 function draftOf(broker: Broker, client: Client, effects: readonly KafkaEffect[]): Draft {
   return {
     kind: broker.kind,
@@ -122,7 +122,7 @@ function stepOf(draft: Draft): BrokerStep {
   return { state, effects: draft.effects };
 }
 
-/** What is left of it when it crashes. */
+/** Returns a broker's state after a crash. Only its replicas' logs and high watermarks survive. */
 export function crashedBroker({ sid, options, counts, replicas: kept }: Broker): Broker {
   const replicas = [...kept].map(
     ([name, replica]) => [name, { ...replica, leader: null, epoch: -1, waiting: false, led: null }] as const,
@@ -130,7 +130,7 @@ export function crashedBroker({ sid, options, counts, replicas: kept }: Broker):
   return downBroker(sid, options, counts, new Map(replicas));
 }
 
-/** The same with an empty disk: it has replicas still, and no record in them. */
+/** Returns a broker's state after its disk is wiped. It keeps its replicas, but they are empty. */
 export function wipedBroker(broker: Broker): Broker {
   const crashed = crashedBroker(broker);
   const replicas = [...crashed.replicas].map(
@@ -206,7 +206,7 @@ function brokerSaid(draft: Draft, from: number, message: BrokerMessage): void {
     case "FetchResponse":
       onFetchResponse(draft, from, message.partitions);
       break;
-    // It learns of that from ZooKeeper: its session is over.
+    // No action is needed: a stale controller resigns when ZooKeeper reports that its session has expired.
     case "StaleControllerEpoch":
       break;
   }

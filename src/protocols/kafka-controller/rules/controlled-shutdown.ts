@@ -1,25 +1,31 @@
-/** A broker that shuts down in order (KafkaServer.controlledShutdown, doControlledShutdown). */
+/** The controlled shutdown of a broker (KafkaServer.controlledShutdown, doControlledShutdown). */
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/state.ts";
 
-/** So often it asks, and so long it waits after each answer that will not do (controlled.shutdown.max.retries, .retry.backoff.ms). */
+/** Maximum number of shutdown requests (controlled.shutdown.max.retries). The delay below is retry.backoff.ms. */
 const attempts = 3;
 const retryMs = 5000;
 
-/** The controller is to find other leaders first. */
+/**
+ * Asks the controller to move this broker's leaderships to other brokers. Waits and retries if there is no controller.
+ */
 export function requestControlledShutdown(draft: Draft): void {
   draft.leaving = { failed: 0, remaining: [], ...draft.leaving, waits: false };
   if (draft.active === null) waitToLeave(draft, ledWithOthers(draft));
   else draft.effects.push({ kind: "send", to: draft.active, message: { kind: "ControlledShutdown" } });
 }
 
-/** It goes when others lead all that it led; of `remaining` nobody else is in sync. */
+/**
+ * Handles the controller's reply: shuts down if no partitions remain, and otherwise waits before retrying.
+ *
+ * @param remaining the partitions that this broker still leads because no other replica is in sync
+ */
 export function onShutdownReply(draft: Draft, remaining: readonly string[]): void {
   if (draft.leaving === null) return;
   if (remaining.length === 0) leave(draft, []);
   else waitToLeave(draft, remaining);
 }
 
-/** Partitions that it leads and another could. */
+/** Returns the partitions that this broker leads and that have other replicas. */
 function ledWithOthers({ replicas }: Draft): string[] {
   return [...replicas].flatMap(([name, { led }]) => (led !== null && led.replicas.length > 1 ? [name] : []));
 }
@@ -31,14 +37,14 @@ function waitToLeave(draft: Draft, remaining: readonly string[]): void {
 
 export const shutdownTimer = "shut-down";
 
-/** It has waited: it asks again, or goes as it is after the last attempt. */
+/** Repeats the shutdown request after the delay, or shuts down anyway after the last attempt. */
 export function retryControlledShutdown(draft: Draft): void {
   if (draft.leaving === null) return;
   if (draft.leaving.failed < attempts) requestControlledShutdown(draft);
   else leave(draft, draft.leaving.remaining);
 }
 
-/** It closes its session, and its znodes go at once. */
+/** Completes the shutdown. The broker closes its session, which deletes its znodes immediately. */
 function leave(draft: Draft, remaining: readonly string[]): void {
   const { sid, controller } = draft;
   emitEvent(draft, { type: "left", sid, remaining });
@@ -48,7 +54,7 @@ function leave(draft: Draft, remaining: readonly string[]): void {
   stopBroker(draft, "shut-down");
 }
 
-/** Its process ends, and with it its session (KafkaServer.shutdown). */
+/** Ends the broker's process and closes its session (KafkaServer.shutdown). */
 export function stopBroker(draft: Draft, reason: "shut-down" | "already-registered"): void {
   sendToZooKeeper(draft, (session) => ({ kind: "close", session }));
   for (const name of ["ping", "silent", "fetch", shutdownTimer]) draft.effects.push({ kind: "cancel", name });

@@ -1,9 +1,9 @@
 /**
- * What the broker does that has /controller: it reads what it needs from ZooKeeper, decides, writes each partition if it
- * is still as it was read, and then tells the brokers. One task after another (ControllerEventManager).
+ * The controller, which handles one task at a time (ControllerEventManager). For each task it reads from ZooKeeper,
+ * decides on new partition states, writes them with a version check, and notifies the brokers.
  *
- * It writes in the session that owns /controller and in no other: once that has expired ZooKeeper takes nothing of it.
- * Kafka, which goes on in a new session, needs a check of /controller_epoch with every write for that (2.1 and later).
+ * It writes only in the session that owns /controller, so ZooKeeper rejects its writes once that session has expired.
+ * Real Kafka continues in a new session, and therefore checks /controller_epoch with every write (2.1 and later).
  */
 import type { Reply, Znode } from "../../znodes/rules/messages.ts";
 import { ShardedMap } from "../../znodes/rules/sharded-map.ts";
@@ -29,9 +29,7 @@ import { notifyBrokers } from "./rpc.ts";
 
 const nothingDone = { found: new Map(), asked: ShardedMap.empty, dropped: [], changed: [], kept: [] };
 
-/**
- * The controller does that when what it is at is done; whoever is no controller does nothing (ControllerEventManager.put).
- */
+/** Queues a task for the controller (ControllerEventManager.put). Does nothing if this broker is not the controller. */
 export function addTask(draft: Draft, task: Task): void {
   if (draft.controller === null) return;
   draft.controller = { ...draft.controller, tasks: [...draft.controller.tasks, task] };
@@ -62,7 +60,7 @@ function listBrokers(draft: Draft, task: Task): void {
   sendToZooKeeper(draft, (session) => ({ kind: "children", session, path: brokersPath, watch: true }));
 }
 
-/** Each broker's znode tells by its transaction whether the broker has been away in between. */
+/** Handles the list of brokers by reading each one's znode. Its czxid shows whether the broker has re-registered. */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokersPath)) return;
@@ -74,7 +72,7 @@ export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   if (sids.length === 0) brokersFound(draft, new Map());
 }
 
-/** ZooKeeper has told a broker's registration; null: it has gone since the list was made. */
+/** Handles a broker's registration znode. `znode` is null if it was deleted after the brokers were listed. */
 export function onBrokerRead(draft: Draft, sid: number, znode: Znode | null): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokerPath(sid))) return;
@@ -100,7 +98,7 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Who has been away and is back is first gone (Kafka 2.2 and later).
+  // A broker that re-registered is handled first as gone and then as new (Kafka 2.2 and later).
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });
@@ -111,7 +109,7 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
   nextTask(draft);
 }
 
-/** What a task may concern: replicas on those brokers, or what is named. */
+/** Returns the names of the partitions that a task may affect. */
 function partitionsOf({ controller, options }: Draft, task: Task): string[] {
   const names = options.partitions.map(({ name }) => name);
   const having = (broker: number) => (name: string) => controller?.partitions.get(name)?.replicas.includes(broker);
@@ -141,14 +139,14 @@ function readPartitions(draft: Draft, task: Task): void {
   if (names.length === 0) finish(draft);
 }
 
-/** Where a partition moves, the controller watches who comes to be in sync. */
+/** Reads a partition's state. During a reassignment, it also sets a watch to notice replicas that catch up. */
 function readPartition(draft: Draft, task: Task, name: string): void {
   const moves = draft.controller?.partitions.get(name)?.target !== undefined;
   const watch = moves || task.kind === "reassign" || task.kind === "moving";
   sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: statePath(name), watch }));
 }
 
-/** ZooKeeper has told a partition's state: the controller decides on it (KafkaController, PartitionStateMachine). */
+/** Decides on a partition's new state after reading it from ZooKeeper (KafkaController, PartitionStateMachine). */
 export function onPartitionRead(draft: Draft, path: string, znode: Znode | null): void {
   const { controller, sid } = draft;
   const name = partitionOf(path);
@@ -171,7 +169,7 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
   settled(draft, path);
 }
 
-/** ZooKeeper has taken what the controller decided, or holds another version by now: then that is read. */
+/** Handles the reply to a partition state write. After a version conflict, it reads the partition again. */
 export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { controller } = draft;
   const name = partitionOf(reply.path);
@@ -212,7 +210,7 @@ function settled(draft: Draft, path: string): void {
   if (awaited.size === 0) finish(draft);
 }
 
-/** All is decided and written: the brokers are told, and the next task begins. */
+/** Finishes the current task: notifies the brokers and starts the next task. */
 function finish(draft: Draft): void {
   const { controller, sid } = draft;
   if (!controller?.work) return;
@@ -234,7 +232,7 @@ function finish(draft: Draft): void {
   nextTask(draft);
 }
 
-/** A controller before this one has begun to move partitions. */
+/** Resumes the reassignments that a previous controller started. */
 function goOnMoving(draft: Draft, { partitions }: Controller): void {
   for (const { name } of draft.options.partitions) {
     if (partitions.get(name)?.target) addTask(draft, { kind: "moving", partition: name });

@@ -1,4 +1,4 @@
-/** What a controller makes of one partition, when brokers come and go or it is told to (PartitionStateMachine). */
+/** The controller's decision for one partition after a broker change or a command (PartitionStateMachine). */
 import type { PartitionChangeReason, PartitionKeptReason } from "./model/events.ts";
 import {
   type Choice,
@@ -13,7 +13,7 @@ import {
 import type { Controller, Decision, Task } from "./model/state.ts";
 import type { StoredPartition } from "./model/znodes.ts";
 
-/** @returns null when there is nothing to say about it */
+/** Returns the partition's new state, or the reason for keeping it. Returns null if the task does not affect it. */
 export function decidePartitionState(
   controller: Controller,
   task: Task,
@@ -54,7 +54,7 @@ function picked(
   return { next: changed(controller, stored, { leader: choice.leader, isr: choice.isr }), selector, reason };
 }
 
-/** A partition has a live leader, gets one, or is offline; replicas that are gone leave the in-sync ones. */
+/** Keeps a live leader, elects a new one, or takes the partition offline. Dead replicas are removed from the ISR. */
 function online(
   controller: Controller,
   stored: StoredPartition,
@@ -78,8 +78,8 @@ function online(
 }
 
 /**
- * Old and new replicas hold it until all the new ones are in sync; then one of them leads, and the old ones leave
- * (KafkaController.onPartitionReassignment).
+ * Advances a reassignment. The old and new replicas coexist until all new ones are in sync. Then a new replica leads
+ * and the old ones are removed (KafkaController.onPartitionReassignment).
  */
 function moved(
   controller: Controller,
@@ -102,7 +102,7 @@ function moved(
   return { next, selector: stays ? "no-op" : "reassigned", reason: "reassigned" };
 }
 
-/** The broker that goes neither leads any more nor is in sync (KafkaController.doControlledShutdown). */
+/** Removes a broker that is shutting down from the leadership and the ISR (KafkaController.doControlledShutdown). */
 function shutDown(
   controller: Controller,
   stored: StoredPartition,

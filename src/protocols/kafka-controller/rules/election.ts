@@ -1,6 +1,6 @@
 /**
- * The race for /controller (KafkaController.elect, before it ZookeeperLeaderElector). As up to Kafka 2.0 the winner
- * creates the znode and then raises /controller_epoch, if it is still as it read it; from 2.1 on both are one transaction.
+ * The race for /controller (KafkaController.elect, formerly ZookeeperLeaderElector). As in Kafka up to 2.0, the winner
+ * creates the znode and then increments /controller_epoch with a version check. Since 2.1, both are one transaction.
  */
 import type { Reply, Znode } from "../../znodes/rules/messages.ts";
 import { ShardedMap } from "../../znodes/rules/sharded-map.ts";
@@ -9,7 +9,7 @@ import { addTask } from "./controller.ts";
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/state.ts";
 import { brokerPath, controllerEpochPath, controllerPath } from "./model/znodes.ts";
 
-/** A session is new: nothing of an earlier one is left. */
+/** Creates the broker's ephemeral znode under /brokers/ids. Called whenever the broker gets a new session. */
 export function registerBroker(draft: Draft): void {
   const { sid } = draft;
   const path = brokerPath(sid);
@@ -24,9 +24,10 @@ export function registerBroker(draft: Draft): void {
 }
 
 /**
- * ZooKeeper answered about /brokers/ids/<sid>. Where an earlier session of this broker still holds it, the start fails, and
- * the process ends (0.9 to 1.0: ZkUtils.registerBrokerInZk; 1.1 to 3.9: KafkaZkClient.CheckedEphemeral.getAfterNodeExists;
- * KafkaServer.startup). Kafka 0.8 waited, and tried again.
+ * Handles the reply to creating /brokers/ids/<sid>. If the broker's previous session still owns that znode, startup
+ * fails and the process exits. See ZkUtils.registerBrokerInZk (0.9 to 1.0),
+ * KafkaZkClient.CheckedEphemeral.getAfterNodeExists (1.1 to 3.9) and KafkaServer.startup. Kafka 0.8 waited and retried
+ * instead.
  */
 export function onRegistrationReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { session } = draft.client;
@@ -40,12 +41,12 @@ export function onRegistrationReply(draft: Draft, reply: Extract<Reply, { kind: 
   watchController(draft);
 }
 
-/** Reads /controller, and sets the watch that fires once. */
+/** Reads /controller and sets a one-time watch on it. */
 function watchController(draft: Draft): void {
   sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: controllerPath, watch: true }));
 }
 
-/** The watch on /controller fires once, and is set again (ControllerChangeHandler). */
+/** Handles the watch on /controller by reading the znode and setting the watch again (ControllerChangeHandler). */
 export function onControllerWatch(draft: Draft, change: string): void {
   if (draft.controller !== null || !draft.registered) return;
   if (change === "deleted") {
@@ -55,7 +56,7 @@ export function onControllerWatch(draft: Draft, change: string): void {
   watchController(draft);
 }
 
-/** Nobody has /controller: it tries to create it (KafkaController.elect). Else it follows whoever has. */
+/** Follows the owner of /controller, or tries to create the znode if it does not exist (KafkaController.elect). */
 export function onControllerRead(draft: Draft, znode: Znode | null): void {
   if (draft.controller !== null) return;
   const { sid } = draft;
@@ -83,7 +84,10 @@ function follow(draft: Draft, { owner }: Znode): void {
   if (draft.leaving?.waits === false) requestControlledShutdown(draft);
 }
 
-/** ZooKeeper has created /controller for it, or another broker was first (KafkaController.elect). */
+/**
+ * Handles the reply to creating /controller: the winner reads the epoch, and a loser follows the winner
+ * (KafkaController.elect).
+ */
 export function onControllerCreateReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { sid } = draft;
   if (reply.kind === "created") {
@@ -94,16 +98,14 @@ export function onControllerCreateReply(draft: Draft, reply: Extract<Reply, { ki
   if (reply.znode !== null) follow(draft, reply.znode);
 }
 
-/**
- * It writes the epoch after the one it has read, if nobody else does so first (KafkaController.incrementControllerEpoch).
- */
+/** Increments /controller_epoch with a version check (KafkaController.incrementControllerEpoch). */
 export function onEpochRead(draft: Draft, znode: Znode | null): void {
   if (znode === null) return;
   const { path, version } = znode;
   sendToZooKeeper(draft, (session) => ({ kind: "set", session, path, data: String(Number(znode.data) + 1), version }));
 }
 
-/** It is the controller from now on; where another has raised the epoch in between, it gives /controller up again. */
+/** Becomes the controller after incrementing the epoch. If another broker did so first, deletes /controller again. */
 export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { sid } = draft;
   if (reply.kind === "failed" || reply.znode === null) {
@@ -121,7 +123,7 @@ export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done"
   addTask(draft, { kind: "failover" });
 }
 
-/** The session is gone, and with it /controller, if it had that. */
+/** Resets the broker after its session has expired. If it was the controller, it resigns. */
 export function onSessionLost(draft: Draft): void {
   const { sid, controller } = draft;
   if (controller !== null) {

@@ -1,12 +1,12 @@
-/** A follower fetches (ReplicaFetcherThread). */
+/** The follower's side of replication (ReplicaFetcherThread). */
 import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
 import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
 import { type Broker, type Draft, emitEvent, type KafkaEffect, type Replica } from "./model/state.ts";
 
-/** So long a leader holds a fetch that it has nothing for (replica.fetch.wait.max.ms). */
+/** How long a leader holds a fetch request when it has no new records (replica.fetch.wait.max.ms). */
 export const fetchIntervalMs = 500;
 
-/** It follows that leader from now on (Partition.makeFollower). */
+/** Makes the replica a follower of the announced leader (Partition.makeFollower). */
 export function makeFollower(replica: Replica, { leader, leaderEpoch }: AnnouncedPartition): Replica {
   return { ...replica, leader, epoch: leaderEpoch, led: null, waiting: leader !== null };
 }
@@ -15,12 +15,12 @@ function wanted(partition: string, { log, epoch }: Replica): PartitionFetchReque
   return { partition, epoch, offset: log.end, last: lastEpoch(log) };
 }
 
-/** Asks leaders for what they have not answered yet: those of `names`, or all. */
+/** Sends fetch requests for the partitions that are waiting for a reply: those in `names`, or all if it is null. */
 export function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
   draft.effects.push(...fetches(draft, names, false));
 }
 
-/** It has asked before, and shows all leaders that it is there. */
+/** Returns the periodic fetch requests, which also tell every leader that this follower is alive. */
 export function repeatFetches(broker: Broker): readonly KafkaEffect[] {
   return fetches(broker, null, true);
 }
@@ -48,7 +48,7 @@ function fetches(
   return effects;
 }
 
-/** What a leader has said; it is asked for more where there was some. */
+/** Applies a leader's fetch response, and fetches again for each partition that changed. */
 export function onFetchResponse(draft: Draft, from: number, parts: readonly PartitionFetchResponse[]): void {
   const replicas = new Map(draft.replicas);
   const more = new Set<string>();
@@ -63,7 +63,7 @@ export function onFetchResponse(draft: Draft, from: number, parts: readonly Part
   if (more.size > 0) sendFetches(draft, more);
 }
 
-/** Cuts off what the leader has not, or appends what it has sent. */
+/** Truncates the log if it diverges from the leader's, and otherwise appends the received records. */
 function take(
   draft: Draft,
   replica: Replica,
@@ -91,7 +91,7 @@ function take(
   return { ...replica, log: grown, highWatermark: known, waiting: fits };
 }
 
-/** The connection to a leader is gone, and what it was asked for with it. */
+/** Marks the partitions led by `sid` for fetching again, because pending requests were lost with the connection. */
 export function onLeaderDisconnected(draft: Draft, sid: number): void {
   const replicas = [...draft.replicas].map(
     ([name, replica]) => [name, replica.leader === sid ? { ...replica, waiting: true } : replica] as const,

@@ -1,4 +1,4 @@
-/** What all are before the first step, when one of them is the controller. */
+/** The initial state of brokers and partitions, including scenarios that start with a controller. */
 
 import type { Ensemble } from "../../../simulation/actors/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
@@ -12,10 +12,10 @@ import { selectOffline, withoutReplicas } from "./model/selectors.ts";
 import type { Broker, Controller, KafkaEffect, Replica } from "./model/state.ts";
 import { controllerEpochPath, type StoredPartition, statePath } from "./model/znodes.ts";
 
-/** The epoch of the controller before the first step; 0 is that of none. */
+/** The epoch of the initial controller. Epoch 0 means that there has been no controller. */
 export const initialEpoch = 1;
 
-/** Persistent znodes, in order of creation. */
+/** Returns the paths of the persistent znodes, in order of creation. */
 export function persistentPaths({ partitions }: Options): string[] {
   return [
     "/brokers",
@@ -26,7 +26,11 @@ export function persistentPaths({ partitions }: Options): string[] {
   ];
 }
 
-/** How ZooKeeper has a partition when those brokers are up; null: as it was when they were last up. */
+/**
+ * Returns a partition's initial state in ZooKeeper.
+ *
+ * @param up the running brokers, or null for the state left over from before the whole cluster stopped
+ */
 export function initialStoredPartition(
   { replicas, isr, leader }: Partition,
   up: readonly number[] | null,
@@ -40,17 +44,17 @@ export function initialStoredPartition(
   return { ...whole, ...withoutReplicas(whole, gone) };
 }
 
-/** Records that each server has before the first step: as many as its last zxid has transactions in its epoch. */
+/** Returns each broker's initial number of records, which is the counter of its zxid. */
 export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
 }
 
-/** No replica has more than its leader. */
+/** Returns a replica's initial log end offset, capped at that of the partition's leader. */
 function endAtFirst({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
   return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
 }
 
-/** What a broker's disk has. */
+/** Returns the replicas on a broker's disk before the first step, by partition name. */
 export function initialReplicas(
   { partitions }: Options,
   counts: ReadonlyMap<number, number>,
@@ -73,7 +77,7 @@ interface Placed {
   readonly effects: readonly KafkaEffect[];
 }
 
-/** A broker that is up while `leader` is the controller. */
+/** Returns the initial state and timers of a running broker when `leader` is the initial controller. */
 export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]): Placed {
   const { sid, options } = broker;
   const { client, effects: session } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
@@ -101,7 +105,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   };
 }
 
-/** The leader knows what the in-sync followers have; who lacks something is about to fetch it. */
+/** Returns a replica's initial state. A leader knows its in-sync followers' offsets; a lagging follower will fetch. */
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;

@@ -1,4 +1,6 @@
-/** What a partition's leader does: it appends, answers fetches, and keeps the in-sync replicas (kafka.cluster.Partition). */
+/**
+ * A partition leader: it appends records, answers fetches and maintains the in-sync replicas (kafka.cluster.Partition).
+ */
 import type { Znode } from "../../znodes/rules/messages.ts";
 import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
 import { appendRecords, findDivergence, recordsFrom } from "./model/replica-log.ts";
@@ -13,7 +15,7 @@ import {
 } from "./model/state.ts";
 import { encodePartitionState, partitionOf, statePath } from "./model/znodes.ts";
 
-/** It leads the partition from now on (Partition.makeLeader). */
+/** Makes the replica the partition's leader (Partition.makeLeader). */
 export function makeLeader(draft: Draft, replica: Replica, told: AnnouncedPartition): Replica {
   const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = told;
   const { log, highWatermark } = replica;
@@ -25,12 +27,12 @@ export function makeLeader(draft: Draft, replica: Replica, told: AnnouncedPartit
   return advance(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
 }
 
-/** A follower that does not fetch for that long is no longer in sync. */
+/** Returns the timer that marks follower `sid` as out of sync unless it fetches within replicaLagMs. */
 export function lagTimer({ options }: Pick<Broker, "options">, sid: number): KafkaEffect {
   return { kind: "timer", name: `lag-${sid}`, ms: options.replicaLagMs };
 }
 
-/** What every in-sync replica has is committed; while in-sync replicas change, both lists count. */
+/** Advances the high watermark to the offset that all in-sync replicas have. During an ISR change, both lists count. */
 function advance(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
   if (!led) return replica;
@@ -43,7 +45,7 @@ function advance(draft: Draft, partition: string, replica: Replica): Replica {
   return { ...replica, highWatermark: to };
 }
 
-/** Clients write to every partition that this broker leads. */
+/** Appends `count` client records to every partition that this broker leads. */
 export function appendClientRecords(draft: Draft, count: number, reach: readonly number[] | undefined): void {
   const replicas = new Map(draft.replicas);
   if (reach) draft.reach = reach;
@@ -58,7 +60,7 @@ export function appendClientRecords(draft: Draft, count: number, reach: readonly
   answerPendingFetches(draft, replicas.keys());
 }
 
-/** Gives followers of those partitions what they wait for. */
+/** Sends new records of the given partitions to the followers that are waiting for them. */
 export function answerPendingFetches(draft: Draft, partitions: Iterable<string>): void {
   const answers = new Map<number, PartitionFetchResponse[]>();
   const replicas = new Map<string, Replica>();
@@ -95,8 +97,8 @@ function respond(
 }
 
 /**
- * A follower asks. The first fetch in a leader epoch is answered in any case, later ones when there is something to
- * give. What it asks in another leader epoch is refused: one of both has yet to hear of the newer one.
+ * Handles a follower's fetch request. The first fetch in a leader epoch is always answered; later ones are answered
+ * when there are new records. A fetch with a different leader epoch is refused, because one side is out of date.
  */
 export function onFetchRequest(draft: Draft, from: number, wants: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));
@@ -141,7 +143,7 @@ function serve(
   return heard;
 }
 
-/** Followers that lag leave the in-sync replicas; those that have caught up come back (maybeShrinkIsr, maybeExpandIsr). */
+/** Updates the ISR: removes lagging followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr). */
 export function reviewIsr(draft: Draft, partition: string): void {
   const replica = draft.replicas.get(partition);
   const { led } = replica ?? {};
@@ -166,7 +168,9 @@ function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPa
   draft.replicas = new Map(draft.replicas).set(partition, { ...replica, led });
 }
 
-/** ZooKeeper holds the in-sync replicas that a leader asked for; refused, the controller has something else to say. */
+/**
+ * Handles the reply to an ISR update. `znode` is null if it was refused because the controller changed the partition.
+ */
 export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
   const partition = partitionOf(path);
   const replica = partition === null ? undefined : draft.replicas.get(partition);
@@ -182,7 +186,7 @@ export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Z
   reviewIsr(draft, partition);
 }
 
-/** It has not been heard of for replicaLagMs. */
+/** Removes follower `sid` from the in-sync replicas after it has not fetched for replicaLagMs. */
 export function onFollowerLag(draft: Draft, sid: number): void {
   draft.lagging = new Set([...draft.lagging, sid]);
   for (const [partition, { led }] of draft.replicas) if (led?.isr.includes(sid)) reviewIsr(draft, partition);

@@ -5,8 +5,8 @@ import { controllerPath, decodePartitionState, statePath } from "./model/znodes.
 import type { Service } from "./service.ts";
 
 /**
- * The controller is who has /controller, knows so, and runs within reach of ZooKeeper. Any broker that runs
- * within reach of ZooKeeper may be the next one, whether it has its session yet or not. Partitions are as ZooKeeper has them.
+ * Determines the result. Every running broker that can reach ZooKeeper is eligible, even if it has no session yet. The
+ * controller is the eligible broker that owns /controller and knows it. Partition states are read from ZooKeeper.
  */
 export function outcome(
   { states, running, reachable }: ClusterView<Broker | Service>,

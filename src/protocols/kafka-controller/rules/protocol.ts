@@ -1,10 +1,10 @@
 /**
- * Kafka with ZooKeeper (0.8 to 3.9): brokers race for /controller; the controller picks every partition's leader from
- * its in-sync replicas and tells the brokers by RPC. What is taken from which release is said where it matters.
+ * Kafka with ZooKeeper (0.8 to 3.9). Brokers race to create /controller. The controller picks each partition's leader
+ * from its in-sync replicas and notifies the brokers by RPC. Comments name the release where behaviour differs.
  *
- * Left out: topics (a partition has a name), quotas, transactions and clients' own part in a write; commands go to the
- * controller itself, not by way of /admin in ZooKeeper; a leader does not tell the controller of new in-sync replicas
- * (/isr_change_notification), which reads a partition before it decides on it.
+ * Topics (a partition just has a name), quotas, transactions and producers are not modelled. Commands go directly to
+ * the controller instead of through /admin. Leaders do not report ISR changes through /isr_change_notification, so the
+ * controller reads each partition before deciding on it.
  */
 import type { Address, Ensemble, Input, Protocol } from "../../../simulation/actors/protocol.ts";
 import { isAtRest } from "./at-rest.ts";
@@ -52,7 +52,7 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   wipe: (state) => (state.kind === "broker" ? wipedBroker(state) : state),
   status,
   takesWrites: (state) => state.kind === "broker" && state.role !== "DOWN",
-  // Nothing waits longer than for a session to expire, or for a follower to fall out of step.
+  // The longest waits are for a session to expire and for a follower to drop out of the ISR.
   quietMs: ({ options }) => Math.max(options.sessionTimeout, options.replicaLagMs) + 1000,
   outcome,
   atRest: isAtRest,

@@ -1,4 +1,4 @@
-/** What a broker makes of a controller's RPCs (ReplicaManager.becomeLeaderOrFollower, stopReplicas). */
+/** How a broker handles the controller's RPCs (ReplicaManager.becomeLeaderOrFollower, stopReplicas). */
 import { makeFollower, sendFetches } from "./follower.ts";
 import { makeLeader } from "./leader.ts";
 import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
@@ -8,7 +8,9 @@ const unheard: Replica = {
   ...{ log: { end: 0, epochs: [] }, highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null },
 };
 
-/** Refused by who has seen a higher controller epoch: that controller has been replaced (STALE_CONTROLLER_EPOCH). */
+/**
+ * Applies a controller's RPC, or rejects it if the broker has seen a higher controller epoch (STALE_CONTROLLER_EPOCH).
+ */
 export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc): void {
   const { sid, epoch: current } = draft;
   const { controllerEpoch: epoch, kind } = rpc;
@@ -28,11 +30,11 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
   }
   const told = kind === "LeaderAndIsr" ? applyAll(draft, rpc.partitions) : stopAll(draft, rpc);
   emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...told });
-  // Whoever shuts down would fetch once more what it no longer leads, and is gone before anything comes of it.
+  // A broker that is shutting down does not fetch, because it would exit before the response arrived.
   if (draft.leaving === null) sendFetches(draft, null);
 }
 
-/** What has no higher leader epoch than it knows is nothing new. */
+/** Applies a LeaderAndIsr request. Partitions are skipped unless their leader epoch is higher than the known one. */
 function applyAll(draft: Draft, partitions: readonly AnnouncedPartition[]): { leads: number; follows: number } {
   const replicas = new Map(draft.replicas);
   let leads = 0;

@@ -1,11 +1,11 @@
-/** How the controller tells the brokers (ControllerChannelManager, ControllerBrokerRequestBatch). */
+/** The controller's RPCs to the brokers (ControllerChannelManager, ControllerBrokerRequestBatch). */
 import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
 import type { ActiveTask, Controller, Draft } from "./model/state.ts";
 import { statePath } from "./model/znodes.ts";
 
 /**
- * What a task came to: LeaderAndIsr to the replicas of what changed, UpdateMetadata to all. A new controller tells
- * everybody everything, and so is a broker told that is new or back.
+ * Sends a task's results: LeaderAndIsr to the replicas of changed partitions, and UpdateMetadata to all brokers. A
+ * newly registered broker receives the state of all partitions, and so does every broker after a controller failover.
  */
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
@@ -34,14 +34,14 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
   if (task.kind === "shut-down") answerShutDown(draft, controller, task.broker);
 }
 
-/** Who led a partition that the task has changed, before that. */
+/** Returns a partition's leader before the task changed it, or undefined if the task did not write it. */
 function ledBefore({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.was.leader;
 }
 
 /**
- * Replicas that a partition no longer has are removed; those that follow on a broker that shuts down only stop fetching
- * (KafkaController.doControlledShutdown).
+ * Sends StopReplica requests. Replicas that were removed from a partition are deleted. Followers on a broker that is
+ * shutting down only stop fetching (KafkaController.doControlledShutdown).
  */
 function stop(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;
@@ -61,7 +61,10 @@ function stop(draft: Draft, controller: Controller, broker: number, work: Active
   }
 }
 
-/** What it still leads; of a partition with one replica nobody else could (KafkaController.doControlledShutdown). */
+/**
+ * Replies to a shutdown request with the partitions that the broker still leads, ignoring those with a single replica
+ * (KafkaController.doControlledShutdown).
+ */
 function answerShutDown(draft: Draft, controller: Controller, broker: number): void {
   const remaining = draft.options.partitions
     .map(({ name }) => name)

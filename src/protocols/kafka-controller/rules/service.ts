@@ -1,4 +1,4 @@
-/** The ZooKeeper service with what brokers keep there. */
+/** The state of the ZooKeeper service that the brokers use. */
 import type { Address, Ensemble, Input, Step } from "../../../simulation/actors/protocol.ts";
 import type { Store } from "../../znodes/rules/draft.ts";
 import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
@@ -22,17 +22,17 @@ export interface Service {
   readonly options: Options;
   readonly counts: ReadonlyMap<number, number>;
   readonly store: Store;
-  /** The trace has been told what was there before the first step. */
+  /** Whether the initial `partitions` event has been emitted. */
   readonly told: boolean;
 }
 
-/** ZooKeeper with the persistent znodes of a Kafka cluster, and no session. */
+/** Creates a ZooKeeper service with Kafka's persistent znodes and no sessions. */
 export function createInitialService({ servers, options }: Ensemble<Options>): Service {
   const store = holding(emptyStore(persistentPaths(options)), options, null);
   return { kind: "service", options, counts: initialRecordCounts(servers), store, told: false };
 }
 
-/** The persistent znodes, filled in. */
+/** Writes the initial partition states and controller epoch into the store's persistent znodes. */
 function holding(store: Store, options: Options, up: readonly number[] | null): Store {
   const data = new Map(
     options.partitions.map((each) => [statePath(each.name), encodePartitionState(initialStoredPartition(each, up))]),
@@ -48,7 +48,7 @@ function holding(store: Store, options: Options, up: readonly number[] | null): 
 
 type ServiceStep = Step<Service, KafkaMessage, KafkaEvent | StateEvent>;
 
-/** Handles one input of ZooKeeper; a partition's state that changes is told. */
+/** Handles one input of the ZooKeeper service, and emits an event if a partition's state changes. */
 export function serviceStep(service: Service, input: Input<KafkaMessage>): ServiceStep {
   const { options } = service;
   if (input.kind === "initial-leader") {
@@ -66,7 +66,10 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
   return { state: state === service.store ? service : { ...service, store: state }, effects: told };
 }
 
-/** A partition's state is another one from the moment at which ZooKeeper takes it, whoever hears of that and when. */
+/**
+ * Returns the event for a successful partition state write, or null. The change takes effect when ZooKeeper applies it,
+ * regardless of when the brokers learn of it.
+ */
 function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
   if (message.kind !== "set" || typeof from !== "number") return null;
   const partition = partitionOf(message.path);
@@ -92,7 +95,7 @@ function changeOf(before: Store, after: Store, from: Address, message: KafkaMess
   };
 }
 
-/** All brokers are registered, the controller has its znode, and everybody watches that. */
+/** Returns the initial ephemeral znodes and watches: all running brokers are registered and watch /controller. */
 function registered(leader: number, up: readonly number[]) {
   const znodes = up.map((sid) => ({ path: brokerPath(sid), data: `${sid}`, owner: sid }));
   const watches = up.map((sid) => ({ sid, path: controllerPath, on: "data" as const }));

@@ -1,4 +1,4 @@
-/** What a trace tells, put together: who asked for votes and what came of it, and what every server's log was when. */
+/** Reconstructs a Raft run from its trace: the candidacies with their results, and each server's log at each step. */
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
@@ -10,7 +10,7 @@ import { createInitialServers, initialCommitIndex, initialTerm } from "../rules/
 import { append, commonPrefixLength, type End, emptyLog, entriesUpTo, type Log } from "../rules/log.ts";
 import type { Config, RaftOptions } from "../rules/server.ts";
 
-/** Raft's events in a trace. */
+/** A Raft event with its time. */
 export type TimedRaftEvent = RaftEvent & { readonly t: number };
 export type RaftTrace = ProtocolTrace<TimedRaftEvent>;
 type Event = ProtocolEvent<TimedRaftEvent>;
@@ -23,7 +23,7 @@ export interface Member {
   readonly commit: number;
 }
 
-/** A server asks for votes once. */
+/** One attempt by a server to collect votes or pre-votes, with the answers that it received. */
 export interface Candidacy {
   readonly line: number;
   readonly event: RaftEventOf<"candidate">;
@@ -32,7 +32,7 @@ export interface Candidacy {
   won?: Occurrence<RaftEventOf<"won">>;
 }
 
-/** One step of the description, and what followed from it. */
+/** One scenario step with its events and the servers' states before and after. */
 export interface Step {
   readonly from: number;
   readonly to: number;
@@ -41,7 +41,7 @@ export interface Step {
   readonly candidacies: readonly Candidacy[];
   readonly before: ReadonlyMap<number, Member>;
   readonly after: ReadonlyMap<number, Member>;
-  /** Who leads at its end, in which term, as far as they know; the highest term first. */
+  /** The servers that consider themselves leader at the end of the step, highest term first. */
   readonly leaders: readonly { readonly sid: number; readonly term: number }[];
 }
 
@@ -53,7 +53,7 @@ export interface RaftRun {
   readonly overlaps: readonly Overlap[];
 }
 
-/** Made once a trace, for it is asked for each of its steps. */
+/** Analyzes a trace. The result is cached, because it is needed again for each step. */
 export const analyzeRun = oncePerTrace(tell);
 
 function tell(trace: RaftTrace): RaftRun {
@@ -64,7 +64,7 @@ function tell(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const placed = events.map((_, at) => view.occurrence(from + at));
-    // What comes in a later step is told there, if at all.
+    // Votes that arrive in a later step are reported there, so candidacies are collected per step.
     const candidacies: Candidacy[] = [];
     for (const one of placed) {
       takeIn(one, candidacies);
@@ -85,7 +85,7 @@ function tell(trace: RaftTrace): RaftRun {
   return { voters, learners, majority, steps, overlaps: view.overlaps };
 }
 
-/** The cluster as all servers know it; timeouts say nothing here. */
+/** Builds the cluster configuration from a trace header. The timeouts in the result are placeholders. */
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
@@ -94,7 +94,7 @@ export function configOf({ cluster }: RaftTrace["header"]): Config {
   return first.config;
 }
 
-/** Everybody before the first event. */
+/** Returns every server's state before the first event, by sid. */
 export function initialMembers({ header, events }: RaftTrace): Map<number, Member> {
   const { servers, leader = null } = header.cluster;
   const config = configOf(header);
@@ -113,7 +113,7 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
   return members;
 }
 
-/** The term of the first leader. Version 0.1 let it lead in term 0, which only what follows shows. */
+/** Returns the initial leader's term. Version 0.1 allowed term 0, which can be detected only from later events. */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
     const tells = event.type === "append" || event.type === "commit" || (event.type === "candidate" && !event.pre);
@@ -123,13 +123,13 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
 }
 
-/** Everybody but those that a step starts. */
+/** Returns the servers that run from the beginning: all except those that a step starts. */
 export function initiallyRunning(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
   const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
   return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));
 }
 
-/** Takes in what a candidate asks, and what is said to it. */
+/** Adds a `candidate`, `ballot` or `won` event to the list of candidacies. Other events are ignored. */
 function takeIn({ index, line, event }: Occurrence<Event>, all: Candidacy[]): void {
   const find = (sid: number, term: number, pre: boolean) =>
     all.findLast(({ event: one }) => one.sid === sid && one.term === term && one.pre === pre);
@@ -150,7 +150,7 @@ function takeIn({ index, line, event }: Occurrence<Event>, all: Candidacy[]): vo
   }
 }
 
-/** Empties the logs of those whose disks a step replaces. */
+/** Resets the term, log and commit index of the servers that a `wipe` step names. */
 export function wipeLogs(event: Event, members: Map<number, Member>): void {
   for (const sid of event.type === "step" ? parseSidList(event.action["wipe"]) : []) {
     const member = members.get(sid);
@@ -167,7 +167,7 @@ function apply(event: Event, members: Map<number, Member>): void {
   if (change) members.set(event.sid, { ...member, ...change });
 }
 
-/** What an event of a server changes about it, as far as that is kept. */
+/** Returns the fields of a server's state that an event changes, or undefined if it changes none. */
 export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Member): Partial<Member> | undefined {
   switch (event.type) {
     case "state":
@@ -187,12 +187,14 @@ export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }:
   }
 }
 
-/** Those events of a step that are of a type. */
+/** Returns the step's events of the given type. */
 export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<RaftEventOf<T>>[] {
   return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
 
-/** The term of a leader is that of its member: no event names it. */
+/**
+ * Lists the leaders, highest term first. Terms come from `members`, because no event gives the initial leader's term.
+ */
 function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
   const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));
   return leaders.sort((a, b) => b.term - a.term || a.sid - b.sid);

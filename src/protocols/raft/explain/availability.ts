@@ -2,7 +2,7 @@ import type { ServiceRequirements } from "../../../compare/service-times.ts";
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { RaftTrace } from "./analyze-run.ts";
 
-/** A leader can commit from when it has committed the first entry of its term, as long as it reaches a majority that runs. */
+/** Defines when a Raft leader can serve: after its first commit, and while it reaches a majority of running voters. */
 export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
   const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
   return {

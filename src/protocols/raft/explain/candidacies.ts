@@ -5,7 +5,7 @@ import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./rounds
 
 type Told = Statement<RaftFact>;
 
-/** Who asked for votes in a step, and what was answered, term by term. */
+/** Returns facts about a step's candidacies and their votes, term by term. */
 export function buildElectionFacts(step: Step, story: RaftRun): Told[] {
   const { shown, likewise, rest } = roundsOf(step, story);
   const rounds = (list: typeof shown) =>
@@ -43,7 +43,7 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
   };
 }
 
-/** Those who refuse for the same reason, together. */
+/** Groups the voters that refused for the same reason. */
 export function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer[] {
   const answers: Answer[] = [];
   for (const ballot of ballots) {

@@ -20,7 +20,7 @@ import { detectSlowNetwork } from "./slow-network.ts";
 
 type Told = Statement<RaftFact>;
 
-/** The whole story as facts, each with the lines that prove it. */
+/** Builds the explanation of a Raft trace as facts, each with the trace lines that prove it. */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const story = analyzeRun(trace);
   const steps = story.steps.filter(({ events }) => events[0]?.event.type === "step");
@@ -83,7 +83,7 @@ function answerOf({ header, events, result }: RaftTrace, story: RaftRun): Told {
 
 function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): Told {
   const { event, end, won, line, ballots } = candidacy;
-  // With pre-vote its timeout ran out before it asked whether it should ask.
+  // With pre-vote, the timeout belongs to the earlier pre-vote candidacy, not to the winning one.
   const asked = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
@@ -112,7 +112,7 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): Told {
   };
 }
 
-/** It asked in an earlier step than that in which it had the votes. */
+/** Returns the answer for a leader that requested its votes in an earlier step than the one in which it won. */
 function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): Told {
   const { sid: leader, term, votes } = event;
   const granted = eventsOfType(step, "ballot").filter(
@@ -125,7 +125,7 @@ function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: St
   };
 }
 
-/** Earlier terms that nobody won, in this step or before, since voters had voted for another. */
+/** Counts the terms before `term` that had no winner because the vote was split. */
 function splitTerms(candidacies: readonly Candidacy[], term: number, { steps }: RaftRun): number {
   const won = new Set(steps.flatMap((step) => eventsOfType(step, "won").map((one) => one.event.term)));
   const split = candidacies.filter(({ event, ballots }) => {
@@ -151,7 +151,7 @@ function partOf(step: Step, number: number, of: number, story: RaftRun): Part<Ra
     ...ledOn(step, story),
     ...buildLogFacts(step, story),
   ];
-  // In the order in which it happened; what no single line proves comes last.
+  // Sort chronologically. Facts without trace lines come last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: Told) => first;
   told.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
   if (told.length === 0) {
@@ -170,7 +170,7 @@ function leadersGone(step: Step, { voters }: RaftRun): Told[] {
   });
 }
 
-/** Who was paused while another was elected, and led on beside it until it heard of that. */
+/** Returns a fact for each resumed leader that kept leading alongside its successor until it saw the higher term. */
 function ledOn({ from, to, before }: Step, { overlaps }: RaftRun): Told[] {
   return overlaps.flatMap(({ leaderships, began, ended }): Told[] => {
     if (began?.index !== from || !ended || ended.index >= to) return [];
@@ -184,7 +184,9 @@ function ledOn({ from, to, before }: Step, { overlaps }: RaftRun): Told[] {
   });
 }
 
-/** Leaders that learned of a higher term, and those that still have not. */
+/**
+ * Returns facts about leaders that stepped down for a higher term, and about stale leaders that have not yet done so.
+ */
 function steppedDown(step: Step): Told[] {
   const stepDownLines = new Map<string, number>();
   for (const { event, line } of eventsOfType(step, "state").toReversed()) {

@@ -2,35 +2,35 @@ import type { StepAction } from "../../../trace/format/events.ts";
 import type { BallotReason } from "../rules/events.ts";
 import type { End } from "../rules/log.ts";
 
-/** How a voter answered a candidate. */
+/** The answer that one or more voters gave to a candidate. */
 export interface Answer {
-  /** Those who answered so. */
+  /** The voters that gave this answer. */
   readonly sids: readonly number[];
   readonly why: BallotReason;
-  /** Where its own log ended. */
+  /** The last entry of the voter's log. */
   readonly end: End;
   readonly term: number;
-  /** Where the candidate's log ended. */
+  /** The last entry of the candidate's log. */
   readonly candidate: End;
   readonly votedFor: number | undefined;
   readonly leader: number | undefined;
 }
 
-/** Indexes of entries, first and last, and the term of the first of them. */
+/** A range of log entries: the first and last index, and the term of the first entry. */
 export interface Entries {
   readonly first: number;
   readonly last: number;
   readonly term: number;
 }
 
-/** How long a round trip may take, and from which range election timeouts are drawn; ms. */
+/** A network that is too slow for elections: its longest round trip and the election timeout range, in ms. */
 export interface Slow {
   readonly roundTrip: number;
   readonly timeout: readonly [min: number, max: number];
 }
 
 export type RaftFact =
-  /** Answers. `ms`: when its timeout ran out, counted from the beginning of the step. */
+  /** `leader` won the election. `ms` is the time from the start of the step until its election timeout expired. */
   | {
       readonly kind: "leads";
       readonly leader: number;
@@ -39,14 +39,14 @@ export type RaftFact =
       readonly of: number;
       readonly ms: number;
       readonly end: End;
-      /** Nobody asked before it in this step. */
+      /** True if no other candidacy preceded it in this step. */
       readonly first: boolean;
-      /** Who asked before it, and was refused for its log. */
+      /** The earlier candidates that were refused because their logs were behind. */
       readonly behind: readonly number[];
-      /** How many terms before it ended with split votes. */
+      /** Number of earlier terms that ended in a split vote. */
       readonly split: number;
     }
-  /** It asked in an earlier step than that in which it had the votes. */
+  /** `leader` won with votes that it had requested in an earlier step. */
   | {
       readonly kind: "leads-late";
       readonly leader: number;
@@ -70,7 +70,10 @@ export type RaftFact =
       readonly need: number;
       readonly of: number;
     }
-  /** `won`: how many of the terms were won, and lost again to a higher one. `slow`: timeouts do not outlast a round trip. */
+  /**
+   * No leader emerged. `won` counts the terms that were won but then superseded. `slow` is set if an election timeout
+   * can expire within one round trip.
+   */
   | {
       readonly kind: "no-winner";
       readonly terms: number;
@@ -79,7 +82,7 @@ export type RaftFact =
       readonly slow: Slow | undefined;
     }
   | { readonly kind: "unknown" }
-  /** Headings. */
+  /** The heading of a step. */
   | {
       readonly kind: "step";
       readonly number: number;
@@ -88,12 +91,12 @@ export type RaftFact =
     }
   | { readonly kind: "why-not" }
   | { readonly kind: "beside-zookeeper" }
-  /** What happened. */
+  /** The leader went down. */
   | {
       readonly kind: "leader-gone";
       readonly leader: number;
       readonly term: number;
-      /** No other voter is up. */
+      /** True if no other voter is running. */
       readonly alone: boolean;
     }
   | {
@@ -101,7 +104,7 @@ export type RaftFact =
       readonly sid: number;
       readonly term: number;
       readonly pre: boolean;
-      /** A majority would vote for it, which is why it asks now. */
+      /** True if the candidacy follows a successful pre-vote. */
       readonly encouraged: boolean;
       readonly ms: number;
       readonly end: End;
@@ -112,9 +115,9 @@ export type RaftFact =
       readonly need: number;
       readonly of: number;
       readonly won: boolean;
-      /** It is the first in this step that asks. */
+      /** True if this is the first candidacy in the step. */
       readonly first: boolean;
-      /** Others asked in the same term. */
+      /** The other candidates in the same term. */
       readonly rivals: readonly number[];
     }
   | {
@@ -126,18 +129,18 @@ export type RaftFact =
       readonly unanswered: boolean;
       readonly need: number;
     }
-  /** Requests of an earlier step arrive. */
+  /** Vote requests that were sent in an earlier step arrived in this one. */
   | {
       readonly kind: "late";
       readonly candidate: number;
       readonly pre: boolean;
       readonly first: number;
       readonly last: number;
-      /** How the last of them was answered. */
+      /** The voters that granted the last of these requests. `no` lists the refusals. */
       readonly yes: readonly number[];
       readonly no: readonly Answer[];
     }
-  /** The votes for which it asked in an earlier step come together. */
+  /** A candidate from an earlier step reached a majority in this step. */
   | {
       readonly kind: "won-late";
       readonly sid: number;
@@ -158,7 +161,7 @@ export type RaftFact =
       readonly term: number;
       readonly index: number;
       readonly commits: number | undefined;
-      /** It is committed only in this later step; the first is 1. */
+      /** The step (numbered from 1) in which the entry is committed, if that is a later step. */
       readonly later?: number;
       readonly on: readonly number[];
       readonly of: number;
@@ -171,12 +174,12 @@ export type RaftFact =
       readonly on: readonly number[];
       readonly of: number;
       readonly need: number;
-      /** Within the step in which they were written. */
+      /** Whether the entries were committed within the step in which they were written. */
       readonly committed: boolean;
-      /** They are committed only in this later step; the first is 1. */
+      /** The step (numbered from 1) in which the entries are committed, if that is a later step. */
       readonly later?: number;
     }
-  /** Clients write while nobody leads who could take it. */
+  /** Clients wrote while there was no leader to accept the write. */
   | { readonly kind: "not-written" }
   | { readonly kind: "caught-up"; readonly sids: readonly number[]; readonly last: End }
   | {
@@ -184,7 +187,7 @@ export type RaftFact =
       readonly sids: readonly number[];
       readonly entries: Entries;
       readonly leader: number;
-      /** Whose disks were replaced by empty ones before: what is discarded may have been committed. */
+      /** The servers whose disks were wiped earlier. If present, the discarded entries may have been committed. */
       readonly wiped?: readonly number[];
     }
   | { readonly kind: "quiet"; readonly leader: number | undefined; readonly term: number }
@@ -195,7 +198,7 @@ export type RaftFact =
       readonly leader: number;
       readonly term: number;
     }
-  /** It was paused, and led on beside another for so long, in ms, until it heard of the higher term. */
+  /** A paused leader resumed and led alongside the servers in `beside` for `ms`, until it saw the higher term. */
   | {
       readonly kind: "led-on";
       readonly sid: number;
@@ -203,9 +206,9 @@ export type RaftFact =
       readonly beside: readonly number[];
       readonly ms: number;
     }
-  /** Why another does not lead; the label is its sid. */
+  /** The server does not lead because it is down. The statement's label is the server's sid. */
   | { readonly kind: "down" }
-  /** Then; it is up now. */
+  /** The server was down during the election, but is running now. */
   | { readonly kind: "not-up"; readonly leader: number }
   | { readonly kind: "heard-another"; readonly leader: number; readonly other: number }
   | { readonly kind: "out-of-reach"; readonly leader: number }
@@ -224,7 +227,7 @@ export type RaftFact =
   | { readonly kind: "follows"; readonly leader: number }
   | { readonly kind: "contrast" }
   | { readonly kind: "contrast-none" }
-  /** Of today's releases, and what is left out. */
+  /** A note on the use of pre-vote in current implementations. */
   | { readonly kind: "pre-vote-today"; readonly preVote: boolean }
   | { readonly kind: "left-out" };
 

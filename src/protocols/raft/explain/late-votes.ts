@@ -5,7 +5,7 @@ import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./analy
 import { groupRefusals } from "./candidacies.ts";
 import type { LateFact, WonLateFact } from "./facts.ts";
 
-/** What candidates asked in an earlier step, and those hear only now who were out of reach or paused. */
+/** Finds vote requests from earlier steps that are answered only now, because the voter was unreachable or paused. */
 export function findLateRequests(step: Step): Statement<LateFact>[] {
   const own = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
   const ballots = eventsOfType(step, "ballot").filter(({ line }) => !own.has(line));
@@ -25,7 +25,7 @@ export function findLateRequests(step: Step): Statement<LateFact>[] {
   });
 }
 
-/** Those whose votes came together only now. */
+/** Returns a fact for each candidate from an earlier step that reaches a majority in this step. */
 export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLateFact>[] {
   return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;
@@ -33,7 +33,7 @@ export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLate
   });
 }
 
-/** Elections won in this step by who asked in an earlier one. */
+/** Finds the elections won in this step by candidates that requested their votes in an earlier step. */
 export function findLateWins(step: Step): Occurrence<RaftEventOf<"won">>[] {
   return eventsOfType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
 }

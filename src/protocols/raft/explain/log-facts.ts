@@ -16,7 +16,7 @@ import type { RaftFact } from "./facts.ts";
 
 type Told = Statement<RaftFact>;
 
-/** What leaders appended, who got it, and what had to go. */
+/** Returns a step's facts about log entries: which were appended, replicated and discarded. */
 export function buildLogFacts(step: Step, story: RaftRun): Told[] {
   return [...notWritten(step), ...appended(step, story), ...discarded(step, story), ...caughtUp(step, story)];
 }
@@ -72,7 +72,7 @@ function appended(step: Step, story: RaftRun): Told[] {
   });
 }
 
-/** In which later step an entry is committed, by its leader or by another that has it; the first step is 1. */
+/** Returns the later step (numbered from 1) in which any server commits the entry, or undefined if none does. */
 function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
   const found = later.find((one) =>
@@ -110,14 +110,14 @@ function discarded(step: Step, story: RaftRun): Told[] {
   });
 }
 
-/** Whose disks have been replaced by empty ones by then. */
+/** Returns the servers whose disks were wiped before this step. */
 function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   const earlier = steps.slice(0, steps.indexOf(step)).flatMap(({ events }) => events);
   const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? parseSidList(event.action["wipe"]) : []));
   return sortUnique(wiped);
 }
 
-/** Those that got more than what the leaders appended in this step. */
+/** Returns a fact about the servers that caught up on entries that the leader already had before this step. */
 function caughtUp(step: Step, { voters, learners }: RaftRun): Told[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;

@@ -5,7 +5,7 @@ import type { RaftFact } from "./facts.ts";
 
 type Labelled = Statement<RaftFact> & { readonly label: string };
 
-/** Why each of the others does not lead, when somebody does. */
+/** Explains why each other server is not the leader. Returns nothing if the run ends without a leader. */
 export function explainLosses({ result }: RaftTrace, story: RaftRun): Labelled[] {
   const last = story.steps.at(-1);
   const leader = result?.leader;
@@ -27,7 +27,7 @@ function reason(sid: number, leader: number, step: Step | undefined, last: Step,
   if (!step) return told({ kind: "follows", leader });
   const then = step.after.get(sid);
   if (then?.state === "LEADING") {
-    // It is told in a later step, of whatever term comes first.
+    // This server learned of a higher term in a later step. Report the first such term.
     const [heard] = story.steps.flatMap((one) =>
       eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === then.term),
     );
@@ -56,7 +56,9 @@ function reason(sid: number, leader: number, step: Step | undefined, last: Step,
   return told({ kind: "log-behind", end, newer, newest, need: story.majority }, lines);
 }
 
-/** Whether the network's last split before the end of a step left two of them, neither paused, on one side. */
+/**
+ * Whether two servers were on the same side of a network partition, with neither paused, at the end of step `until`.
+ */
 function isBeside(one: number, other: number, until: Step, story: RaftRun): boolean {
   const begins = story.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);
   const actions = begins.flatMap((event) => (event?.type === "step" ? [event.action] : []));

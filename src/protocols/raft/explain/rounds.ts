@@ -4,30 +4,33 @@ import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Candidacy, RaftRun, Step } from "./analyze-run.ts";
 
-/** Candidacies for one term, or questions before it. */
+/** The candidacies for one term, or the pre-votes that precede it. */
 export interface Round {
   readonly term: number;
   readonly pre: boolean;
   readonly candidacies: readonly Candidacy[];
 }
 
-/** Terms in a row that came to nothing, of which only how many is told. */
+/** Consecutive terms without a winner, which are summarized instead of being described individually. */
 export interface RepeatedFailedTerms {
   readonly rounds: readonly Round[];
   readonly pre: boolean;
   readonly first: number;
   readonly last: number;
   readonly candidates: readonly number[];
-  /** Whether a majority answered in none of them. */
+  /** True if no candidate received answers from a majority. */
   readonly unanswered: boolean;
   readonly lines: readonly number[];
 }
 
-/** Of more terms in vain than these only the first few are told one by one. */
+/** With more failed rounds than this, only the first few are described individually. */
 const mostInVain = 4;
 const shownInVain = 2;
 
-/** The candidacies of a step, term by term; of many in vain, the first of them one by one. */
+/**
+ * Groups a step's candidacies into rounds. A long series of failed rounds is split into the first few (`shown`), a
+ * summary (`likewise`) and the remaining rounds (`rest`).
+ */
 export function roundsOf(
   step: Step,
   story: RaftRun,
@@ -79,13 +82,12 @@ function isWon({ candidacies, pre }: Round): boolean {
   return !pre && candidacies.some(({ won }) => won);
 }
 
-/** Who said yes, the candidate among them. */
+/** Returns the servers that voted for a candidate, including the candidate itself. */
 export function votesOf({ event, ballots }: Candidacy): number[] {
   const yes = ballots.filter((ballot) => ballot.event.granted).map((ballot) => ballot.event.sid);
   return sortUnique([event.sid, ...yes]);
 }
 
-/** In sid order. */
 export function sortBySid<E extends AnyEvent & { readonly sid: number }>(
   list: readonly Occurrence<E>[],
 ): Occurrence<E>[] {

@@ -5,7 +5,10 @@ import type { Slow } from "./facts.ts";
 
 const network = v.looseObject({ latency: v.union([v.number(), v.tuple([v.number(), v.number()])]) });
 
-/** Timeouts that run out before answers can be there (§5.6: a broadcast must take far less than an election timeout). */
+/**
+ * Detects a network in which an election timeout can expire before the votes arrive. Raft requires the broadcast time
+ * to be far below the election timeout (§5.6).
+ */
 export function detectSlowNetwork({ cluster }: RaftTrace["header"]): Slow | undefined {
   const given = v.safeParse(network, cluster["network"]);
   const part = v.safeParse(raftExtension.schema, cluster["raft"] ?? {});

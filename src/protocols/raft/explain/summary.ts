@@ -4,7 +4,7 @@ import type { RaftTrace } from "./analyze-run.ts";
 import { availabilityRequirementsOf } from "./availability.ts";
 import { writeOutcomeOf } from "./writes.ts";
 
-/** What a comparison takes from a trace. */
+/** Summarizes a trace for `compare`. */
 export function summarize(trace: RaftTrace): Summary {
   return {
     watches: null,
@@ -14,7 +14,7 @@ export function summarize(trace: RaftTrace): Summary {
   };
 }
 
-/** How many terms were begun: a vote is asked for in each. */
+/** Counts the terms in which a candidate requested votes, ignoring pre-votes. */
 function termsOf({ events }: RaftTrace): number {
   return new Set(events.flatMap((event) => (event.type === "candidate" && !event.pre ? [event.term] : []))).size;
 }

@@ -13,23 +13,23 @@ import {
   wipeLogs,
 } from "./analyze-run.ts";
 
-/** Entries of which no leader has said that they are committed: those of a log from `first` on. */
+/** Entries that no leader has committed yet: those in `log` from index `first` onwards. */
 interface Pending {
   readonly log: Log;
   readonly first: number;
-  /** Of the leader that has to commit them, or is lost before. */
+  /** The term of the leader that was responsible for committing the entries. */
   readonly term: number;
 }
 
-/** The longest log of which it is known that no later leader has another one, and the term in which that became known. */
+/** The longest log that every later leader is known to contain, and the term in which this became known. */
 interface Decided {
   readonly log: Log;
   readonly term: number;
 }
 
 /**
- * What became of the entries that were not committed when their leader was lost: a later leader commits them, or others
- * in their place (§5.4). Entries that the description gives count where it has a leader.
+ * Determines what happened to the entries that were uncommitted when their leader was lost. A later leader either
+ * commits or overwrites them (§5.4). Entries from the scenario count only if it has an initial leader.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const begun = atFirst(trace);
@@ -59,7 +59,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
       event.type === "commit" &&
       commonPrefixLength(now.log, decided.log) < Math.min(event.index, lengthOf(decided.log))
     ) {
-      // Others stand where entries were committed before: disks are gone.
+      // Committed entries were overwritten, which can happen only after disks were wiped.
       return "committed-lost";
     } else if (event.type === "commit" && event.index > lengthOf(decided.log)) {
       decided = { log: entriesUpTo(now.log, event.index), term: event.term };
@@ -68,7 +68,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const last = typeof leader === "number" ? members.get(leader) : undefined;
-  // Whoever leads at the end brings its log to all others, even if the run ends before it has.
+  // The final leader's log will replace all others, even if the run ends before that happens.
   if (last) decided = last;
   judge();
   if (kept && lost) return "split";
@@ -77,7 +77,10 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   return leader === null && pending.length > 0 ? "open" : "none";
 }
 
-/** What is on the disks before the first step. Without a leader at the start nobody knows what of it is committed. */
+/**
+ * Returns the pending and committed entries before the first step. Both are empty without an initial leader, because it
+ * is then unknown which entries are committed.
+ */
 function atFirst({ header, events }: RaftTrace): { pending: Pending[]; decided: Decided } {
   const { leader, servers } = header.cluster;
   if (leader == null) return { pending: [], decided: { log: emptyLog, term: 0 } };
@@ -92,7 +95,7 @@ function atFirst({ header, events }: RaftTrace): { pending: Pending[]; decided: 
   return { pending, decided: { log, term } };
 }
 
-/** A leader appends what clients wrote. */
+/** Whether the event is a leader appending client writes to its own log. */
 function isWrite(event: TimedRaftEvent): event is RaftEventOf<"append"> {
   return event.type === "append" && event.sid === event.leader && !event.noop;
 }
@@ -101,7 +104,10 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
   return event.type === "step" && event.action["wipe"] !== undefined;
 }
 
-/** Of what is decided, it only counts what a later leader did: before that, none was lost. */
+/**
+ * Compares pending entries with the decided log. They count as kept or lost only if a later leader decided that log.
+ * `rest` holds the entries that are still pending.
+ */
 function judgement({ log, first, term }: Pending, decided: Decided): { kept: boolean; lost: boolean; rest: Pending[] } {
   const later = decided.term > term;
   const shared = commonPrefixLength(log, decided.log);

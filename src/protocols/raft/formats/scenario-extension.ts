@@ -4,10 +4,10 @@ import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/m
 import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
 import type { RaftOptions } from "../rules/server.ts";
 
-/** The paper's choice: 150 to 300 ms (§9.3); heartbeats well within that. */
+/** The default election timeout is the Raft paper's 150 to 300 ms (§9.3). The heartbeat interval is well below that. */
 const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 
-/** A minute: more than that is no election timeout. */
+/** Maximum election timeout and heartbeat interval, in ms. */
 export const maxTimeout = 60_000;
 const timeout = integer(1, maxTimeout, "milliseconds");
 const range = v.strictTuple([timeout, timeout], expectedMessage(["latencyRange"]));
@@ -22,12 +22,12 @@ const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], hea
   ),
 });
 
-/** What a description says, defaults filled in. */
+/** Returns a scenario's Raft options with the defaults filled in. */
 export function optionsOf(data: unknown): RaftOptions {
   return { ...defaults, ...(data as Partial<RaftOptions> | undefined) };
 }
 
-/** Raft's part of a cluster description. */
+/** Raft's scenario options, and the scenario fields that Raft ignores. */
 export const raftExtension: ProtocolExtension<RaftOptions> = {
   schema,
   options: (data) => {

@@ -12,7 +12,7 @@ const logEnd = {
   lastLogIndex: nonNegativeInteger("index of that entry"),
 };
 
-/** Raft's own events. */
+/** Schemas of Raft's trace events. */
 export const schemas = [
   v.looseObject({
     type: v.literal("candidate"),

@@ -1,6 +1,6 @@
 import { buildCsvColumns } from "../../../render/protocol/csv.ts";
 
-/** Of traces as CSV, in the order that version 0.1 printed for a failure; behind them what it left out there. */
+/** The CSV columns of a Raft trace. They keep the order that version 0.1 printed for a failure; new ones come last. */
 export const csvColumns =
   buildCsvColumns(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
   content.term content.lastLogTerm content.lastLogIndex was by candidate granted why voterTerm candidateLogTerm

@@ -2,5 +2,5 @@ import { createMessageLookup } from "../../../locales/languages.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** What Raft says about itself. */
+/** Returns Raft's messages in the given language. */
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });

@@ -5,7 +5,7 @@ import type { RaftFact } from "../explain/facts.ts";
 import { explainLosses } from "../explain/losses.ts";
 import { messagesOf } from "./messages.ts";
 
-/** The short explanation: who asked first with a log that is new enough. */
+/** Raft's short explanation: which server first requested votes with an up-to-date log, and why the others lost. */
 export const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]> = {
   words: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {

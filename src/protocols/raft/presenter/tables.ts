@@ -30,7 +30,7 @@ interface Context {
   readonly signs: Symbols;
 }
 
-/** One step: who asked for votes in which term, what it came to, and what became of the logs. */
+/** Renders one step as tables: the candidacies in each term, their results, and the changes to the logs. */
 export function renderSection(
   { from }: Section<TimedRaftEvent>,
   trace: RaftTrace,
@@ -54,14 +54,14 @@ function stepBlocks(context: Context): Block[] {
     ...steppedDown(context),
     ...lateLines(context),
   ];
-  // In the order in which it happened.
+  // Sort chronologically.
   told.sort((a, b) => a.line - b.line);
   const first = story.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
   const legend: Block[] = step === first ? [{ kind: "line", text: texts.legend, tone: "quiet" }] : [];
   return [...legend, ...told.flatMap(({ blocks }) => blocks), ...replicationBlocks(context), ...endBlocks(context)];
 }
 
-/** What is told from a line of the trace on. */
+/** Output blocks with the trace line that determines their position. */
 interface At {
   readonly line: number;
   readonly blocks: readonly Block[];
@@ -82,7 +82,7 @@ function roundBlocks(round: Round, context: Context): Block[] {
   ];
 }
 
-/** Whose timeout ran out when, after the step began. */
+/** Returns the note for a round's heading: whose timeout expired and when, or whose pre-vote succeeded. */
 function noteOf({ candidacies }: Round, { step, texts }: Context): string {
   const [first] = candidacies;
   if (!first) return "";
@@ -106,7 +106,7 @@ function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
   return [line(`S${event.sid}`), line(endText(end)), lines, [tally]];
 }
 
-/** What voters said, those together who said the same. */
+/** Formats the voters' answers, with one line per distinct answer. */
 function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], texts: RaftTableMessages): CellLine[] {
   const groups = groupBy(ballots, ({ event }) => answerText(event, false, texts));
   return groups.map((group): CellLine => {
@@ -142,7 +142,7 @@ function likewiseBlock(
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, story.majority) };
 }
 
-/** What was asked in an earlier step, and came of it only now. */
+/** Describes the vote requests from earlier steps that are answered or won in this step. */
 function lateLines({ step, story, texts }: Context): At[] {
   const said = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
@@ -151,12 +151,12 @@ function lateLines({ step, story, texts }: Context): At[] {
   return said.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
 
-/** What every server had before the step, and has after it; those for which nothing changed are left out. */
+/** Renders a table of each server's log before and after the step. Unchanged servers are omitted. */
 function replicationBlocks({ step, texts, signs }: Context): Block[] {
   const changed = changedLogs(step);
   if (changed.length === 0) return [];
   const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
-  // Of a large cluster, servers that did the same share a row.
+  // In a large cluster, servers with identical changes share a row.
   const groups =
     changed.length > condenseThreshold
       ? groupBy(changed, (one) => JSON.stringify(cells(one)))
@@ -204,7 +204,7 @@ function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "
   ];
 }
 
-/** The runs behind an index, each with its term: `9–10, term 2`. */
+/** Formats the entries after index `from`, with one line per term, for example `9–10, term 2`. */
 function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
   let last = from;
   return entriesAfter(log, from).map(({ term, count }) => {
@@ -214,7 +214,7 @@ function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts
   });
 }
 
-/** Leaders that found out that they are so no longer. */
+/** Returns a line for each leader that stepped down after learning of a higher term. */
 function steppedDown({ step, texts }: Context): At[] {
   return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
     const led = step.events.some((other) => {
@@ -226,7 +226,7 @@ function steppedDown({ step, texts }: Context): At[] {
   });
 }
 
-/** Who leads now, and who only believes so. */
+/** Describes the leader at the end of the step, and any stale leaders. */
 function endBlocks({ step, story, texts }: Context): Block[] {
   const said: string[] = [];
   const [leader, ...stale] = step.leaders;

@@ -1,11 +1,11 @@
-/** Terms and votes: Raft §5.1, §5.2, §5.4.1, and pre-vote (thesis, §9.6; etcd-io/raft, PreVote). */
+/** Terms and voting (Raft paper §5.1, §5.2, §5.4.1), and pre-vote (Ongaro's thesis §9.6; PreVote in etcd-io/raft). */
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";
 import { becomeLeader } from "./replication.ts";
 import type { Turn } from "./turn.ts";
 
-/** Nothing came from a leader, and nobody got its vote, for as long as its timeout. */
+/** Starts an election or a pre-vote after the server has neither heard from a leader nor voted for a full timeout. */
 export function onElectionTimeout(turn: Turn): void {
   const { tries, unanswered, config } = turn.server;
   turn.set({ tries: tries + 1, unanswered: unanswered + 1 });
@@ -13,7 +13,7 @@ export function onElectionTimeout(turn: Turn): void {
   else campaign(turn, "timeout");
 }
 
-/** Asks who would vote for it, and leaves its term as it is until a majority would. */
+/** Asks the voters whether they would vote for this server. Its term stays unchanged until a majority agrees. */
 function askBefore(turn: Turn): void {
   const { sid, currentTerm } = turn.server;
   turn.become("pre-candidate", "timeout", { leader: null, leaderAlive: false, votes: [sid], answered: [sid] });
@@ -21,7 +21,7 @@ function askBefore(turn: Turn): void {
   if (turn.server.config.majority === 1) campaign(turn, "pre-vote");
 }
 
-/** Begins a term, votes for itself, and asks for the other votes. */
+/** Starts a new term, votes for this server and requests the other votes. */
 function campaign(turn: Turn, cause: "timeout" | "pre-vote"): void {
   const { sid, currentTerm, config } = turn.server;
   const term = currentTerm + 1;
@@ -39,7 +39,7 @@ function ask(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeou
   for (const voter of config.voters) if (voter !== sid) turn.send(voter, { kind, term, lastLogTerm, lastLogIndex });
 }
 
-/** A candidate asks: one vote a term, first come first served, and none for a log that is behind. */
+/** Answers a vote request. A server grants one vote per term, to the first candidate whose log is up to date. */
 export function onVoteRequest(turn: Turn, from: number, request: VoteRequest): void {
   const pre = request.kind === "PreVote";
   if (!pre) learnTerm(turn, from, request);
@@ -85,10 +85,10 @@ function tellBallot(turn: Turn, candidate: number, request: VoteRequest, why: Ba
   turn.tell(ballot);
 }
 
-/** A voter answers. What belongs to an earlier candidacy counts no more. */
+/** Handles a voter's answer. Answers to an earlier candidacy are ignored. */
 export function onVoteResult(turn: Turn, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // Who grants a pre-vote may already be in the term that was asked about: its vote there is still free.
+  // A server that grants a pre-vote may already be in the requested term with its vote unused, so do not step down.
   if (!(pre && result.voteGranted)) learnTerm(turn, from, result);
   const { server } = turn;
   const { role, currentTerm, config } = server;
@@ -105,7 +105,7 @@ function withSid(sids: readonly number[], sid: number): readonly number[] {
   return sids.includes(sid) ? sids : [...sids, sid];
 }
 
-/** Whoever learns of a higher term is in it from then on, and follows whoever will lead there (§5.1). */
+/** Adopts the message's term and becomes a follower if that term is higher than the current one (§5.1). */
 export function learnTerm(turn: Turn, from: number, { term, kind }: { term: number; kind: string }): void {
   const { sid, currentTerm: was } = turn.server;
   if (term <= was) return;
@@ -114,7 +114,7 @@ export function learnTerm(turn: Turn, from: number, { term, kind }: { term: numb
   stepDown(turn, "higher-term");
 }
 
-/** A follower again, which as yet knows of no leader. */
+/** Makes the server a follower that does not know a leader yet. */
 export function stepDown(turn: Turn, reason: "higher-term" | "leader"): void {
   const led = turn.server.role === "leader";
   turn.become("follower", reason, {

@@ -4,43 +4,43 @@ import type { Log } from "./log.ts";
 /** Why a vote was given or refused. */
 export type BallotReason =
   | "granted"
-  /** The voter is in a later term: what is older is refused (§5.1). */
+  /** The candidate's term is older than the voter's (§5.1). */
   | "older-term"
-  /** It has voted for somebody else in this term (§5.2). */
+  /** The voter has already voted for another candidate in this term (§5.2). */
   | "already-voted"
-  /** Its own log is more up to date (§5.4.1). */
+  /** The voter's log is more up to date than the candidate's (§5.4.1). */
   | "log-behind"
-  /** Pre-vote: it has heard from a leader within the shortest election timeout, or leads itself (thesis, §9.6). */
+  /** Pre-vote only: the voter is the leader, or heard from one within the minimum election timeout (thesis §9.6). */
   | "leader-alive";
 
-/** What a trace tells of a Raft server, besides what all protocols tell. */
+/** The trace events of a Raft server, in addition to those shared by all protocols. */
 export type RaftEvent =
   | {
       readonly type: "state";
       readonly sid: number;
       readonly from: ActorState;
       readonly to: ActorState;
-      /** start, restart; timeout; elected; leader (there is another one), higher-term. */
+      /** The cause of the state change. `leader` means that the server heard from another leader of its term. */
       readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term";
       readonly term: number;
     }
-  /** It asks for votes: in a new term of its own; with `pre`, whether it would get them in that term. */
+  /** A server requests votes for a new term. With `pre`, it only asks whether it would get them. */
   | {
       readonly type: "candidate";
       readonly sid: number;
       readonly term: number;
       readonly pre: boolean;
-      /** What made it: its election timeout, or a majority's answers to its pre-vote. */
+      /** The trigger: an election timeout, or a successful pre-vote. */
       readonly cause: "timeout" | "pre-vote";
       readonly lastLogTerm: number;
       readonly lastLogIndex: number;
     }
-  /** A voter answers a candidate. The logs' ends are those that it compares. */
+  /** A voter answers a candidate. The event includes the last entries of the two logs that it compared. */
   | {
       readonly type: "ballot";
       readonly sid: number;
       readonly candidate: number;
-      /** The candidate's. */
+      /** The term for which the candidate requested the vote. */
       readonly term: number;
       readonly pre: boolean;
       readonly granted: boolean;
@@ -51,9 +51,9 @@ export type RaftEvent =
       readonly lastLogIndex: number;
       readonly candidateLogTerm: number;
       readonly candidateLogIndex: number;
-      /** Whom it has voted for in this term. */
+      /** The candidate that the voter already voted for in this term. Present only for `already-voted`. */
       readonly votedFor?: number;
-      /** The leader that it hears from. */
+      /** The leader that the voter recently heard from. Present only for `leader-alive`. */
       readonly leader?: number;
     }
   /** A candidate has the votes of a majority. */
@@ -65,23 +65,23 @@ export type RaftEvent =
       readonly term: number;
       readonly was: number;
       readonly from: number;
-      /** The message that told it. */
+      /** The kind of message that carried the higher term. */
       readonly by: string;
     }
-  /** Entries come to a server's log: `first` to `last`. */
+  /** A server appends the entries with indexes `first` to `last` to its log. */
   | {
       readonly type: "append";
       readonly sid: number;
-      /** Who sent them; a leader's own come from itself. */
+      /** The leader that sent the entries. It equals `sid` if the leader appends to its own log. */
       readonly leader: number;
       readonly term: number;
       readonly first: number;
       readonly last: number;
       readonly entries: Log;
-      /** The entry with which a leader begins its term, and that says nothing (§8). */
+      /** Set for the empty entry that a leader appends at the start of its term (§8). */
       readonly noop?: true;
     }
-  /** Entries go that conflict with the leader's (§5.3). */
+  /** A follower discards entries that conflict with the leader's log (§5.3). */
   | {
       readonly type: "discard";
       readonly sid: number;
@@ -91,7 +91,7 @@ export type RaftEvent =
       readonly last: number;
       readonly entries: Log;
     }
-  /** What a server knows to be committed. */
+  /** A server advances its commit index from `was` to `index`. */
   | {
       readonly type: "commit";
       readonly sid: number;

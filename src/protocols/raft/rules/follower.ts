@@ -1,4 +1,4 @@
-/** A follower's side of the log: AppendEntries as figure 2 has it (Raft §5.3). */
+/** The follower's side of log replication: AppendEntries as in figure 2 of the Raft paper (§5.3). */
 import { learnTerm, stepDown } from "./election.ts";
 import {
   append,
@@ -13,7 +13,7 @@ import {
 import type { AppendEntries } from "./messages.ts";
 import type { Turn } from "./turn.ts";
 
-/** A leader sends entries, or only makes itself heard. */
+/** Handles entries or a heartbeat from a leader. */
 export function onAppendEntries(turn: Turn, from: number, message: AppendEntries): void {
   learnTerm(turn, from, message);
   const { currentTerm, role } = turn.server;
@@ -44,7 +44,7 @@ function answer(turn: Turn, to: number, result: { success: boolean; index: numbe
   turn.send(to, { kind: "AppendEntriesResult", term: turn.server.currentTerm, ...result });
 }
 
-/** There is a leader of this term: candidates give up (§5.2), timeouts begin anew. */
+/** Accepts the leader of the current term: a candidate steps down (§5.2), and the election timeout restarts. */
 function hearFrom(turn: Turn, leader: number): void {
   if (turn.server.role !== "follower") stepDown(turn, "leader");
   const { options } = turn.server.config;
@@ -55,7 +55,10 @@ function hearFrom(turn: Turn, leader: number): void {
   if (options.preVote) turn.setTimer("lease", options.electionTimeout[0]);
 }
 
-/** What conflicts goes, with all that follows it; what is there already stays; the rest is appended. */
+/**
+ * Merges the leader's entries into the log: keeps matching entries, discards from the first conflict, and appends the
+ * rest.
+ */
 function take(turn: Turn, leader: number, prevLogIndex: number, entries: Log): void {
   const { sid, log, currentTerm: term } = turn.server;
   const own = entriesAfter(log, prevLogIndex);

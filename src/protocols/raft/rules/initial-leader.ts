@@ -4,8 +4,8 @@ import type { Config, Progress } from "./server.ts";
 import type { Turn } from "./turn.ts";
 
 /**
- * There is a leader before the first step: those who are up know it, and voted for it; it knows how far their
- * logs go along with its own.
+ * Initializes a server for a scenario that starts with a leader. All running servers know the leader, and the voters
+ * among them have voted for it. The leader knows how far their logs match its own.
  */
 export function startWithLeader(turn: Turn, leader: number, up: readonly number[]): void {
   const { sid, config, log } = turn.server;

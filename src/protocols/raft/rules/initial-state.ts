@@ -3,11 +3,11 @@ import { counterOf, epochOf } from "../../../zxid.ts";
 import { append, commonPrefixLength, emptyLog, endOf, isUpToDate, type Log, lengthOf } from "./log.ts";
 import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server.ts";
 
-/** Everybody before the first step, down: what each has on its disk comes from the description. */
+/** Creates the initial state of every server. All servers are down, and their disk contents come from the scenario. */
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const common = commonCounters(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
-  // Whoever made the newest entry led its term, by the votes of a majority: nobody can win that term, or one before it.
+  // A majority elected the leader that created the newest entry, so no server can win that term or an earlier one.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -21,12 +21,12 @@ export function createInitialServers({ servers, options }: Ensemble<RaftOptions>
   return new Map([...disks].map(([sid, disk]) => [sid, createDownServer(sid, config, disk)]));
 }
 
-/** A zxid is an entry whose term is the zxid's epoch; its index is its place in the server's log. */
+/** Converts a server's zxids to a Raft log. Each zxid becomes an entry whose term is the zxid's epoch. */
 function logOf({ zxid, log }: ConfiguredServer, common: ReadonlyMap<number, number>): Log {
   return log ? append(historyUpTo(common, beforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
 }
 
-/** How many transactions each epoch has had, as far as the zxids say. */
+/** Returns the number of transactions in each epoch, as far as the servers' zxids show. */
 function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
@@ -36,7 +36,7 @@ function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<numbe
   return new Map([...counters].sort(([a], [b]) => a - b));
 }
 
-/** The history that servers have in common, up to a zxid. */
+/** Returns the servers' shared history up to `zxid` as a Raft log. */
 function historyUpTo(counters: ReadonlyMap<number, number>, zxid: bigint): Log {
   let log: Log = emptyLog;
   for (const [term, counter] of counters) {
@@ -54,14 +54,14 @@ function entriesOf(zxids: readonly bigint[]): Log {
   );
 }
 
-/** The zxid before a log that is given; nothing, where that is empty or begins with the first of all. */
+/** Returns the zxid just before the first entry of an explicit log, or 0 if the log is empty. */
 function beforeLog([first = 1n]: readonly bigint[]): bigint {
   return first - 1n;
 }
 
 /**
- * Up to which index of the log of a leader everything is committed: what a majority has, unless somebody who
- * could be elected lacks it (then it can only have been logged, §5.4.2).
+ * Returns the initial leader's commit index. An entry is committed if a majority has it and no electable server lacks
+ * it (§5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -74,8 +74,10 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 }
 
 /**
- * The term of a leader: the highest of those who are up. A leader has all entries of its term; where others
- * have more of that one, it leads the next. Nobody leads in term 0: whoever stands for a term raises its own first (§5.2).
+ * Returns the initial leader's term, which is normally the highest term of the running servers.
+ *
+ * A leader has all entries of its term, so the next term is used if another server has more of them. The result is at
+ * least 1, because a candidate always increments its term (§5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const own = disks.get(leader)?.log ?? emptyLog;

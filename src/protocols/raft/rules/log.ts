@@ -1,18 +1,18 @@
-/** Entries of one term that follow each other. */
+/** A run of consecutive log entries with the same term. */
 export interface TermRun {
   readonly term: number;
   readonly count: number;
 }
 
 /**
- * A log, from index 1, as few runs as possible: there may be more entries than could be listed. What an entry says is of
- * no interest; index and term name it (§5.3, Log Matching). Immutable.
+ * An immutable log, indexed from 1. It is run-length encoded, because there may be too many entries to list. Entries
+ * have no content: index and term identify them (§5.3, Log Matching).
  */
 export type Log = readonly TermRun[];
 
 export const emptyLog: Log = [];
 
-/** Where a log ends: term and index of its last entry, both 0 when there is none. */
+/** The term and index of a log's last entry. Both are 0 for an empty log. */
 export interface End {
   readonly term: number;
   readonly index: number;
@@ -28,7 +28,7 @@ export function lengthOf(log: Log): number {
   return length;
 }
 
-/** The term of the entry there; 0 before the first entry, and -1 behind the last. */
+/** Returns the term of the entry at `index`. Returns 0 for index 0, and -1 for an index past the end. */
 export function termAt(log: Log, index: number): number {
   if (index === 0) return 0;
   let length = 0;
@@ -39,7 +39,7 @@ export function termAt(log: Log, index: number): number {
   return -1;
 }
 
-/** The entries up to that index. */
+/** Returns the entries up to and including `index`. */
 export function entriesUpTo(log: Log, index: number): Log {
   const kept: TermRun[] = [];
   let left = index;
@@ -51,7 +51,7 @@ export function entriesUpTo(log: Log, index: number): Log {
   return kept;
 }
 
-/** The entries behind that index. */
+/** Returns the entries after `index`. */
 export function entriesAfter(log: Log, index: number): Log {
   const kept: TermRun[] = [];
   let skip = index;
@@ -62,7 +62,7 @@ export function entriesAfter(log: Log, index: number): Log {
   return kept;
 }
 
-/** The log with more behind it. */
+/** Returns the log with the entries of `more` appended. */
 export function append(log: Log, more: Log): Log {
   const all: TermRun[] = [...log];
   for (const { term, count } of more) {
@@ -73,7 +73,7 @@ export function append(log: Log, more: Log): Log {
   return all;
 }
 
-/** Up to which index two logs are the same. */
+/** Returns the index up to which two logs are identical. */
 export function commonPrefixLength(a: Log, b: Log): number {
   let shared = 0;
   for (const [at, one] of a.entries()) {
@@ -85,7 +85,7 @@ export function commonPrefixLength(a: Log, b: Log): number {
   return shared;
 }
 
-/** The index of the first entry of the same term as the one there. */
+/** Returns the index of the first entry that has the same term as the entry at `index`. */
 export function firstOfTerm(log: Log, index: number): number {
   let length = 0;
   for (const { count } of log) {
@@ -95,10 +95,7 @@ export function firstOfTerm(log: Log, index: number): number {
   return index;
 }
 
-/**
- * Whether a log is at least as up to date as another (§5.4.1): the term of the last entry decides; of equal terms, the
- * longer log.
- */
+/** Whether log `one` is at least as up to date as `other` (§5.4.1). The higher last term wins, then the longer log. */
 export function isUpToDate(one: End, other: End): boolean {
   return one.term === other.term ? one.index >= other.index : one.term > other.term;
 }

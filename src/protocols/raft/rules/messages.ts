@@ -1,14 +1,14 @@
 import type { Log } from "./log.ts";
 
-/** What every message has. */
+/** The fields shared by all messages. */
 interface Common {
-  /** The sender's currentTerm; in a PreVote the term that it would begin. */
+  /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
-  /** The sender has tried in vain for so long that nothing new comes of its messages, nor of those that answer them. */
+  /** Set if the sender keeps retrying without progress. The message and its replies then count as redundant. */
   readonly vain?: true;
 }
 
-/** RequestVote RPC (figure 2), or the question before it that binds nobody (thesis, §9.6). */
+/** The RequestVote RPC (figure 2), or the non-binding PreVote that precedes it (thesis §9.6). */
 export interface VoteRequest extends Common {
   readonly kind: "RequestVote" | "PreVote";
   readonly lastLogTerm: number;
@@ -17,12 +17,12 @@ export interface VoteRequest extends Common {
 
 export interface VoteResult extends Common {
   readonly kind: "RequestVoteResult" | "PreVoteResult";
-  /** The term that was asked about. */
+  /** The term of the request that is being answered. */
   readonly asked: number;
   readonly voteGranted: boolean;
 }
 
-/** AppendEntries RPC (figure 2); with no entries it is a heartbeat. */
+/** The AppendEntries RPC (figure 2). Without entries, it is a heartbeat. */
 export interface AppendEntries extends Common {
   readonly kind: "AppendEntries";
   readonly prevLogIndex: number;
@@ -34,9 +34,9 @@ export interface AppendEntries extends Common {
 export interface AppendEntriesResult extends Common {
   readonly kind: "AppendEntriesResult";
   readonly success: boolean;
-  /** Up to where the log is now known to be the leader's; when it was refused, prevLogIndex. */
+  /** The index up to which the log now matches the leader's. On failure, it is the request's prevLogIndex. */
   readonly index: number;
-  /** When it was refused: where the leader may try next, so that it skips all of a term at once (end of §5.3). */
+  /** On failure, the index that the leader should try next. This skips a whole conflicting term (end of §5.3). */
   readonly retry?: number;
 }
 

@@ -2,7 +2,7 @@ import type { ClusterView, Ensemble, Outcome } from "../../../simulation/actors/
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
 import { isVoter, type RaftOptions, type Server, stateOf } from "./server.ts";
 
-/** What a server is at the end. */
+/** Returns a server's entry in the trace's result line. */
 export function status(server: Server) {
   const { term: lastTerm, index: lastIndex } = endOf(server.log);
   const { leader, currentTerm: term, commitIndex: committed } = server;
@@ -10,8 +10,8 @@ export function status(server: Server) {
 }
 
 /**
- * Who leads: in the highest term, and a majority that it reaches follows it there. Who could: whoever would get the
- * votes of a majority if its timeout were the next to run out.
+ * Determines the result. The leader is followed by a majority that it can reach; if several qualify, the highest term
+ * wins. A server is eligible if it would get a majority of the votes, were its timeout the next to expire.
  */
 export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];
@@ -36,7 +36,10 @@ export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Ou
   };
 }
 
-/** Whether everybody who runs follows one leader, has all that it has, committed, and hears it before a timeout runs out. */
+/**
+ * Whether the cluster is stable: all running servers follow one leader, have committed its whole log, and receive its
+ * heartbeats in time.
+ */
 export function isAtRest(view: ClusterView<Server>, { options }: Ensemble<RaftOptions>, latencyMs: number): boolean {
   if (options.heartbeat + latencyMs >= options.electionTimeout[0]) return false;
   const up = [...view.states.values()].filter(({ sid }) => view.running(sid));

@@ -8,8 +8,8 @@ import { crash, createDownServer, type RaftOptions, type Server } from "./server
 import { step } from "./step.ts";
 
 /**
- * Raft (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", extended version, 2014: §5.1 to
- * §5.4, and the entry of §8 with which a leader begins), with pre-vote (Ongaro's thesis, §9.6; etcd-io/raft) as an option.
+ * Raft as described in §5.1 to §5.4 of "In Search of an Understandable Consensus Algorithm" (Ongaro and Ousterhout,
+ * extended version, 2014), plus the no-op entry of §8. Pre-vote (Ongaro's thesis §9.6; etcd-io/raft) is optional.
  */
 export const protocol: Protocol<Server, RaftMessage, RaftEvent, RaftOptions> = {
   name: "raft",

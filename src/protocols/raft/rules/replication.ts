@@ -1,10 +1,10 @@
-/** A leader's side of the log: Raft §5.3, §5.4.2, and §8 for the entry with which a term begins. */
+/** The leader's side of log replication (Raft paper §5.3, §5.4.2, and §8 for the no-op entry). */
 import { append, endOf, entriesAfter, entriesUpTo, lengthOf, termAt } from "./log.ts";
 import type { AppendEntries, AppendEntriesResult } from "./messages.ts";
 import type { Progress } from "./server.ts";
 import type { Turn } from "./turn.ts";
 
-/** A majority voted for it. */
+/** Makes the server leader after it has won a majority of the votes. */
 export function becomeLeader(turn: Turn): void {
   const { sid, currentTerm: term, log, votes } = turn.server;
   const next = lengthOf(log) + 1;
@@ -13,13 +13,15 @@ export function becomeLeader(turn: Turn): void {
   turn.become("leader", "elected", { leader: sid, progress, hold: null });
   turn.cancel("election");
   turn.setTimer("heartbeat", turn.server.config.options.heartbeat);
-  // Entries of earlier terms are committed only with one of its own (§5.4.2): it need not wait for clients (§8).
+  // Entries of earlier terms commit only together with one of the current term (§5.4.2), so append a no-op (§8).
   appendOwn(turn, 1, true);
   for (const other of others(turn)) sendEntries(turn, other);
   advanceCommit(turn);
 }
 
-/** Clients write. */
+/**
+ * Appends `count` client entries and replicates them. If `reach` is given, only those servers get them in this step.
+ */
 export function appendClientEntries(turn: Turn, count: number, reach: readonly number[] | undefined): void {
   if (turn.server.role !== "leader") return;
   const index = lengthOf(turn.server.log);
@@ -29,7 +31,7 @@ export function appendClientEntries(turn: Turn, count: number, reach: readonly n
   advanceCommit(turn);
 }
 
-/** What was held back goes to everybody. Answers to it count when they are read: not while the leader is paused. */
+/** Sends the held-back entries to all servers. Replies are counted on a timer, so a paused leader commits nothing. */
 export function releaseHeldEntries(turn: Turn): void {
   if (turn.server.role !== "leader" || turn.server.hold === null) return;
   turn.set({ hold: null });
@@ -37,7 +39,7 @@ export function releaseHeldEntries(turn: Turn): void {
   turn.setTimer("answers", 0);
 }
 
-/** Answers that came while entries were held back count now. */
+/** Advances the commit index using the replies that arrived while entries were held back. */
 export function countAnswers(turn: Turn): void {
   if (turn.server.role === "leader") advanceCommit(turn);
 }
@@ -59,7 +61,7 @@ function sendToAll(turn: Turn): void {
   for (const other of others(turn)) if (!progressOf(turn, other).probing) sendEntries(turn, other);
 }
 
-/** Sends all that the other lacks. Connections lose nothing while both ends live: what is sent counts as there. */
+/** Sends all entries that server `to` lacks. Connections are reliable, so sent entries are assumed to arrive. */
 function sendEntries(turn: Turn, to: number): void {
   const progress = progressOf(turn, to);
   const { log, hold } = turn.server;
@@ -70,7 +72,7 @@ function sendEntries(turn: Turn, to: number): void {
   if (!progress.probing) setProgress(turn, to, { ...progress, next: last + 1 });
 }
 
-/** It makes itself heard, and what it sends tells who lacks something. */
+/** Sends an empty AppendEntries to every other server. The replies show which servers lack entries. */
 export function sendHeartbeats(turn: Turn): void {
   if (turn.server.role !== "leader") return;
   for (const other of others(turn)) turn.sendRoutine(other, heartbeatTo(turn, other));
@@ -84,12 +86,12 @@ function heartbeatTo(turn: Turn, to: number): AppendEntries {
   return { kind: "AppendEntries", term, prevLogIndex, prevLogTerm, entries: [], leaderCommit };
 }
 
-/** A follower answers: it has everything up to there, or its log does not fit there and an earlier place is tried. */
+/** Handles a follower's reply: records its progress on success, or retries from an earlier index on a log mismatch. */
 export function onAppendEntriesResult(turn: Turn, from: number, result: AppendEntriesResult): void {
   if (turn.server.role !== "leader" || result.term < turn.server.currentTerm) return;
   const { match, next, probing } = progressOf(turn, from);
   if (!result.success) {
-    // The answer to a probe counts even below what it had: it may have come back with an empty disk.
+    // Accept a probe's rejection even below the match index, because the follower may have returned with an empty disk.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));
@@ -109,14 +111,14 @@ export function onAppendEntriesResult(turn: Turn, from: number, result: AppendEn
   if (reached > match) advanceCommit(turn);
 }
 
-/** What is under way to a server that crashed is lost; what it has logged is on its disk. */
+/** Restarts replication to a crashed server from its match index, because entries in transit were lost. */
 export function onPeerDisconnected(turn: Turn, from: number): void {
   if (turn.server.role !== "leader") return;
   const { match } = progressOf(turn, from);
   setProgress(turn, from, { match, next: match + 1, probing: true });
 }
 
-/** Of its own term, and on a majority: then it is committed, and everything before it (§5.4.2). */
+/** Commits up to the newest entry that a majority has, provided that this entry is from the current term (§5.4.2). */
 function advanceCommit(turn: Turn): void {
   const { sid, config, log, hold, commitIndex: was, currentTerm: term } = turn.server;
   const reached = config.voters.map((voter) => (voter === sid ? endOf(log).index : progressOf(turn, voter).match));

@@ -1,50 +1,50 @@
 import type { ActorState } from "../../../simulation/actors/protocol.ts";
 import type { Log } from "./log.ts";
 
-/** What a cluster description says to Raft alone, every default filled in. */
+/** Raft's scenario options, with the defaults filled in. */
 export interface RaftOptions {
-  /** Each timeout is drawn from this range, both ends included; ms. */
+  /** The inclusive range, in ms, from which each election timeout is chosen at random. */
   readonly electionTimeout: readonly [min: number, max: number];
-  /** How often a leader makes itself heard, in ms. */
+  /** The interval between a leader's heartbeats, in ms. */
   readonly heartbeat: number;
   readonly preVote: boolean;
 }
 
-/** What a server's disk has before the first step. */
+/** The contents of a server's disk before the first step. */
 export interface Disk {
   readonly term: number;
   readonly log: Log;
 }
 
-/** What all servers know of the cluster. */
+/** The cluster configuration, shared by all servers. */
 export interface Config {
   readonly options: RaftOptions;
   readonly voters: readonly number[];
-  /** They get entries, but have no vote and never lead, as the learners of etcd do: the observers. */
+  /** The scenario's observers. Like etcd's learners, they receive entries but never vote or lead. */
   readonly learners: readonly number[];
-  /** How many votes win. */
+  /** Number of votes needed to win an election. */
   readonly majority: number;
   readonly disks: ReadonlyMap<number, Disk>;
 }
 
-/** What a leader knows of another server's log (figure 2: nextIndex, matchIndex). */
+/** A leader's knowledge of another server's log (nextIndex and matchIndex in figure 2). */
 export interface Progress {
   readonly match: number;
   readonly next: number;
-  /** Entries are on their way, whether they fit or not; until that is known no more are sent. */
+  /** True until the leader finds where the logs match. While probing, it waits for a reply before sending more. */
   readonly probing: boolean;
 }
 
-/** Clients' entries that only some get before the next step. */
+/** Client entries that only the servers in `reach` receive until the next step. */
 export interface HeldEntries {
-  /** The last entry that everybody gets. */
+  /** Index of the last entry that all servers receive. */
   readonly index: number;
   readonly reach: readonly number[];
 }
 
 export type Role = "down" | "follower" | "pre-candidate" | "candidate" | "leader";
 
-/** A Raft server. The first three fields are on its disk (figure 2: persistent state). */
+/** The state of a Raft server. The first three fields are stored on disk (persistent state in figure 2). */
 export interface Server {
   readonly currentTerm: number;
   readonly votedFor: number | null;
@@ -53,26 +53,26 @@ export interface Server {
   readonly sid: number;
   readonly config: Config;
   readonly role: Role;
-  /** Whom it takes for the leader of its term. */
+  /** The leader of the current term, or null if this server knows none. */
   readonly leader: number | null;
   readonly commitIndex: number;
-  /** Pre-vote: it has heard from its leader within the shortest election timeout. */
+  /** Whether the server heard from its leader within the minimum election timeout. Used for pre-vote. */
   readonly leaderAlive: boolean;
-  /** Who has said yes to this candidate, itself among them; and who has answered at all. */
+  /** The servers that voted for this candidate, including itself. `answered` also includes those that refused. */
   readonly votes: readonly number[];
   readonly answered: readonly number[];
-  /** How often it has asked for votes since this step began, and how often in a row without a majority's answers. */
+  /** Number of election attempts in this step. `unanswered` counts consecutive ones without replies from a majority. */
   readonly tries: number;
   readonly unanswered: number;
   readonly progress: ReadonlyMap<number, Progress>;
   readonly hold: HeldEntries | null;
 }
 
-/** Tries in a step, and of those tries in a row that no majority answers, after which more of them bring nothing new. */
+/** Limits on `tries` and `unanswered` above which further election attempts count as redundant. */
 const maxTries = 10;
 const maxUnanswered = 2;
 
-/** Whether it goes on trying although that changes nothing: otherwise no step without a majority would ever end. */
+/** Whether the server keeps retrying without progress. Without this check, a step with no majority would never end. */
 export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
   return tries > maxTries || unanswered > maxUnanswered;
 }
@@ -97,7 +97,7 @@ export function createDownServer(sid: number, config: Config, { term, log }: Dis
   };
 }
 
-/** Term, vote and log are on disk; up to where the log is committed is not (figure 2). */
+/** Returns a server's state after a crash. Its term, vote and log survive, but its commit index does not (figure 2). */
 export function crash(server: Server): Server {
   const { sid, config, currentTerm, votedFor, log } = server;
   return { ...createDownServer(sid, config, { term: currentTerm, log }), votedFor };

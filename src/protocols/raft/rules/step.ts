@@ -15,7 +15,7 @@ import {
 import type { Server } from "./server.ts";
 import { Turn } from "./turn.ts";
 
-/** One Raft server: what it becomes and what it wants done when something happens to it (figure 2 of the paper). */
+/** Handles one input of a Raft server and returns its new state and effects (figure 2 of the paper). */
 export function step(server: Server, input: Input<RaftMessage>): Step<Server, RaftMessage, RaftEvent> {
   const turn = new Turn(server, input.kind === "message" && input.message.vain === true);
   handle(turn, input);

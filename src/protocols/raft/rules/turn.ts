@@ -5,11 +5,11 @@ import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } f
 
 type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
 
-/** One step of a server: what it has become so far, and what it wants done. */
+/** Collects a server's state changes and effects while it handles one input. */
 export class Turn {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
-  /** What happens comes from attempts that fail again and again, and brings nothing new. */
+  /** Whether the input comes from repeated failed attempts. The resulting effects are then marked as redundant. */
   #redundant: boolean;
 
   constructor(server: Server, redundant: boolean) {
@@ -21,7 +21,7 @@ export class Turn {
     this.server = { ...this.server, ...change };
   }
 
-  /** Changes its role, and tells of that where the trace knows a state of its own for it. */
+  /** Changes the server's role, and emits a `state` event if its trace state changes too. */
   become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
     const from = stateOf(this.server);
     this.set({ ...change, role });
@@ -41,7 +41,7 @@ export class Turn {
     else this.effects.push({ kind: "send", to, message });
   }
 
-  /** Sends what nobody waits for. */
+  /** Sends a heartbeat message, which does not keep the step from settling. */
   sendRoutine(to: Address, message: RaftMessage): void {
     this.effects.push({ kind: "send", to, message, heartbeat: true });
   }
@@ -50,7 +50,7 @@ export class Turn {
     return this.#redundant || isRetryingWithoutProgress(this.server);
   }
 
-  /** From now on it waits for another random time before it asks for votes (§5.2). */
+  /** Restarts a voter's election timer with a new random timeout (§5.2). */
   resetElection(): void {
     if (isVoter(this.server)) this.setTimer("election", this.server.config.options.electionTimeout);
   }

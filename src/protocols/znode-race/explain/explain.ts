@@ -21,7 +21,7 @@ import {
 
 type RaceStep = Step<RaceTrace["events"][number]>;
 
-/** Why who leads does: the race it won. */
+/** Builds the explanation of a znode-race trace. The leader is the server that created the znode first. */
 export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
   const { steps } = viewOf(trace);
   const tallies = steps.map(tallyOf);
@@ -82,7 +82,9 @@ function races(tally: Tally): Statement<RaceFact>[] {
   });
 }
 
-/** Who came to lead the first partition without having created its znode in this session. */
+/**
+ * Returns a fact for each server that became leader of partition 1 by finding its own znode from an earlier session.
+ */
 function ownZnodes({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];
@@ -115,7 +117,7 @@ function load(trace: RaceTrace, { messages, after, tried }: Tally): Statement<Ra
   return [{ fact: { kind: "load", messages, held: after, replicas, partitions }, lines: [] }];
 }
 
-/** For comparisons: watches that fired, and creates that were tried. */
+/** Summarizes a trace for `compare`, counting fired watches and attempts to create a znode. */
 export function summarize(trace: RaceTrace): Summary {
   let watches = 0;
   let count = 0;

@@ -9,7 +9,9 @@ type Traced<T extends RaceEvent["type"]> = Extract<TracedRaceEvent, { readonly t
 
 export type RaceFact =
   | SessionFact
-  /** `tried`: replicas that wanted partition 1 in its last race; 0 when it led all along. */
+  /**
+   * `leader` owns the znode of partition 1. `tried` counts the replicas in the last race, or is 0 if there was none.
+   */
   | {
       readonly kind: "leads";
       readonly leader: number;
@@ -26,9 +28,9 @@ export type RaceFact =
       readonly before: number;
       readonly after: number;
     }
-  /** Requests for partition 1 in the order in which ZooKeeper got them, until its znode went again. */
+  /** One race for partition 1. `order` lists the servers in the order in which ZooKeeper received their requests. */
   | { readonly kind: "race"; readonly order: readonly number[]; readonly winner: number | null }
-  /** The znode that it found there is its own, of an earlier session: it takes itself for the leader. */
+  /** The server found its own znode from an earlier session, so it considers itself the leader. */
   | { readonly kind: "own-znode"; readonly sid: number }
   | {
       readonly kind: "spread";
@@ -54,24 +56,24 @@ export type RaceFact =
   | { readonly kind: "choice" }
   | { readonly kind: "kafka" };
 
-/** What a step came to, counted. */
+/** Counts of what happened in one step. */
 export interface Tally {
-  /** Watches held by the service before and after. */
+  /** Number of watches that ZooKeeper held before the step. `after` is the number at its end. */
   readonly before: number;
   readonly after: number;
   readonly fired: number;
-  /** Whose watches fired. */
+  /** The servers whose watches fired. */
   readonly woken: readonly number[];
   readonly tried: number;
   readonly refused: number;
-  /** Partitions won, by sid. */
+  /** Number of partitions won, by sid. */
   readonly won: ReadonlyMap<number, number>;
-  /** Requests for the first partition, in the order of their arrival; whenever its znode goes, another race begins. */
+  /** The races for partition 1, each with its requests in order of arrival. Each deletion starts a new race. */
   readonly races: readonly Race[];
   readonly messages: number;
-  /** For each partition with a new leader: when the first replica knew and when the last did. */
+  /** For each partition with a new leader, the first and the last replica to learn of it. */
   readonly views: ReadonlyMap<number, View>;
-  /** First and last line of watches that fired; empty when none did. */
+  /** The trace lines of the first and last watch that fired. Empty if none fired. */
   readonly firedLines: readonly number[];
 }
 
@@ -82,7 +84,7 @@ export interface View {
   readonly last: { readonly sid: number; readonly t: number; readonly line: number };
 }
 
-/** Counts what happened in a step. */
+/** Counts the watches, requests and messages in a step. */
 export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
   let before = 0;
   let after = 0;
@@ -141,7 +143,7 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 
-/** The last that came to lead in the step counts; who only found it later is the last to know. */
+/** Records when a replica learns of a partition's leader. Only the most recent leader in the step is tracked. */
 function seen(views: Map<number, View>, { sid, partition, leader, t }: Traced<"view">, line: number): void {
   if (leader === null) return;
   const moment = { sid, t, line };

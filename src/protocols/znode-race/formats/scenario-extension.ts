@@ -15,7 +15,7 @@ const shape = objectSchema(["objectSuchAs", "{ partitions: 1000 }"], {
   sessionTimeout: optional(sessionTimeout, "After how many ms of silence ZooKeeper ends a session; default 6000"),
 });
 
-/** What a description says to znode-race. Any cluster will do: every server is a replica, whatever it has logged. */
+/** The scenario options of znode-race. Any cluster is valid, because the race does not depend on a server's data. */
 export const znodeRaceExtension: ProtocolExtension<RaceOptions> = {
   schema: shape,
   options: (data) => ({ partitions: 1, sessionTimeout: 6000, ...(data as v.InferOutput<typeof shape> | undefined) }),

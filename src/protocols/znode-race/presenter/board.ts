@@ -1,4 +1,6 @@
-/** The board: whose znode it is, the herd that its end wakes, and the race for the next one. */
+/**
+ * The znode-race board, which shows the znode's owner, the servers woken by its deletion, and the race that follows.
+ */
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/presenter.ts";
 import { renderProtocolBoard } from "../../board/board.ts";
@@ -12,7 +14,7 @@ import { leaderPath } from "../rules/types.ts";
 import { messagesOf } from "./messages.ts";
 import { shortExplanation } from "./short-explanation.ts";
 
-/** Sentences below the board. That a session ends which holds nothing changes nothing. */
+/** Whether a fact gets a sentence below the board. An expired session gets one only if it owned znodes. */
 function isTold(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }

@@ -2,5 +2,5 @@ import { createMessageLookup } from "../../../locales/languages.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** What the race for a znode says about itself. */
+/** Returns the znode-race messages in the given language. */
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });

@@ -5,7 +5,7 @@ import { type RaceFact, type RaceTrace, type TracedRaceEvent, tallyOf } from "..
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
-/** The short explanation: whose request came first, and what the herd cost. */
+/** The short explanation of znode-race: whose request arrived first, and the cost of the herd effect. */
 export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {

@@ -10,12 +10,12 @@ import { messagesOf } from "./messages.ts";
 
 interface Line {
   readonly t: number;
-  /** Empty: the service itself. */
+  /** The servers that the row is about. Empty if it is about ZooKeeper itself. */
   readonly sids: number[];
   readonly row: Row;
 }
 
-/** A table of what happened to the first partition, and one of what it cost for all. */
+/** Renders one step as two tables: the events of the first partition, and the totals for all partitions. */
 export function renderSection(
   part: Section<TracedRaceEvent>,
   trace: RaceTrace,
@@ -83,7 +83,7 @@ function linesOf(events: readonly TracedRaceEvent[]): Line[] {
   return lines;
 }
 
-/** sid null: the service. */
+/** Converts an event to a table row, or returns null to skip it. A null `sid` means ZooKeeper itself. */
 function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { sid: number | null; row: Row } | null {
   switch (event.type) {
     case "state":

@@ -1,6 +1,6 @@
 /**
- * A replica in the naive way: it watches one ephemeral znode for each partition, and when that goes it tries to create
- * it, as all others do (the pattern that ZooKeeper's recipes warn of under "herd effect").
+ * A replica that uses the naive election recipe. It watches one ephemeral znode per partition. When that znode is
+ * deleted, all replicas try to create it. ZooKeeper's recipes warn against this as the "herd effect".
  */
 import type { Input } from "../../../simulation/actors/protocol.ts";
 import { clientStep, clientWithLeader, type SessionNews } from "../../znodes/rules/client.ts";
@@ -16,7 +16,7 @@ import {
   type ViewEvent,
 } from "./types.ts";
 
-/** What a replica becomes, and what it wants done. */
+/** A replica's new state and its effects after one input. */
 interface Done {
   readonly replica: Replica;
   readonly effects: readonly RaceEffect[];
@@ -24,7 +24,7 @@ interface Done {
 
 type Role = RaceRoleEvent["to"];
 
-/** What it is for the first partition, by which the whole server is judged. */
+/** Returns the replica's role for the first partition, which is reported as the state of the whole server. */
 export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   if (!up) return "DOWN";
   const [first = null] = leaders;
@@ -32,7 +32,7 @@ export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   return first === sid ? "LEADING" : "FOLLOWING";
 }
 
-/** Handles one input of a replica. */
+/** Handles one input and returns the replica's new state and effects. */
 export function replicaStep(replica: Replica, input: Input<RaceMessage>): Done {
   if (input.kind === "initial-leader") return withLeader(replica, input.leader, input.up);
   const step = clientStep(replica.client, input);
@@ -59,7 +59,7 @@ function begin(draft: Draft, reason: string): void {
   draft.effects.push(roleEvent(draft.replica.sid, "DOWN", "LOOKING", reason));
 }
 
-/** Nothing makes it stop while it is cut off: it learns what happened when the service tells it. */
+/** Handles a session change. A disconnected leader keeps leading until ZooKeeper reports that its session expired. */
 function hear(draft: Draft, news: SessionNews): void {
   const { leaders } = draft.replica;
   if (news === "connected") {
@@ -82,7 +82,7 @@ function read(draft: Draft, reply: Reply): void {
       ask(draft, look(draft, partition));
       break;
     case "failed":
-      // Too late: who was first is there. Or gone again, before it could be read: another race.
+      // If the create failed, read who won. If the read failed, the znode was deleted again, so start a new race.
       ask(draft, reply.request === "create" ? look(draft, partition) : attempt(draft, partition));
       break;
     case "znode":
@@ -101,7 +101,7 @@ function read(draft: Draft, reply: Reply): void {
   }
 }
 
-/** From now on it takes `leader` for the leader of that partition. */
+/** Records `leader` as the partition's leader in this replica's view, and emits the resulting events. */
 function take(draft: Draft, partition: number, leader: number | null, why: ViewEvent["why"]): void {
   const { replica } = draft;
   if (replica.leaders[partition - 1] === leader) return;
@@ -128,7 +128,7 @@ function attempt({ replica }: Draft, partition: number): Request | null {
   return { kind: "create", session, path: leaderPath(partition), data, ephemeral: true, sequential: false };
 }
 
-/** Reads who leads, and leaves a watch. */
+/** Builds the request that reads a partition's leader znode and sets a watch on it. */
 function look({ replica }: Draft, partition: number): Request | null {
   const { session } = replica.client;
   return session === null ? null : { kind: "get", session, path: leaderPath(partition), watch: true };

@@ -5,7 +5,7 @@ import type { ZnodeEvent } from "../../znodes/rules/events.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
 
 export interface RaceOptions {
-  /** Partitions, each with a leader of its own. Every server is a replica of all of them. */
+  /** Number of partitions. Each has its own leader and a replica on every server. */
   readonly partitions: number;
   readonly sessionTimeout: number;
 }
@@ -18,30 +18,30 @@ export interface Replica {
   readonly sid: number;
   readonly up: boolean;
   readonly client: Client;
-  /** Whom it takes for the leader of each partition; itself: it leads. null: it knows of none. */
+  /** The leader of each partition as far as this replica knows, or null if it knows none. */
   readonly leaders: readonly (number | null)[];
 }
 
 export interface Service {
   readonly kind: "service";
   readonly store: Store;
-  /** Of every session. */
+  /** The timeout of every session, in ms. */
   readonly timeoutMs: number;
 }
 
 export type RaceState = Replica | Service;
 
-/** A replica comes to take somebody else for the leader of a partition, counted from 1. */
+/** A replica changed its view of who leads a partition. Partitions are numbered from 1. */
 export interface ViewEvent {
   readonly type: "view";
   readonly sid: number;
   readonly partition: number;
   readonly leader: number | null;
-  /** It created the znode; it read who had; its watch fired; its session expired. */
+  /** The cause: the replica created the znode, read the znode, had its watch fire, or lost its session. */
   readonly why: "created" | "read" | "watch" | "session-expired";
 }
 
-/** Before a step: how many watches the service holds. */
+/** The number of watches that ZooKeeper holds. Emitted at the start of each step. */
 export interface WatchCountEvent {
   readonly type: "holds";
   readonly watches: number;
@@ -59,12 +59,12 @@ export type RaceEvent = ZnodeEvent | ViewEvent | WatchCountEvent | RaceRoleEvent
 export type RaceEffect = Effect<RaceMessage, RaceEvent>;
 export type RaceStep = Step<RaceState, RaceMessage, RaceEvent>;
 
-/** Where the leader of a partition, counted from 1, has its znode. */
+/** Returns the path of a partition's leader znode. Partitions are numbered from 1. */
 export function leaderPath(partition: number): string {
   return `/partition-${partition}/leader`;
 }
 
-/** The partition, counted from 1, whose leader's znode that is; null for any other path. */
+/** Returns the partition number in a leader znode path, or null for any other path. */
 export function partitionOf(path: string): number | null {
   const [, digits] = /^\/partition-(\d+)\/leader$/.exec(path) ?? [];
   return digits === undefined ? null : Number(digits);

@@ -15,8 +15,8 @@ import {
 } from "./types.ts";
 
 /**
- * The naive way to elect leaders with ZooKeeper: an ephemeral znode for each partition, on which every replica has a
- * watch. Who creates it leads.
+ * Naive leader election with ZooKeeper. Each partition has one ephemeral znode, which all replicas watch. The replica
+ * that creates the znode leads.
  */
 export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions> = {
   name: "znode-race",
@@ -46,11 +46,11 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return { state: roleOf(state), leader: state.leaders[0] ?? null, leads };
   },
   quietMs({ options: { sessionTimeout } }: Ensemble<RaceOptions>) {
-    // A session that nobody keeps alive ends within its timeout, and whoever comes back learns of it at its next ping.
+    // An idle session expires within its timeout, and a returning client learns of the expiry at its next ping.
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Nobody waits for anything but the service's answers and its watches.
+  // Replicas wait only for replies and watches, so the cluster is at rest when its sessions are stable.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -71,7 +71,7 @@ function serviceStep(state: Service, input: Input<RaceMessage>): RaceStep {
   return { state: step.state === state.store ? state : { ...state, store: step.state }, effects: step.effects };
 }
 
-/** One leader of all partitions, as if it had won every race, and a watch of every replica on each of its znodes. */
+/** Sets up the store for an initial leader: it owns every partition's znode, and all running replicas watch them. */
 function withLeader(
   { store, timeoutMs }: Service,
   { leader, up }: Extract<Input<RaceMessage>, { kind: "initial-leader" }>,
@@ -87,8 +87,8 @@ function withLeader(
 }
 
 /**
- * The first partition stands for all: its leader has the znode, in a session that lives, reaches ZooKeeper, and believes
- * that it leads. Who is cut off is about to lose it, and could not win the race for it.
+ * Determines the result from the first partition. The leader owns its znode, can reach ZooKeeper and considers itself
+ * leader. A server that cannot reach ZooKeeper is neither leader nor eligible, because it will lose its session.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

@@ -1,4 +1,4 @@
-/** Why a server takes no part, as far as every protocol that asks ZooKeeper knows it. */
+/** The reason why a server cannot take part in an election that uses the ZooKeeper service. */
 
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
@@ -7,9 +7,8 @@ import type { TraceView } from "../../../trace/view/trace-view.ts";
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
 
 /**
- * What keeps a server from taking part just before the event at `index`.
- *
- * @returns undefined for one that runs and reaches ZooKeeper
+ * Returns why a server cannot take part just before the event at `index`, or undefined if it is running and can reach
+ * ZooKeeper.
  */
 export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): Absence | undefined {
   const status = view.servers.of(sid, index);
@@ -19,7 +18,7 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   return presence === "failed" ? "down" : presence;
 }
 
-/** ZooKeeper's ensemble is elsewhere: of a network that splits the largest side reaches it, of equals the first. */
+/** Whether a server can reach ZooKeeper. During a partition only the largest side can, or the first one on a tie. */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
   const sides = change?.step.action.partition;

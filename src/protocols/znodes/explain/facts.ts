@@ -1,4 +1,4 @@
-/** Facts that the explanations of all recipes share: what became of sessions, and who led at once. */
+/** Facts shared by the protocols that use the ZooKeeper service: session expiry, overlapping leaders and gaps. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Leadership } from "../../../trace/view/leaderships.ts";
@@ -10,21 +10,21 @@ export type Timed<E> = E & { readonly t: number };
 
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
-  /** A session ended for want of a sign of life; `since`: ms since the server crashed, else since the step began. */
+  /** A session expired. `since` is the time in ms since the server crashed, or else since the step began. */
   | {
       readonly kind: "expired";
       readonly sid: number;
       readonly crashed: boolean;
       readonly since: number;
       readonly timeout: number;
-      /** Its ephemeral znodes, which went with it. */
+      /** Number of ephemeral znodes that were deleted with the session. */
       readonly znodes: number;
     }
-  /** It was told that its session is over; `since`: ms since the step began. */
+  /** The server learned that its session had expired, `since` ms after the step began. */
   | { readonly kind: "learned"; readonly sid: number; readonly since: number; readonly led: boolean }
   /**
-   * `ms`: null when that goes on to the end; `cut`: of a trace that is cut short; `until`: the later step in which it
-   * ended, null when that was its own.
+   * Two servers were leader at once for `ms`, which is null if this lasts to the end of the trace. `cut`: the trace is
+   * truncated. `until`: the later step in which the overlap ended, or null.
    */
   | {
       readonly kind: "two";
@@ -34,14 +34,14 @@ export type SessionFact =
       readonly cut: boolean;
       readonly until: number | null;
     }
-  /** What guards others against two leaders. */
+  /** A note on how fencing protects other systems from two leaders. */
   | { readonly kind: "fence" }
-  /** Nobody believed to lead. */
+  /** No server considered itself leader for `ms`, until `next` took over. */
   | { readonly kind: "gap"; readonly ms: number; readonly next: number }
   | { readonly kind: "nothing" }
   | { readonly kind: "simulated" };
 
-/** Sessions that ended in a step, in their order. */
+/** Returns a fact for each session that expired in the step, in order. */
 export function sessionExpiryFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -63,7 +63,7 @@ export function sessionExpiryFacts<E extends OwnEvent>(
   });
 }
 
-/** Where a server crashed that had this session, maybe steps ago; -1: it did not. */
+/** Returns the index of the event in which the session's server crashed, possibly in an earlier step, or -1. */
 function crashIn<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
   const opened = events.findLastIndex(
     (event) =>
@@ -85,7 +85,10 @@ function crashIn<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: n
   });
 }
 
-/** Who was told in a step that its session is over. Whoever opens one and did not start there had one before. */
+/**
+ * Returns a fact for each server that learned in this step that its session had expired. Such a server is recognized by
+ * opening a new session without having just started.
+ */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { events, from, start }: Step<ProtocolEvent<E>>,
@@ -109,17 +112,17 @@ export function expiryNoticeFacts<E extends OwnEvent>(
   });
 }
 
-/** Facts in the order in which they happened; what no line proves alone, or sums a step up, comes last. */
+/** Sorts facts chronologically. Facts without trace lines, and facts about two leaders, come last. */
 export function sortFacts<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // What made a session end began before it ended.
+    // Sort an expiry by its last line, because its first line may be the earlier crash.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
   return [...told].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
-/** Two that led at once, where that began in the step. */
+/** Returns a fact for each overlap of two leaders that begins in this step. */
 export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -130,7 +133,7 @@ export function leaderOverlapFacts<E extends OwnEvent>(
     if (!began || !isIn(step, began.index)) return [];
     return leaderships.slice(0, at).flatMap((older) => {
       const ended = earlier(older.ended, newer.ended);
-      // Over in the ms in which it began: nobody noticed.
+      // Ignore an overlap that ends in the same millisecond in which it began.
       if (older.sid === newer.sid || (ended && ended.event.t <= began.event.t)) return [];
       const [one = older.sid, other = newer.sid] = [older.sid, newer.sid].sort((a, b) => a - b);
       const ms = ended ? ended.event.t - began.event.t : null;
@@ -142,7 +145,7 @@ export function leaderOverlapFacts<E extends OwnEvent>(
   });
 }
 
-/** The same, and what guards others against it. */
+/** Returns the step's facts about overlapping leaders, followed by a note on fencing if there are any. */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -163,7 +166,7 @@ function linesOf({ began, ended }: Leadership): number[] {
   return [began, ended].flatMap((moment) => (moment ? [moment.line] : []));
 }
 
-/** How long nobody led, where that ended in the step and somebody had led before. */
+/** Returns a fact for each period between two leaders that ends in this step. */
 export function leaderlessGapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,

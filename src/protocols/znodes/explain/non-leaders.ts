@@ -1,5 +1,3 @@
-/** Why the others do not lead, in a short explanation. */
-
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { viewOf, type WholeTrace } from "../../../trace/view/trace-view.ts";
@@ -7,10 +5,10 @@ import type { ServerGroupFact } from "../../api/presenter.ts";
 import { type Absence, absenceOf } from "./absence.ts";
 
 /**
- * Those that do not lead at the end.
+ * Explains why each other server is not the leader at the end. Servers with the same reason are grouped.
  *
- * @param whyNot of one that runs and reaches ZooKeeper
- * @param away of one that does not
+ * @param whyNot gives the reason for a server that is running and can reach ZooKeeper
+ * @param away gives the reason for any other server
  */
 export function explainNonLeaders<E extends AnyEvent>(
   trace: WholeTrace<E>,

@@ -1,6 +1,6 @@
 import { type IgnorableField, zookeeperOnlyFields } from "../../../scenario/model/protocol-extension.ts";
 
-/** What a description may say of ZooKeeper's own servers, which is nothing to their clients. */
+/** Scenario fields that apply only to ZooKeeper servers. Protocols that are clients of ZooKeeper ignore them. */
 export const serverOnlySettings: readonly IgnorableField[] = [
   "zxid",
   "epoch",

@@ -1,4 +1,4 @@
-/** Shapes of what happens at the ZooKeeper service, for the traces of protocols that use it. */
+/** Schemas of the ZooKeeper service's trace events, shared by the protocols that use it. */
 import * as v from "valibot";
 import { count, sid, time as t } from "../../../trace/format/schema-fields.ts";
 

@@ -4,10 +4,10 @@ import type { Store } from "./draft.ts";
 import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
 
 /**
- * Whether every server that runs has a session that it can keep, and nobody else has one: then no session ends, and none
- * begins, before something else happens.
+ * Whether every running server has a session that it can keep alive, and there are no other sessions. If so, no session
+ * begins or ends until something else happens.
  *
- * @param latencyMs how long a message takes at most
+ * @param latencyMs the maximum message latency
  */
 export function areSessionsStable(
   { sessions }: Store,
@@ -19,7 +19,7 @@ export function areSessionsStable(
   return (
     sessions.size === up.length &&
     up.every(({ sid, client: { session, suspended, timeoutMs } }) => {
-      // It hears an answer to each ping before it gives the connection up.
+      // The reply to each ping must arrive before the client's read timeout.
       const inTime = pingIntervalMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
       const alive = session !== null && sessions.get(session)?.sid === sid && !suspended;
       return alive && inTime && reachable(sid, "zookeeper");

@@ -1,6 +1,6 @@
 /**
- * The client's half of a session (ClientCnxn): it connects, pings, and notices when it hears nothing more of the service.
- * A recipe hands every input to `clientStep` first, and then does what its own rules say to the news and the reply.
+ * The client side of a ZooKeeper session (ClientCnxn), which connects, pings and detects a silent server. A recipe
+ * passes every input to `clientStep` first, and then applies its own rules to the returned news and replies.
  */
 import type { Effect, Input, Message } from "../../../simulation/actors/protocol.ts";
 import type { Reply, Request } from "./messages.ts";
@@ -8,15 +8,15 @@ import { pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } f
 
 export interface Client {
   readonly timeoutMs: number;
-  /** null: it has none, or knows that it has expired; it then waits for another one. */
+  /** The session id, or null if the client has no session or knows that it has expired. */
   readonly session: number | null;
-  /** It has heard nothing of the service for two thirds of the session timeout. Its session may live on, or not. */
+  /** True after two thirds of the session timeout without a message from ZooKeeper. The session may still be alive. */
   readonly suspended: boolean;
-  /** What came since then. It counts when the service has said that the session lives on, and not before. */
+  /** Replies received while suspended. They are delivered only after ZooKeeper confirms that the session is alive. */
   readonly late: readonly Reply[];
 }
 
-/** What a client learns of its session. After `expired` it is already asking for another one. */
+/** A change in the session's state. On `expired`, the client has already requested a new session. */
 export type SessionNews = "connected" | "suspended" | "reconnected" | "expired";
 
 type ClientEffect = Effect<Request, never>;
@@ -25,16 +25,18 @@ export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly news: SessionNews | null;
-  /** What the service said in this session, in order; what concerns the session alone is in `news`. */
+  /** The replies to deliver to the recipe, in order. Session changes are reported in `news` instead. */
   readonly replies: readonly Reply[];
 }
 
-/** A client whose process is down. */
+/** Creates a client that has no session, as for a process that is down. */
 export function newClient(timeoutMs: number): Client {
   return { timeoutMs, session: null, suspended: false, late: [] };
 }
 
-/** A client that has that session; it last pinged, and was answered, a ping's interval ago at most. */
+/**
+ * Creates a client with an existing session. Its last successful ping was at a random time within one ping interval.
+ */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "news" | "replies"> {
   const together = pingTimerKey(session);
   const effects: ClientEffect[] = [
@@ -44,7 +46,7 @@ export function clientWithLeader(timeoutMs: number, session: number): Omit<Clien
   return { client: { ...newClient(timeoutMs), session }, effects };
 }
 
-/** Handles what concerns the session; other inputs change nothing. */
+/** Handles the inputs that concern the session. Other inputs leave the client unchanged. */
 export function clientStep<M extends Message>(client: Client, input: Input<M>): ClientStep {
   switch (input.kind) {
     case "start":
@@ -72,7 +74,7 @@ function silentTimer(timeoutMs: number): ClientEffect {
   return { kind: "timer", name: "silent", ms: readTimeoutMs(timeoutMs) };
 }
 
-/** After so long a client whose connection is gone tries again, if not sooner (ClientCnxn.SendThread.startConnect). */
+/** Maximum delay before a disconnected client tries to reconnect (ClientCnxn.SendThread.startConnect). */
 const reconnectEveryMs = 1000;
 
 function timer(client: Client, name: string): ClientStep {

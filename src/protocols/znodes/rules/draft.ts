@@ -14,9 +14,9 @@ export interface Store {
   readonly znodes: ShardedMap<Znode>;
   readonly dataWatches: Watches;
   readonly childWatches: Watches;
-  /** Watches held, of both kinds. */
+  /** Total number of data and child watches. */
   readonly held: number;
-  /** Children that a znode ever had, from which sequential ones take their number (Stat.cversion on the server). */
+  /** Number of children ever created under each path. Sequential znodes are numbered from it (Stat.cversion). */
   readonly cversions: ShardedMap<number>;
   readonly lastSession: number;
   readonly lastZxid: number;
@@ -26,10 +26,12 @@ export type StoreEffect = Effect<Reply, ZnodeEvent>;
 
 export type StoreStep = Step<Store, Reply, ZnodeEvent>;
 
-/** While one input is handled. */
+/** A mutable copy of the store that collects effects while one input is handled. */
 export type Draft = { -readonly [K in keyof Store]: Store[K] } & { readonly effects: StoreEffect[] };
 
-/** Here and in `stepOf` every field is named: a spread, or a rest pattern, takes V8 many times as long. */
+/**
+ * Creates a mutable copy of the store. Listing every field is many times faster in V8 than a spread or rest pattern.
+ */
 export function draftOf(store: Store): Draft {
   const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid } = store;
   return { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid, effects: [] };

@@ -1,17 +1,17 @@
-/** What happens at the ZooKeeper service, for the trace. `held` is always: how many watches it holds after that. */
+/** The trace events of the ZooKeeper service. `held` is always the number of watches after the event. */
 import type { WatchEventType } from "./messages.ts";
 
 export type ZnodeEvent =
   /**
-   * `disconnected`: the connection of a process that crashed is gone, and the watches with it; the session goes on until
-   * it expires, and its ephemeral znodes with it.
+   * A session changed. `disconnected` means that the client crashed: its watches are dropped, but the session and its
+   * ephemeral znodes remain until the session expires.
    */
   | {
       readonly type: "session";
       readonly sid: number;
       readonly session: number;
       readonly change: "opened" | "disconnected" | "expired" | "closed";
-      /** Watches that went with it. */
+      /** Number of watches that were dropped. */
       readonly dropped: number;
       readonly held: number;
     }
@@ -19,12 +19,12 @@ export type ZnodeEvent =
       readonly type: "znode";
       readonly path: string;
       readonly change: "created" | "deleted" | "changed";
-      /** sid and session of an ephemeral one; null for a persistent one. */
+      /** The sid that owns an ephemeral znode, or null for a persistent znode. The same applies to `session`. */
       readonly owner: number | null;
       readonly session: number | null;
       readonly data: string;
       readonly version: number;
-      /** Asked for by `by`, or gone with its session. */
+      /** The cause of the change: a request from the client `by`, or the end of the owning session. */
       readonly why: "request" | "session-expired" | "session-closed";
       readonly by: number | null;
     }
@@ -33,21 +33,21 @@ export type ZnodeEvent =
       readonly sid: number;
       readonly session: number;
       readonly path: string;
-      /** On the znode itself (exists, getData), or on its children. */
+      /** Whether the watch is on the znode itself (exists, getData) or on its children. */
       readonly on: "data" | "children";
-      /** `removed`: its session took it back. */
+      /** `removed` means that the client removed the watch before it fired. */
       readonly change: "set" | "fired" | "removed";
-      /** What made it fire. */
+      /** The change that fired the watch. */
       readonly event?: WatchEventType;
       readonly held: number;
     }
-  /** What it does not grant: a create that came too late, say. */
+  /** ZooKeeper refused a request, for example a create for a znode that already exists. */
   | {
       readonly type: "refused";
       readonly sid: number;
       readonly request: "create" | "set" | "delete" | "get" | "children";
       readonly path: string;
       readonly reason: "exists" | "none" | "version" | "children";
-      /** Whose ephemeral znode is there, if one is. */
+      /** The owner of the existing ephemeral znode, or null if there is none. */
       readonly owner: number | null;
     };

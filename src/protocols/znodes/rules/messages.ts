@@ -1,30 +1,30 @@
 /**
- * What clients and the ZooKeeper service tell each other, as far as recipes for leadership need it (ZooKeeper.java,
- * DataTree, WatchManager, SessionTrackerImpl). Watches fire once. A session lives on the service's clock: it expires when
- * nothing was heard of its client for the session timeout, and its ephemeral znodes go with it.
+ * The messages between clients and the ZooKeeper service that the election recipes need (ZooKeeper.java, DataTree,
+ * WatchManager, SessionTrackerImpl). Watches fire once. The service expires a session, and deletes its ephemeral
+ * znodes, when the client has been silent for the session timeout.
  */
 
 export type Znode = {
   readonly path: string;
-  /** sid of the client whose session owns it; null for a persistent one. */
+  /** The sid of the client whose session owns the znode, or null for a persistent znode. */
   readonly owner: number | null;
-  /** That session (Stat.ephemeralOwner); null for a persistent one. */
+  /** The owning session (Stat.ephemeralOwner), or null for a persistent znode. */
   readonly session: number | null;
   readonly data: string;
-  /** Changes of its data so far (Stat.version). */
+  /** Number of changes to the data so far (Stat.version). */
   readonly version: number;
-  /** Number of the transaction that created it (Stat.czxid), counted from 1. */
+  /** Number of the transaction that created the znode (Stat.czxid), starting at 1. */
   readonly czxid: number;
 };
 
-/** What a client asks of the service. */
+/** A request from a client to the ZooKeeper service. */
 export type Request =
-  /** Opens a session. One that an earlier process of the client left behind stays until it expires. */
+  /** Opens a session. A session left by the client's previous process remains until it expires. */
   | { readonly kind: "connect"; readonly timeoutMs: number }
-  /** A heartbeat. */
+  /** A heartbeat that keeps the session alive. */
   | { readonly kind: "ping"; readonly session: number }
   | { readonly kind: "close"; readonly session: number }
-  /** With `sequential` the path gets a counter of ten digits. Its parent must be there. */
+  /** Creates a znode, whose parent must exist. With `sequential`, a ten-digit counter is appended to the path. */
   | {
       readonly kind: "create";
       readonly session: number;
@@ -33,7 +33,7 @@ export type Request =
       readonly ephemeral: boolean;
       readonly sequential: boolean;
     }
-  /** Refused when the version is another one; -1 takes any. */
+  /** Sets a znode's data. It is refused if `version` does not match; -1 matches any version. */
   | {
       readonly kind: "set";
       readonly session: number;
@@ -42,21 +42,21 @@ export type Request =
       readonly version: number;
     }
   | { readonly kind: "delete"; readonly session: number; readonly path: string }
-  /** What is in it; `watch` leaves a watch if it is there (getData). */
+  /** Reads a znode (getData). With `watch`, it sets a watch if the znode exists. */
   | { readonly kind: "get"; readonly session: number; readonly path: string; readonly watch: boolean }
-  /** Whether it is there, and what is in it; `watch` leaves a watch either way (exists). */
+  /** Reads a znode if it exists (exists). With `watch`, it sets a watch even if the znode does not exist. */
   | { readonly kind: "exists"; readonly session: number; readonly path: string; readonly watch: boolean }
-  /** Takes back the watch that this session left on the znode itself. */
+  /** Removes this session's data watch from a znode. */
   | { readonly kind: "removeWatches"; readonly session: number; readonly path: string }
-  /** Names of its children, in order of creation. */
+  /** Lists the names of a znode's children, in order of creation. */
   | { readonly kind: "children"; readonly session: number; readonly path: string; readonly watch: boolean };
 
-/** What the service answers, and what it says unasked. */
+/** A reply or notification from the ZooKeeper service to a client. */
 export type Reply =
   | { readonly kind: "connected"; readonly session: number }
-  /** Answers a ping; a heartbeat, too. */
+  /** The reply to a ping. Like the ping, it counts as a heartbeat. */
   | { readonly kind: "pong" }
-  /** `asked`: the path as it was asked for, without the counter of a sequential one. */
+  /** A znode was created. `asked` is the requested path, without the counter of a sequential znode. */
   | { readonly kind: "created"; readonly path: string; readonly asked: string; readonly znode: Znode }
   | {
       readonly kind: "done";
@@ -64,7 +64,10 @@ export type Reply =
       readonly path: string;
       readonly znode: Znode | null;
     }
-  /** `reason`: NodeExists, NoNode (of a new znode: no parent) or NoWatcher, BadVersion, NotEmpty. The znode that is there, if one is. */
+  /**
+   * A request failed. `reason` is `exists` (NodeExists), `none` (NoNode or NoWatcher), `version` (BadVersion) or
+   * `children` (NotEmpty). `znode` is the existing znode, if any.
+   */
   | {
       readonly kind: "failed";
       readonly request: Request["kind"];
@@ -72,13 +75,13 @@ export type Reply =
       readonly reason: "exists" | "none" | "version" | "children";
       readonly znode: Znode | null;
     }
-  /** To `get` and `exists`. */
+  /** The reply to `get` and `exists`. */
   | { readonly kind: "znode"; readonly path: string; readonly znode: Znode | null }
   | { readonly kind: "names"; readonly path: string; readonly names: readonly string[] }
-  /** Unasked, once: a watch of that session. */
+  /** A notification that one of the session's watches fired. */
   | { readonly kind: "watch"; readonly session: number; readonly path: string; readonly change: WatchEventType }
-  /** To anything that a client asks in a session that has expired. */
+  /** The reply to any request in an expired session. */
   | { readonly kind: "expired"; readonly session: number };
 
-/** Of what a watch tells (Watcher.Event.EventType); `children`: of a child watch, that children came or went. */
+/** The change that fired a watch (Watcher.Event.EventType). `children` means that a child was added or removed. */
 export type WatchEventType = "created" | "deleted" | "changed" | "children";

@@ -1,4 +1,4 @@
-/** What clients ask of the service. */
+/** Handles client requests in the ZooKeeper service. */
 import type { Message } from "../../../simulation/actors/protocol.ts";
 import { type Draft, emitEvent, reply } from "./draft.ts";
 import type { ZnodeEvent } from "./events.ts";
@@ -32,7 +32,7 @@ export function isRequest(message: Message): message is Request {
   return requestKinds.has(message.kind);
 }
 
-/** Answers a request. Whoever has no session any more is told that it has expired. */
+/** Handles a request and replies to it. A request in an unknown session gets an `expired` reply. */
 export function handleRequest(draft: Draft, sid: number, request: Request): void {
   if (request.kind === "connect") {
     openSession(draft, sid, request.timeoutMs);
@@ -78,7 +78,7 @@ function answer(draft: Draft, sid: number, request: Exclude<Request, { kind: "co
   }
 }
 
-/** PrepRequestProcessor.pRequest2TxnCreate, DataTree.createNode. */
+/** Creates a znode and fires the watches (PrepRequestProcessor.pRequest2TxnCreate, DataTree.createNode). */
 function create(draft: Draft, sid: number, request: Extract<Request, { kind: "create" }>): void {
   const { data, ephemeral, sequential, session } = request;
   const parent = parentOf(request.path);
@@ -99,7 +99,7 @@ function create(draft: Draft, sid: number, request: Extract<Request, { kind: "cr
   triggerWatches(draft, "children", parent, "children");
 }
 
-/** PrepRequestProcessor.checkAndIncVersion, DataTree.setData. */
+/** Sets a znode's data if the version matches (PrepRequestProcessor.checkAndIncVersion, DataTree.setData). */
 function set(draft: Draft, sid: number, request: Extract<Request, { kind: "set" }>): void {
   const { path, data, version } = request;
   const znode = draft.znodes.get(path);
@@ -147,7 +147,7 @@ function children(draft: Draft, sid: number, request: Extract<Request, { kind: "
   reply(draft, sid, { kind: "names", path, names });
 }
 
-/** DataTree.removeWatch; of one that has fired there is nothing to take back (KeeperException.NoWatcherException). */
+/** Removes a data watch (DataTree.removeWatch). Fails if the watch has already fired (NoWatcherException). */
 function unwatch(draft: Draft, sid: number, request: Extract<Request, { kind: "removeWatches" }>): void {
   const { path, session } = request;
   const znode = draft.znodes.get(path) ?? null;

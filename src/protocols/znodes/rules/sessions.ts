@@ -1,33 +1,33 @@
-/** Sessions: they live for as long as their clients are heard of (SessionTrackerImpl). */
+/** Session tracking: a session stays alive while the service hears from its client (SessionTrackerImpl). */
 import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./draft.ts";
 import { deleteZnode } from "./tree.ts";
 import { dropWatches } from "./watches.ts";
 
 /**
- * How often an idle client pings: after a third of the session timeout, a second earlier where that leaves a second, and
- * every ten seconds at least (ClientCnxn.SendThread.run).
+ * Returns the interval between an idle client's pings (ClientCnxn.SendThread.run). It is a third of the session
+ * timeout, reduced by up to one second but not to below one second, and at most ten seconds.
  */
 export function pingIntervalMs(timeoutMs: number): number {
   const third = Math.floor(timeoutMs / 3);
   return Math.min(third, Math.max(1000, third - 1000), 10_000);
 }
 
-/** After so long without an answer a client gives its connection up (ClientCnxn.readTimeout). */
+/** Returns how long a client waits for a reply before it drops the connection (ClientCnxn.readTimeout). */
 export function readTimeoutMs(timeoutMs: number): number {
   return Math.floor((timeoutMs * 2) / 3);
 }
 
 /**
- * What may be left of an interval that began with a client's last ping, which was a ping's interval ago at most. Timers
- * of one session that are drawn together (`sincePing`) mean the same ping.
+ * Returns the range of time that may remain on a timer started by a client's last ping, which was at most one ping
+ * interval ago. Timers that share a `pingTimerKey` refer to the same ping.
  *
- * @param interval in ms, not shorter than that between pings
+ * @param interval the timer's full duration in ms, which must be at least the ping interval
  */
 export function remainingIntervalRange(interval: number, timeoutMs: number): readonly [min: number, max: number] {
   return [interval - pingIntervalMs(timeoutMs) + 1, interval];
 }
 
-/** What the timers are drawn by that began with a session's last ping. */
+/** Returns the key that makes all timers started by a session's last ping share one random offset. */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
 }
@@ -38,12 +38,12 @@ export function timerOf(session: number): string {
   return `${timerPrefix}${session}`;
 }
 
-/** Whatever is heard of a client keeps its session alive (SessionTrackerImpl.touchSession). */
+/** Restarts a session's expiry timer, as every message from its client does (SessionTrackerImpl.touchSession). */
 export function touchSession(number: number, { timeoutMs }: Session): StoreEffect {
   return { kind: "timer", name: timerOf(number), ms: timeoutMs };
 }
 
-/** Gives a client the next session, with its timeout in ms (SessionTrackerImpl.createSession). */
+/** Opens a new session for a client (SessionTrackerImpl.createSession). */
 export function openSession(draft: Draft, sid: number, timeoutMs: number): void {
   const session = ++draft.lastSession;
   draft.sessions = new Map(draft.sessions).set(session, { sid, timeoutMs });
@@ -52,7 +52,10 @@ export function openSession(draft: Draft, sid: number, timeoutMs: number): void 
   reply(draft, sid, { kind: "connected", session });
 }
 
-/** Its watches go first, so that none of them tells of its own znodes (DataTree.killSession deletes those). */
+/**
+ * Ends a session and deletes its ephemeral znodes (DataTree.killSession). Its watches are dropped first, so that it is
+ * not notified of those deletions.
+ */
 export function endSession(draft: Draft, session: number, change: "expired" | "closed"): void {
   const ended = draft.sessions.get(session);
   if (ended === undefined) return;
@@ -68,7 +71,7 @@ export function endSession(draft: Draft, session: number, change: "expired" | "c
   }
 }
 
-/** Watches belong to the connection, znodes to the session (DataTree.removeCnxn). */
+/** Drops a disconnected client's watches (DataTree.removeCnxn). Its session and znodes remain. */
 export function disconnect(draft: Draft, sid: number): void {
   for (const [session, { sid: client }] of draft.sessions) {
     if (client !== sid) continue;

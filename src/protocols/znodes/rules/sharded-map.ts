@@ -1,8 +1,8 @@
 const width = 64;
 
 /**
- * A map that is never changed: `with` and `without` give another one, which shares most of what it holds. Spread over
- * many small maps, of which a change copies one, so that thousands of znodes cost no more than a few.
+ * An immutable map: `with` and `without` return a new map. The entries are spread over small shards, and an update
+ * copies only one shard, so it stays cheap with thousands of znodes.
  */
 export class ShardedMap<V> {
   static readonly empty: ShardedMap<never> = new ShardedMap<never>(

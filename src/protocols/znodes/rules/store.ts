@@ -1,7 +1,7 @@
 /**
- * The ZooKeeper service, as its clients see it: one actor that is always up. What makes it up, its ensemble and that
- * ensemble's own elections, is left out, and so is SessionTrackerImpl's rounding: there a session may last up to one
- * tickTime longer than its timeout.
+ * The ZooKeeper service as its clients see it: a single actor that is always up. Its ensemble and elections are not
+ * modelled. Neither is SessionTrackerImpl's rounding, which lets a real session outlast its timeout by up to one
+ * tickTime.
  */
 import type { Input, Message } from "../../../simulation/actors/protocol.ts";
 import { draftOf, finishDraft, type Store, type StoreEffect, type StoreStep } from "./draft.ts";
@@ -20,7 +20,7 @@ import { ShardedMap } from "./sharded-map.ts";
 import { addWatch, addZnode } from "./tree.ts";
 import { noWatches } from "./watches.ts";
 
-/** A service that nobody has a session with; `paths` are its persistent znodes, parents first. */
+/** Creates a store without sessions. `paths` lists its persistent znodes, parents first. */
 export function emptyStore(paths: readonly string[] = []): Store {
   const draft = draftOf({
     sessions: new Map(),
@@ -36,7 +36,7 @@ export function emptyStore(paths: readonly string[] = []): Store {
   return finishDraft(draft).state;
 }
 
-/** Session that a client has when a run begins with a leader at the start: its place among those that are up, from 1. */
+/** Returns a client's session id in a scenario with an initial leader: its position in `up`, starting at 1. */
 export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
 }
@@ -44,12 +44,15 @@ export function initialSession(up: readonly number[], sid: number): number {
 export interface InitialLeadership {
   readonly up: readonly number[];
   readonly timeoutMs: number;
-  /** Ephemeral znodes in order of creation, with full paths, and their owners. */
+  /** The ephemeral znodes with their full paths and owners, in order of creation. */
   readonly znodes: readonly { readonly path: string; readonly data: string; readonly owner: number }[];
   readonly watches: readonly { readonly sid: number; readonly path: string; readonly on: "data" | "children" }[];
 }
 
-/** The service as it is while there is a leader. Its clients were last heard of a ping's interval ago at most. */
+/**
+ * Adds the sessions, znodes and watches of a scenario with an initial leader. Each session's last ping was at a random
+ * time within one ping interval.
+ */
 export function storeWithLeader(store: Store, office: InitialLeadership): StoreStep {
   const { up, timeoutMs } = office;
   const draft = draftOf(store);
@@ -64,9 +67,9 @@ export function storeWithLeader(store: Store, office: InitialLeadership): StoreS
   return finishDraft(draft);
 }
 
-/** Handles what the service is given; what is not its affair changes nothing. */
+/** Handles one input of the ZooKeeper service. Inputs that do not concern it leave the store unchanged. */
 export function storeStep<M extends Message>(store: Store, input: Input<M>): StoreStep {
-  // Most of what comes are pings, which change nothing.
+  // Fast path: most inputs are pings, which do not change the store.
   if (input.kind === "message" && input.message.kind === "ping") {
     const { session: number } = input.message as Message as Extract<Request, { kind: "ping" }>;
     const session = store.sessions.get(number);

@@ -1,22 +1,23 @@
-/** Znodes and the watches on them (DataTree, WatchManager). */
+/** The znode tree and its watches (DataTree, WatchManager). */
 import { type Draft, emitEvent, reply } from "./draft.ts";
 import type { ZnodeEvent } from "./events.ts";
 import type { WatchEventType, Znode } from "./messages.ts";
 import { setWatch, withoutWatch } from "./watches.ts";
 
-/** In the order in which they were created. */
+/** Returns a znode's children, in order of creation. */
 export function childrenOf(draft: Draft, path: string): Znode[] {
   const found = [...draft.znodes.values()].filter((znode) => parentOf(znode.path) === path);
   return found.sort((a, b) => a.czxid - b.czxid);
 }
 
-/** `/a` of `/a/b`; `/` of `/a`. */
+/** Returns the parent path: `/a` for `/a/b`, and `/` for `/a`. */
 export function parentOf(path: string): string {
   return path.slice(0, Math.max(1, path.lastIndexOf("/")));
 }
 
 /**
- * Creates a znode; with a session it is ephemeral. The parent must be there, and the path free (DataTree.createNode).
+ * Creates a znode, which is ephemeral if it has a session (DataTree.createNode). The parent must exist, and the path
+ * must be free.
  */
 export function addZnode(draft: Draft, path: string, data: string, session: number | null): Znode {
   const owner = session === null ? null : (draft.sessions.get(session)?.sid ?? null);
@@ -27,7 +28,7 @@ export function addZnode(draft: Draft, path: string, data: string, session: numb
   return znode;
 }
 
-/** DataTree.deleteNode: a watch on the znode and one on its children tell of it once. */
+/** Deletes a znode and fires its watches (DataTree.deleteNode). A session with both kinds of watch is notified once. */
 export function deleteZnode(
   draft: Draft,
   znode: Znode,
@@ -43,7 +44,7 @@ export function deleteZnode(
   triggerWatches(draft, "children", parentOf(path), "children");
 }
 
-/** Sets a watch, unless the session has one there (WatchManager.addWatch). */
+/** Sets a watch, unless the session already has one on that path (WatchManager.addWatch). */
 export function addWatch(draft: Draft, on: "data" | "children", path: string, session: number): void {
   const watches = setWatch(on === "data" ? draft.dataWatches : draft.childWatches, path, session);
   if (watches === null) return;
@@ -54,7 +55,7 @@ export function addWatch(draft: Draft, on: "data" | "children", path: string, se
   if (sid !== undefined) emitEvent(draft, { type: "watch", sid, session, path, on, change: "set", held: draft.held });
 }
 
-/** Takes a watch on the znode itself back; false: the session has none there (DataTree.removeWatch). */
+/** Removes a session's data watch (DataTree.removeWatch). Returns false if it has none on that path. */
 export function removeWatch(draft: Draft, path: string, session: number): boolean {
   const watches = withoutWatch(draft.dataWatches, path, session);
   const sid = draft.sessions.get(session)?.sid;
@@ -65,7 +66,11 @@ export function removeWatch(draft: Draft, path: string, session: number): boolea
   return true;
 }
 
-/** Fires the watches there, which are then gone (WatchManager.triggerWatch). Sessions in `told` are not told again. */
+/**
+ * Fires and removes the watches on a path (WatchManager.triggerWatch), and returns their sessions.
+ *
+ * @param told sessions that were already notified of this change and get no second notification
+ */
 export function triggerWatches(
   draft: Draft,
   on: "data" | "children",

@@ -1,17 +1,17 @@
 import { ShardedMap } from "./sharded-map.ts";
 
-/** Watches by path, in the order in which they were set; a session has one on a path, or none (WatchManager.watchTable). */
+/** The sessions that watch each path, oldest watch first and without duplicates (WatchManager.watchTable). */
 export type Watches = ShardedMap<readonly number[]>;
 
 export const noWatches: Watches = ShardedMap.empty;
 
-/** Whether that is a new one, and the watches with it. */
+/** Returns the watches with the session's watch added, or null if the session already watches the path. */
 export function setWatch(watches: Watches, path: string, session: number): Watches | null {
   const there = watches.get(path) ?? [];
   return there.includes(session) ? null : watches.with(path, [...there, session]);
 }
 
-/** The watches without the one of that session on a path; null: it has none there (WatchManager.removeWatcher). */
+/** Returns the watches without the session's watch on `path`, or null if it has none (WatchManager.removeWatcher). */
 export function withoutWatch(watches: Watches, path: string, session: number): Watches | null {
   const there = watches.get(path) ?? [];
   if (!there.includes(session)) return null;
@@ -19,7 +19,7 @@ export function withoutWatch(watches: Watches, path: string, session: number): W
   return others.length > 0 ? watches.with(path, others) : watches.without(path);
 }
 
-/** The watches without those of a session, and how many those were (WatchManager.removeWatcher). */
+/** Removes all watches of a session, and returns the rest and the number removed (WatchManager.removeWatcher). */
 export function dropWatches(watches: Watches, session: number): { readonly left: Watches; readonly dropped: number } {
   let left = watches;
   let dropped = 0;

@@ -10,7 +10,7 @@ import type { ZenBoardMessages } from "../en/board.ts";
 import { messagesOf } from "../messages.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
-/** An election of masters on one screen: a row an attempt, and why it came so. */
+/** Renders the board of a master election: one row per attempt, followed by the reasons for the result. */
 export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] {
   const words = messagesOf(options.language).board;
   const eligible = countEligibleNodes(trace);
@@ -41,7 +41,9 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
   });
 }
 
-/** Why masters were chosen, given up, or several; each rule is told once. */
+/**
+ * Returns the sentences below the board: why masters were chosen, stepped down or overlapped. Each rule appears once.
+ */
 function reasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);

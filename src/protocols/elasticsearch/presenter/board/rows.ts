@@ -6,12 +6,12 @@ import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";
 import type { PingRoundEvent } from "../../rules/events.ts";
 import type { ZenBoardMessages } from "../en/board.ts";
 
-/** Nodes that ping each other are done within this time, in ms, at most. */
+/** Ping rounds of different nodes that end within this many ms count as one attempt. */
 const togetherMs = 1_000;
 
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
-/** A row an attempt: whom each node wants as master after its pings. Attempts in a row that end alike share one. */
+/** Builds one row per attempt, showing each node's choice of master. Consecutive identical attempts share a row. */
 export function buildAttemptRows(
   trace: ZenTrace,
   range: Range,
@@ -21,7 +21,7 @@ export function buildAttemptRows(
 ): ProtocolRow[] {
   const attempts: Ping[][] = [];
   for (const one of listZenEvents(trace, range)) {
-    // Who hears of a master joins it: that is no attempt to elect one.
+    // A node that hears of an existing master just joins it, which is not an election attempt.
     if (one.event.type !== "pinged" || one.event.why === "named") continue;
     const ping = one as Ping;
     const last = attempts.at(-1);
@@ -42,7 +42,7 @@ export function buildAttemptRows(
   return rows;
 }
 
-/** Whom a node wants as master after its pings. */
+/** Describes which master a node chose after its ping round. */
 export function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: ZenBoardMessages): string {
   return chosen === null ? words.nobody : words.chooses(chosen);
 }

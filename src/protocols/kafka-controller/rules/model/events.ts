@@ -1,8 +1,8 @@
-/** What the trace tells of Kafka's brokers, beside what happens at the ZooKeeper service. */
+/** The trace events of Kafka brokers. Events of the ZooKeeper service are defined in `znodes/`. */
 import type { ZnodeEvent } from "../../../znodes/rules/events.ts";
 import type { Selector } from "./selectors.ts";
 
-/** A partition as ZooKeeper holds it. */
+/** A partition's state as stored in ZooKeeper. */
 export interface PartitionEntry {
   readonly partition: string;
   readonly replicas: readonly number[];
@@ -34,26 +34,29 @@ export type PartitionKeptReason =
 
 export type KafkaEvent =
   | ZnodeEvent
-  /** Once, before the first step: the partitions, and how many records the replicas have. */
+  /** The initial partitions and each broker's number of records. Emitted once, before the first step. */
   | {
       readonly type: "partitions";
       readonly partitions: readonly PartitionEntry[];
       readonly ends: readonly { readonly sid: number; readonly end: number }[];
     }
-  /** A broker has its ephemeral /brokers/ids/<sid>. */
+  /** A broker created its ephemeral znode /brokers/ids/<sid>. */
   | { readonly type: "registered"; readonly sid: number; readonly session: number }
   | {
       readonly type: "controller";
       readonly sid: number;
-      /** `attempt`: it asks for /controller; `resigned`: it is no longer the controller, or never came to be (epoch-raised). */
+      /**
+       * `attempt`: the broker tries to create /controller. `resigned`: it stops being the controller, or (with the
+       * reason `epoch-raised`) fails to become it.
+       */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
-      /** Its own; null where it has none. */
+      /** The broker's controller epoch, or null if it has none. */
       readonly epoch: number | null;
-      /** Who has /controller, of a race lost. */
+      /** The owner of /controller. Present only for `lost-race`. */
       readonly winner?: number | null;
       readonly reason?: "session-expired" | "epoch-raised" | "shut-down";
     }
-  /** What the controller finds under /brokers/ids. */
+  /** The controller read the live brokers from /brokers/ids. */
   | {
       readonly type: "brokers";
       readonly sid: number;
@@ -62,7 +65,7 @@ export type KafkaEvent =
       readonly gone: readonly number[];
       readonly back: readonly number[];
     }
-  /** The controller changes a partition in ZooKeeper. */
+  /** The controller changed a partition's state in ZooKeeper. */
   | {
       readonly type: "partition";
       readonly sid: number;
@@ -73,13 +76,13 @@ export type KafkaEvent =
       readonly was: number | null;
       readonly isr: readonly number[];
       readonly isrWas: readonly number[];
-      /** Leader epoch. */
+      /** The partition's leader epoch. */
       readonly epoch: number;
-      /** null: nobody was to be picked, only replicas taken out. */
+      /** The selector that chose the leader, or null if only the replica lists changed. */
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;
     }
-  /** The controller looked at partitions, and left them as they are. */
+  /** The controller checked these partitions and left them unchanged. */
   | {
       readonly type: "kept";
       readonly sid: number;
@@ -88,7 +91,7 @@ export type KafkaEvent =
       readonly selector: Selector;
       readonly reason: PartitionKeptReason;
     }
-  /** A broker refuses an RPC: it has seen a higher controller epoch. */
+  /** A broker rejected an RPC because it has seen a higher controller epoch. */
   | {
       readonly type: "fenced";
       readonly sid: number;
@@ -97,18 +100,18 @@ export type KafkaEvent =
       readonly epoch: number;
       readonly current: number;
     }
-  /** A broker does what a controller says. */
+  /** A broker accepted an RPC from a controller. */
   | {
       readonly type: "accepted";
       readonly sid: number;
       readonly from: number;
       readonly rpc: "LeaderAndIsr" | "UpdateMetadata" | "StopReplica";
       readonly epoch: number;
-      /** Partitions that it now leads, and those that it follows, because of it. */
+      /** Number of partitions that this RPC made the broker lead. `follows` counts those that it made it follow. */
       readonly leads: number;
       readonly follows: number;
     }
-  /** A replica begins to lead, with what its log holds. */
+  /** A replica became the partition's leader. `end` is its log end offset. */
   | {
       readonly type: "leads";
       readonly sid: number;
@@ -117,7 +120,7 @@ export type KafkaEvent =
       readonly end: number;
       readonly highWatermark: number;
     }
-  /** A leader changes its in-sync replicas, in ZooKeeper. */
+  /** A partition leader changed its in-sync replicas in ZooKeeper. */
   | {
       readonly type: "isr";
       readonly sid: number;
@@ -126,7 +129,7 @@ export type KafkaEvent =
       readonly isrWas: readonly number[];
       readonly epoch: number;
     }
-  /** Records with offsets from `from` up to before `to`. */
+  /** Records were appended, committed or truncated. Offset `from` is inclusive and `to` is exclusive. */
   | {
       readonly type: "records";
       readonly sid: number;
@@ -136,10 +139,10 @@ export type KafkaEvent =
       readonly to: number;
       readonly epoch: number;
     }
-  /** A broker leaves in order. `remaining`: partitions that it still led. */
+  /** A broker completed a controlled shutdown. `remaining` lists the partitions that it still led. */
   | { readonly type: "left"; readonly sid: number; readonly remaining: readonly string[] };
 
-/** As the state events of every trace are. */
+/** A broker's state change, in the format shared by all protocols. */
 export interface StateEvent {
   readonly type: "state";
   readonly sid: number;

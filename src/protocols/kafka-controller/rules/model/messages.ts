@@ -1,10 +1,10 @@
-/** What brokers and ZooKeeper tell each other. RPCs have the names of Kafka's protocol. */
+/** The messages that brokers exchange with each other and with ZooKeeper. RPCs use the names from Kafka's protocol. */
 import type { Reply, Request } from "../../../znodes/rules/messages.ts";
 import type { PartitionChangeReason } from "./events.ts";
 import type { Batch } from "./replica-log.ts";
 import type { Selector } from "./selectors.ts";
 
-/** A partition as the controller tells it. `version` is that of its znode. */
+/** A partition's state in a LeaderAndIsr request. `version` is the version of its znode. */
 export interface AnnouncedPartition {
   readonly partition: string;
   readonly leader: number | null;
@@ -13,15 +13,15 @@ export interface AnnouncedPartition {
   readonly replicas: readonly number[];
   readonly version: number;
   readonly controllerEpoch: number;
-  /** It moves to these. */
+  /** The target replicas of a reassignment in progress, or null. */
   readonly target: readonly number[] | null;
 }
 
 export interface PartitionFetchRequest {
   readonly partition: string;
-  /** Leader epoch, as the follower knows it. */
+  /** The leader epoch that the follower knows. */
   readonly epoch: number;
-  /** Where its log ends, and the leader epoch of its last record. */
+  /** The follower's log end offset. `last` is the leader epoch of its last record. */
   readonly offset: number;
   readonly last: number;
 }
@@ -31,11 +31,11 @@ export interface PartitionFetchResponse {
   readonly epoch: number;
   readonly records?: Batch;
   readonly highWatermark: number;
-  /** The follower's log parts from the leader's there. */
+  /** The point at which the follower's log diverges from the leader's, if it does. */
   readonly diverging?: { readonly epoch: number; readonly end: number };
 }
 
-/** To brokers, of a controller. */
+/** An RPC from the controller to a broker. */
 export type ControllerRpc =
   | {
       readonly kind: "LeaderAndIsr";
@@ -60,7 +60,7 @@ export type BrokerMessage =
   | { readonly kind: "StaleControllerEpoch"; readonly rpc: ControllerRpc["kind"]; readonly epoch: number }
   | { readonly kind: "ControlledShutdown" }
   | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
-  /** What changed since the last one; a follower that has everything sends an empty one now and then. */
+  /** An incremental fetch that lists only changed partitions. A caught-up follower sends empty fetches periodically. */
   | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
   | {
       readonly kind: "FetchResponse";
@@ -68,7 +68,7 @@ export type BrokerMessage =
       readonly refused: readonly string[];
     };
 
-/** Why a controller writes a partition's state: not for ZooKeeper, only for the trace. */
+/** The reason for a controller's write of a partition state. It is used only for the trace; ZooKeeper ignores it. */
 export interface StateWriteReason {
   readonly selector: Selector | null;
   readonly reason: PartitionChangeReason;

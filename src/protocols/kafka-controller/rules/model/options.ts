@@ -1,20 +1,20 @@
-/** A partition as it is before the first step. */
+/** A partition's state before the first step. */
 export interface Partition {
   readonly name: string;
   /** Assigned replicas, the preferred leader first. */
   readonly replicas: readonly number[];
-  /** In the order of the replicas. */
+  /** The in-sync replicas, in the same order as `replicas`. */
   readonly isr: readonly number[];
   readonly leader: number;
 }
 
-/** The protocol's part of a description. Times are in ms. */
+/** Kafka's scenario options. Times are in ms. */
 export interface Options {
   readonly partitions: readonly Partition[];
-  /** unclean.leader.election.enable */
+  /** Kafka's `unclean.leader.election.enable` setting. */
   readonly uncleanElection: boolean;
-  /** zookeeper.session.timeout.ms */
+  /** Kafka's `zookeeper.session.timeout.ms` setting. */
   readonly sessionTimeout: number;
-  /** replica.lag.time.max.ms */
+  /** Kafka's `replica.lag.time.max.ms` setting. */
   readonly replicaLagMs: number;
 }

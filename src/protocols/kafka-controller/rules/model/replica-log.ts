@@ -1,9 +1,9 @@
 /**
- * A replica's records, as far as it matters which they are: an offset, and the leader epoch in which it was appended
- * (LeaderEpochFileCache, since Kafka 0.11).
+ * A replica's log. Records have no content here: each is identified by its offset and the leader epoch in which it was
+ * appended (LeaderEpochFileCache, since Kafka 0.11).
  */
 
-/** From that offset on, records of that leader epoch. */
+/** The offset (`from`) of the first record that was appended in a leader epoch. */
 export interface EpochStart {
   readonly epoch: number;
   readonly from: number;
@@ -12,32 +12,32 @@ export interface EpochStart {
 export interface ReplicaLog {
   /** Offset of the next record (log end offset). */
   readonly end: number;
-  /** Ascending in both. */
+  /** The start of each leader epoch, in ascending order. */
   readonly epochs: readonly EpochStart[];
 }
 
-/** A log with that many records of before the first step. */
+/** Creates an initial log with `count` records in leader epoch 0. */
 export function logOf(count: number): ReplicaLog {
   return { end: count, epochs: count > 0 ? [{ epoch: 0, from: 0 }] : [] };
 }
 
-/** With that many records of that leader epoch more. */
+/** Returns the log with `count` more records from the given leader epoch. */
 export function appendRecords({ end, epochs }: ReplicaLog, epoch: number, count: number): ReplicaLog {
   const begins = epochs.at(-1)?.epoch !== epoch;
   return { end: end + count, epochs: begins ? [...epochs, { epoch, from: end }] : epochs };
 }
 
-/** Leader epoch of its last record; -1 when it has none. */
+/** Returns the leader epoch of the last record, or -1 if the log is empty. */
 export function lastEpoch({ epochs }: ReplicaLog): number {
   return epochs.at(-1)?.epoch ?? -1;
 }
 
-/** Without what is at `end` and behind it. */
+/** Returns the log without the records at offset `end` and later. */
 export function truncateLog(log: ReplicaLog, end: number): ReplicaLog {
   return end >= log.end ? log : { end, epochs: log.epochs.filter(({ from }) => from < end) };
 }
 
-/** The newest leader epoch up to that one of which it has records, and where those end (endOffsetFor). */
+/** Returns the log's newest leader epoch that is at most `epoch`, and that epoch's end offset (endOffsetFor). */
 export function endOfEpoch(
   { end, epochs }: ReplicaLog,
   epoch: number,
@@ -49,27 +49,30 @@ export function endOfEpoch(
   return found;
 }
 
-/** The records from an offset on. */
+/** A range of records. Offset `from` is inclusive and `to` is exclusive. */
 export interface Batch {
   readonly from: number;
   readonly to: number;
   readonly epochs: readonly EpochStart[];
 }
 
-/** What is from there to the end, with where its leader epochs begin. */
+/** Returns the records from offset `from` to the end of the log. */
 export function recordsFrom(log: ReplicaLog, from: number): Batch {
   const first = log.epochs.findLast((start) => start.from <= from);
   const later = log.epochs.filter((start) => start.from > from);
   return { from, to: log.end, epochs: first ? [{ epoch: first.epoch, from }, ...later] : later };
 }
 
-/** The log with a batch behind it that begins where the log ends. */
+/** Returns the log with the batch appended. The batch must start at the log's end offset. */
 export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
   const fresh = batch.epochs.filter(({ epoch }) => epoch > lastEpoch(log));
   return { end: batch.to, epochs: [...log.epochs, ...fresh] };
 }
 
-/** Where a follower's log parts from its leader's, which says where that epoch ends there; null: it does not. */
+/**
+ * Checks whether a follower's log, which ends at `end` in `epoch`, diverges from the leader's. Returns null if it does
+ * not, and otherwise the leader's closest epoch with its end offset.
+ */
 export function findDivergence(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
   if (epoch < 0) return null;
   const there = endOfEpoch(leader, epoch);

@@ -1,20 +1,21 @@
 /**
- * How a controller picks a partition's leader: the five PartitionLeaderSelectors of Kafka 0.8 to 1.0, with the rules of 1.0
- * (0.8.1 takes the first of the in-sync list, not of the assigned); later PartitionLeaderElectionAlgorithms, with the same.
+ * The five PartitionLeaderSelectors with which the controller of Kafka 0.8 to 1.0 picks a partition's leader. The rules
+ * are those of 1.0; 0.8.1 follows the order of the ISR instead of the assigned replicas. Later versions have the same
+ * rules in PartitionLeaderElectionAlgorithms.
  */
 
 export interface PartitionState {
   /** Assigned replicas, the preferred leader first. */
   readonly replicas: readonly number[];
-  /** In-sync replicas, in the order of the assigned ones. */
+  /** The in-sync replicas, in the same order as `replicas`. */
   readonly isr: readonly number[];
-  /** null: it is offline. */
+  /** The leader, or null if the partition is offline. */
   readonly leader: number | null;
 }
 
 export type Selector = "offline" | "reassigned" | "preferred-replica" | "controlled-shutdown" | "no-op";
 
-/** The new leader and its in-sync replicas, or why none is picked. */
+/** The new leader and in-sync replicas, or the reason why no leader was chosen. */
 export type Choice<Why extends string> =
   | { readonly leader: number; readonly isr: readonly number[]; readonly unclean?: true }
   | { readonly none: Why };
@@ -22,8 +23,9 @@ export type Choice<Why extends string> =
 type Live = ReadonlySet<number>;
 
 /**
- * The leader is gone: the first assigned replica that is live and in sync. If none is and `unclean` allows it, the first
- * that is live at all; it is then the only one in sync, and what it lacks is lost (OfflinePartitionLeaderSelector).
+ * Selects a new leader after the old one failed: the first assigned replica that is live and in sync. If there is none
+ * and `unclean` is true, it selects the first live replica. That replica becomes the only one in sync, and any records
+ * that it lacks are lost (OfflinePartitionLeaderSelector).
  */
 export function selectOffline(
   { replicas, isr }: PartitionState,
@@ -38,7 +40,7 @@ export function selectOffline(
   return unclean ? { leader: stale, isr: [stale], unclean: true } : { none: "no-isr-live" };
 }
 
-/** The first of the new replicas that is live and in sync (ReassignedPartitionLeaderSelector). */
+/** Selects the first target replica that is live and in sync (ReassignedPartitionLeaderSelector). */
 export function selectReassigned(
   { isr }: PartitionState,
   target: readonly number[],
@@ -48,7 +50,10 @@ export function selectReassigned(
   return leader === undefined ? { none: "no-target-in-sync" } : { leader, isr };
 }
 
-/** The first assigned replica, if it is live, in sync and not the leader (PreferredReplicaPartitionLeaderSelector). */
+/**
+ * Selects the first assigned replica if it is live, in sync and not already the leader
+ * (PreferredReplicaPartitionLeaderSelector).
+ */
 export function selectPreferred(
   { replicas, isr, leader }: PartitionState,
   live: Live,
@@ -60,8 +65,8 @@ export function selectPreferred(
 }
 
 /**
- * The first assigned replica that is live, in sync and not shutting down; those that are leave the in-sync replicas
- * (ControlledShutdownLeaderSelector).
+ * Selects the first assigned replica that is live, in sync and not shutting down. Brokers that are shutting down are
+ * removed from the ISR (ControlledShutdownLeaderSelector).
  */
 export function selectControlledShutdown(
   { replicas, isr }: PartitionState,
@@ -73,14 +78,14 @@ export function selectControlledShutdown(
   return leader === undefined ? { none: "no-other-in-sync" } : { leader, isr: left };
 }
 
-/** Keeps what there is (NoOpLeaderSelector, in Kafka a default that no election uses). */
+/** Keeps the current leader and ISR (NoOpLeaderSelector, a default in Kafka that no election uses). */
 export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
   return leader === null ? { none: "offline" } : { leader, isr };
 }
 
 /**
- * The partition without replicas that are gone, one after another. The last one in sync stays in the list, so that it
- * alone may lead when it is back; a leader that goes leaves none (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
+ * Removes dead replicas from the ISR one by one, and clears the leader if it is dead. The last in-sync replica stays in
+ * the list, so that only it may lead when it returns (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
  */
 export function withoutReplicas<P extends PartitionState>(partition: P, gone: readonly number[]): P {
   if (gone.length === 0) return partition;

@@ -1,4 +1,4 @@
-/** What a broker knows. */
+/** The state of a broker, and helpers for updating it. */
 import type { Effect } from "../../../../simulation/actors/protocol.ts";
 import { type Client, newClient } from "../../../znodes/rules/client.ts";
 import { ShardedMap } from "../../../znodes/rules/sharded-map.ts";
@@ -9,67 +9,67 @@ import type { ReplicaLog } from "./replica-log.ts";
 import type { Selector } from "./selectors.ts";
 import type { StoredPartition } from "./znodes.ts";
 
-/** One replica. Its log and high watermark are on the disk. */
+/** A broker's replica of one partition. The log and the high watermark are stored on disk. */
 export interface Replica {
   readonly log: ReplicaLog;
-  /** Below it, all in-sync replicas have every record. */
+  /** The offset below which all in-sync replicas have every record. */
   readonly highWatermark: number;
   readonly leader: number | null;
-  /** Leader epoch; -1: nobody has told it yet. */
+  /** The leader epoch, or -1 if no controller has announced one yet. */
   readonly epoch: number;
-  /** It follows, and its leader has not answered yet. */
+  /** Whether this follower is waiting for a fetch response from its leader. */
   readonly waiting: boolean;
-  /** It leads. */
+  /** The leader's extra state, or null if this replica is not the leader. */
   readonly led: LeaderPartitionState | null;
 }
 
-/** What a leader keeps of a partition. */
+/** The extra state that a partition's leader keeps. */
 export interface LeaderPartitionState {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** In-sync replicas that ZooKeeper has been asked to hold. Until it answers, both lists count. */
+  /** The new ISR while its write to ZooKeeper is pending. Until the reply arrives, both lists count for commits. */
   readonly asked: readonly number[] | null;
   readonly controllerEpoch: number;
   readonly target: readonly number[] | null;
   /** Version of the partition's znode. */
   readonly version: number;
-  /** Where its log ended when it began to lead. */
+  /** The log end offset at the time when this replica became leader. */
   readonly began: number;
-  /** Where each follower's log ends as far as it has said, and up to where it has been answered. */
+  /** For each follower, its last reported log end offset and the offset up to which records have been sent to it. */
   readonly followers: ReadonlyMap<number, { readonly end: number; readonly sent: number }>;
 }
 
-/** What a controller has to do, one after another (ControllerEventManager). */
+/** A unit of work for the controller, which handles one at a time (ControllerEventManager). */
 export type Task =
   | { readonly kind: "failover" }
-  /** /brokers/ids changed. */
+  /** The children of /brokers/ids changed. */
   | { readonly kind: "brokers" }
   | { readonly kind: "gone"; readonly brokers: readonly number[] }
-  /** Brokers, each with the transaction that registered it. */
+  /** Brokers have registered. The map gives the czxid of each one's registration. */
   | { readonly kind: "back"; readonly brokers: ReadonlyMap<number, number> }
   | { readonly kind: "preferred"; readonly partitions: readonly string[] | null }
   | { readonly kind: "reassign"; readonly targets: Readonly<Record<string, readonly number[]>> }
-  /** A partition that moves has other in-sync replicas. */
+  /** The in-sync replicas of a partition changed during its reassignment. */
   | { readonly kind: "moving"; readonly partition: string }
   | { readonly kind: "shut-down"; readonly broker: number };
 
-/** A task that the controller is at. */
+/** The task that the controller is working on, with its progress. */
 export interface ActiveTask {
   readonly task: Task;
-  /** Znodes of which ZooKeeper still has to say something. */
+  /** The paths for which a reply from ZooKeeper is outstanding. */
   readonly awaited: ShardedMap<true>;
-  /** Brokers found so far, each with the transaction that registered it. */
+  /** The brokers found so far, each with the czxid of its registration. */
   readonly found: ReadonlyMap<number, number>;
-  /** What ZooKeeper has been asked to hold, and what it held before. */
+  /** The partition states that the controller has asked ZooKeeper to write, by path. */
   readonly asked: ShardedMap<PendingStateWrite>;
-  /** Replicas that a partition no longer has. */
+  /** The replicas that this task removed from each partition. */
   readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
   readonly changed: readonly string[];
-  /** Left as they were by the no-op selector. */
+  /** The partitions that the no-op selector left unchanged. */
   readonly kept: readonly string[];
 }
 
-/** What the controller makes of a partition: another state, or the one it has. */
+/** The controller's decision for a partition: a new state (`next`), or no change (`kept`). */
 export type Decision =
   | { readonly next: StoredPartition; readonly selector: Selector | null; readonly reason: PartitionChangeReason }
   | { readonly kept: Selector; readonly reason: PartitionKeptReason };
@@ -81,25 +81,25 @@ export interface PendingStateWrite {
 
 export interface Controller {
   readonly epoch: number;
-  /** Live brokers, each with the transaction that registered it (broker epoch, since Kafka 2.2). */
+  /** The live brokers, each with the czxid of its registration (the broker epoch, since Kafka 2.2). */
   readonly live: ReadonlyMap<number, number>;
   readonly leaving: ReadonlySet<number>;
-  /** As last read or written. */
+  /** Each partition's state as last read from or written to ZooKeeper. */
   readonly partitions: ShardedMap<StoredPartition & { readonly version: number }>;
   readonly tasks: readonly Task[];
   readonly work: ActiveTask | null;
 }
 
-/** As the controller, or as the leader in that leader epoch. */
+/** The role in which a broker writes a partition's state: as controller, or as leader in the given leader epoch. */
 export type Writer = "controller" | number;
 
-/** It has been told to shut down, and waits for the controller, or to ask it again. */
+/** The progress of a broker's controlled shutdown. */
 export interface ShutdownState {
-  /** Attempts so far after which it still led something. */
+  /** Number of attempts that have failed so far. */
   readonly failed: number;
-  /** What it led after the last of them. */
+  /** The partitions that the broker still led after the last attempt. */
   readonly remaining: readonly string[];
-  /** It has an answer, and asks again in a while. */
+  /** Whether the broker is waiting for the retry delay, and not for the controller's reply. */
   readonly waits: boolean;
 }
 
@@ -110,24 +110,24 @@ export interface Broker {
   readonly client: Client;
   readonly registered: boolean;
   readonly role: "LOOKING" | "FOLLOWING" | "LEADING" | "DOWN";
-  /** Who has /controller, as far as it has seen. */
+  /** The current controller as far as this broker knows. */
   readonly active: number | null;
-  /** The highest controller epoch that an RPC had. */
+  /** The highest controller epoch seen in an RPC. */
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
-  /** Who alone gets records before the next step; null: everybody. */
+  /** The only followers that receive records until the next step, or null for all followers. */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
-  /** Who asked ZooKeeper to hold a partition's state, in order. */
+  /** For each path, the senders of this broker's pending partition state writes, oldest first. */
   readonly writers: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
-  /** Records that each server has before the first step. */
+  /** Each broker's initial number of records, by sid. */
   readonly counts: ReadonlyMap<number, number>;
   readonly leaving: ShutdownState | null;
 }
 
-/** A broker whose process is down, with what its disk has. */
+/** Creates the state of a broker that is down and has the given replicas on disk. */
 export function downBroker(
   sid: number,
   options: Options,
@@ -155,15 +155,15 @@ export function downBroker(
 
 export type KafkaEffect = Effect<KafkaMessage, KafkaEvent | StateEvent>;
 
-/** A broker while one input is handled. */
+/** A mutable copy of a broker that collects effects while one input is handled. */
 export type Draft = { -readonly [K in keyof Broker]: Broker[K] } & { readonly effects: KafkaEffect[] };
 
-/** Puts that into the trace. */
+/** Adds an event to the trace. */
 export function emitEvent(draft: Draft, event: KafkaEvent | StateEvent): void {
   draft.effects.push({ kind: "event", event });
 }
 
-/** What it asks of ZooKeeper, unless it has no session. */
+/** Sends a request to ZooKeeper. Returns false, without sending, if the broker has no session. */
 export function sendToZooKeeper(draft: Draft, make: (session: number) => KafkaMessage): boolean {
   const { session } = draft.client;
   if (session === null) return false;
@@ -171,7 +171,7 @@ export function sendToZooKeeper(draft: Draft, make: (session: number) => KafkaMe
   return true;
 }
 
-/** Asks ZooKeeper to hold a partition's state, unless it holds another version by then. */
+/** Asks ZooKeeper to write a partition's state if its version is still `version`. Returns false without a session. */
 export function requestStateWrite(
   draft: Draft,
   writer: Writer,
@@ -186,14 +186,14 @@ export function requestStateWrite(
   return true;
 }
 
-/** Whose request it was that ZooKeeper answers now. */
+/** Removes and returns the oldest pending writer of `path`. ZooKeeper's current reply belongs to that writer. */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.writers.get(path) ?? [];
   draft.writers = rest.length > 0 ? draft.writers.with(path, rest) : draft.writers.without(path);
   return first;
 }
 
-/** Changes its role, and tells of that if it had another. */
+/** Sets the broker's role, and emits a `state` event if the role changed. */
 export function changeRole(draft: Draft, to: Broker["role"], reason: string): void {
   const from = draft.role;
   draft.role = to;

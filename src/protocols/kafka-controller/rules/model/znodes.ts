@@ -1,4 +1,4 @@
-/** Where brokers keep what in ZooKeeper, and how it is written there (kafka.zk.ZkData). */
+/** The paths and data formats of Kafka's znodes (kafka.zk.ZkData). */
 import type { PartitionState } from "./selectors.ts";
 
 export const controllerPath = "/controller";
@@ -15,22 +15,22 @@ export function statePath(partition: string): string {
   return topicsPath + partition + stateSuffix;
 }
 
-/** The partition whose state a path is; null when it is another one. */
+/** Returns the partition name in a partition state path, or null for any other path. */
 export function partitionOf(path: string): string | null {
   if (!path.startsWith(topicsPath) || !path.endsWith(stateSuffix)) return null;
   return path.slice(topicsPath.length, -stateSuffix.length);
 }
 
-/** The broker whose registration a path is; null when it is another one. */
+/** Returns the sid in a broker registration path, or null for any other path. */
 export function brokerOf(path: string): number | null {
   return path.startsWith(`${brokersPath}/`) ? Number(path.slice(brokersPath.length + 1)) : null;
 }
 
-/** A partition as its znode has it. Kafka keeps its replicas, and those it moves to, in the znode of the topic. */
+/** The contents of a partition's znode. Real Kafka stores `replicas` and `target` in the topic's znode instead. */
 export interface StoredPartition extends PartitionState {
   readonly leaderEpoch: number;
   readonly controllerEpoch: number;
-  /** It moves to these. */
+  /** The target replicas of a reassignment in progress. */
   readonly target?: readonly number[];
 }
 

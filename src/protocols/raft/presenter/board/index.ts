@@ -10,7 +10,7 @@ import type { RaftBoardMessages } from "../en/board.ts";
 import { messagesOf } from "../messages.ts";
 import { buildTermRows } from "./rows.ts";
 
-/** Raft on one screen: a row a term, and why it came so. */
+/** Renders Raft's board: one row per term, followed by the reasons for the result. */
 export function renderRaftBoard(trace: RaftTrace, options: BoardOptions): Block[] {
   return renderProtocolBoard(trace, options, partOf(trace, messagesOf(options.language).board, options));
 }
@@ -53,7 +53,10 @@ function partOf(
   };
 }
 
-/** Why terms were won or not, and what became of entries; each rule is told once. */
+/**
+ * Returns the sentences below the board: why terms were won or not, and what happened to entries. Each rule appears
+ * once.
+ */
 function reasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);

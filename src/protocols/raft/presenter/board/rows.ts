@@ -11,10 +11,10 @@ interface Context {
   readonly check: string;
 }
 
-/** Terms in vain that take more rows than these share one, but for the first. */
+/** If failed terms need more rows than this, all but the first are merged into one row. */
 const mostInVain = 3;
 
-/** A row a term: who stands, and whom the others vote for. Terms that follow each other and look alike share a row. */
+/** Builds one row per term, showing the candidates and the votes. Consecutive identical terms share a row. */
 export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
   const { shown, likewise, rest } = roundsOf(step, context.story);
   const alike: Round[][] = [];
@@ -42,7 +42,7 @@ function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
-/** What tells a term apart from the one before it. */
+/** Returns a key that is equal for rounds whose rows would look the same. */
 function looksOf(round: Round, { story, words }: Context): string {
   const { cells, most, wins } = answersOf([round], story, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
@@ -61,7 +61,9 @@ function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Co
   };
 }
 
-/** On which line its timeout runs out: that it stands is told before it asks. */
+/**
+ * Returns the trace line on which the candidate's timeout expired. Its `state` event precedes its `candidate` event.
+ */
 function beginOf({ event, line }: Candidacy, { events }: Step): number {
   const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
   return state?.event.t === event.t ? state.line : line;
@@ -76,7 +78,7 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftB
   return { cells, most, wins: candidacies.some(({ won, event }) => won || (event.pre && most >= majority)) };
 }
 
-/** What voters said to a candidate; who votes for one in a term refuses the others. */
+/** Writes the voters' answers into `cells`. A granted vote takes precedence over refusals of other candidates. */
 function answer({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
   for (const { event: ballot } of ballots) {
     if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });

@@ -6,10 +6,10 @@ import { absenceOf } from "../../explain/absence.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
 /**
- * What a running server is. Who is cut off from ZooKeeper may still take itself for the leader.
+ * Returns the board cell of a running server, or undefined to use the default cell. A server that is cut off from
+ * ZooKeeper is still shown as leader while it considers itself one.
  *
- * @param own what the protocol calls a leader, and one that follows
- * @returns undefined: as all boards say it
+ * @param own the protocol's text for a leader and its cell for a follower
  */
 export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,

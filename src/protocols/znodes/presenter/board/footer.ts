@@ -1,11 +1,10 @@
-/** Why it came so, below a board: some sentences of the short explanation. */
 import type { Block } from "../../../../render/blocks.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/presenter.ts";
 
 /**
- * Sentences for some of the facts, a line each.
+ * Renders selected sentences of the short explanation below a board, one per line and without duplicates.
  *
- * @param steps the numbers of the steps that are told of
+ * @param steps the numbers of the steps to include
  */
 export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,

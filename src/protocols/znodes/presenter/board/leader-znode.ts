@@ -1,4 +1,4 @@
-/** A leader's znode on the board: whose it is, whom its end wakes, and who tries to create the next one. */
+/** Board rows about a leader znode: its owner, the servers woken by its deletion, and the race to create it again. */
 import type { BoardCell } from "../../../../render/board/board.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { Range, TraceView } from "../../../../trace/view/trace-view.ts";
@@ -13,7 +13,7 @@ interface IndexedEvent<T extends ZnodeEvent["type"]> {
   readonly index: number;
 }
 
-/** What happens at the service, of one kind. */
+/** Returns the ZooKeeper service's events of the given type, optionally limited to a range. */
 export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["type"]>(
   view: TraceView<E>,
   type: T,
@@ -23,9 +23,9 @@ export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["ty
 }
 
 /**
- * Whose ephemeral znode is at a path just before the event at `index`; null: there is none.
+ * Returns the owner of the ephemeral znode at `path` just before the event at `index`, or null if it does not exist.
  *
- * @param before whose it was before the first event
+ * @param before the owner before the first event
  */
 export function ownerAt<E extends AnyEvent>(
   view: TraceView<E>,
@@ -40,7 +40,7 @@ export function ownerAt<E extends AnyEvent>(
   return last.event.change === "created" ? last.event.owner : null;
 }
 
-/** Rows for each time that the znode goes, and each race for the next one. */
+/** Builds a row for each deletion of the znode at `path`, and for each race to create it. */
 export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
@@ -54,7 +54,7 @@ export function buildZnodeRows<E extends AnyEvent>(
   });
 }
 
-/** A znode goes, and the watches on it fire. */
+/** Builds the row for a znode's deletion, marking the servers whose watches fired. */
 export function buildDeletionRow<E extends AnyEvent>(
   view: TraceView<E>,
   { event, index }: IndexedEvent<"znode">,
@@ -68,7 +68,7 @@ export function buildDeletionRow<E extends AnyEvent>(
   return { index: first, at: last + 1, label: words.ends(event.owner ?? 0, event.why), cells: new Map(woken) };
 }
 
-/** The first and the last event of the ms in which one happens; a step begins a moment of its own. */
+/** Returns the indexes of the first and last event in the same millisecond and step as the event at `index`. */
 function momentOf<E extends AnyEvent>(
   view: TraceView<E>,
   index: number,
@@ -81,7 +81,9 @@ function momentOf<E extends AnyEvent>(
   return { first, last };
 }
 
-/** Who created it, and who came too late; nothing where nobody else tried. */
+/**
+ * Builds the row that shows which server created the znode and which were too late. Returns no row if only one tried.
+ */
 function raceRow<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
