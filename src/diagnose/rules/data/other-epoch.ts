@@ -5,7 +5,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const otherEpochRule: Rule<"other-epoch"> = {
   kind: "other-epoch",
-  summary: "A server's data is from an epoch that does not match the leader's.",
+  summary: "A follower acknowledges a different epoch than its leader's.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -4,7 +4,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const voterLeftRule: Rule<"voter-left"> = {
   kind: "voter-left",
-  summary: "An election failed because a voting server left while it was in progress.",
+  summary: "A new leader gave up, because servers that had voted for it were LOOKING again.",
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",
