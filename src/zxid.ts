@@ -1,67 +1,67 @@
-/** A zxid, the 64-bit id of a transaction: its epoch in the upper 32 bits, its counter in the lower. Unsigned. */
+/** Helpers for zxids. A zxid is an unsigned 64-bit transaction id: 32 bits of epoch, then 32 bits of counter. */
 
-/** The largest epoch, and the largest counter. */
+/** The maximum value of an epoch, and also of a counter. */
 export const maxEpoch = 2 ** 32 - 1;
 export const maxZxid = 2n ** 64n - 1n;
 
-/** Hexadecimal, as ZooKeeper's logs print it; leading zeros do not count towards the 64 bits. */
+/** Matches a hexadecimal zxid as ZooKeeper logs it. Leading zeros do not count towards the 64 bits. */
 export const hexZxidPattern = /^0[xX]0*[0-9a-fA-F]{1,16}$/;
-/** `epoch:counter`, both decimal. */
+/** Matches a zxid written as `epoch:counter`, both in decimal. */
 export const pairZxidPattern = /^0*[0-9]{1,10}:0*[0-9]{1,10}$/;
 
-/** The zxid of that epoch and counter (ZxidUtils.makeZxid), in 64 bits as there; with counter 0 it is where the epoch begins. */
+/** Combines an epoch and a counter into a 64-bit zxid (ZxidUtils.makeZxid). Counter 0 is the start of the epoch. */
 export function makeZxid(epoch: number, counter = 0): bigint {
   return BigInt.asUintN(64, (BigInt(epoch) << 32n) | BigInt(counter));
 }
 
-/** The epoch of a zxid: its upper 32 bits. */
+/** Returns the epoch of a zxid: its upper 32 bits. */
 export function epochOf(zxid: bigint): number {
   return Number(zxid >> 32n);
 }
 
-/** Its lower 32 bits: which transaction of its epoch it is, from 1; 0 is no transaction, but where an epoch begins. */
+/** Returns the counter of a zxid: its lower 32 bits. Transactions count from 1, and 0 marks the start of the epoch. */
 export function counterOf(zxid: bigint): number {
   return Number(zxid & 0xffff_ffffn);
 }
 
-/** The first transaction of the same epoch. */
+/** Returns the zxid of the first transaction in the same epoch. */
 export function firstOfEpoch(zxid: bigint): bigint {
   return makeZxid(epochOf(zxid), 1);
 }
 
-/** Ascending order, for `sort`. */
+/** Compares zxids for sorting in ascending order. */
 export function compareZxids(a: bigint, b: bigint): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }
 
-/** `0x100000008`: lower case, no leading zeros. */
+/** Formats a zxid as lowercase hexadecimal without leading zeros, such as `0x100000008`. */
 export function hexZxid(zxid: bigint): string {
   return `0x${zxid.toString(16)}`;
 }
 
-/** `1:8`, epoch:counter. */
+/** Formats a zxid as `epoch:counter`, such as `1:8`. */
 export function pairZxid(zxid: bigint): string {
   return `${epochOf(zxid)}:${counterOf(zxid)}`;
 }
 
-/** Whether it is where an epoch begins, as a snapshot of a new leader brings it, and the zxid of no write. */
+/** Checks whether a zxid marks the start of an epoch instead of a transaction, as in a new leader's snapshot. */
 export function isEpochStart(zxid: bigint): boolean {
   return zxid !== 0n && counterOf(zxid) === 0;
 }
 
-/** `8`, or `1:8` where it has an epoch. */
+/** Formats a zxid as `8` in epoch 0, and as `1:8` in later epochs. */
 export function shortZxid(zxid: bigint): string {
   return epochOf(zxid) > 0 ? pairZxid(zxid) : String(zxid);
 }
 
 /**
- * Why a value is no zxid: it is written like none, it is larger than 64 bits, one of its halves is larger than 32, or it
- * is a number that may have been rounded.
+ * Why a value is not a valid zxid: it has the wrong format, it exceeds 64 bits, its epoch or counter exceeds 32 bits,
+ * or it is a number that may have been rounded.
  */
 export type ZxidParseError = "notZxid" | "tooLarge" | "largeHalf" | "inexact";
 
-/** The zxid that somebody wrote: a number, `"0x100000008"`, or `"1:8"` (epoch:counter). */
+/** Parses a zxid given as a number, as `"0x100000008"` or as `"1:8"` (epoch:counter). */
 export function parseZxid(value: unknown): bigint | ZxidParseError {
   if (typeof value === "number") {
     if (!Number.isInteger(value) || value < 0) return "notZxid";
@@ -76,7 +76,7 @@ export function parseZxid(value: unknown): bigint | ZxidParseError {
   return epoch > maxEpoch || counter > maxEpoch ? "largeHalf" : makeZxid(epoch, counter);
 }
 
-/** The zxid that a value stands for which has been checked; 0 for any other. */
+/** Parses a zxid that has already been validated. Returns 0 for an invalid value. */
 export function readZxid(value: number | string): bigint {
   const zxid = parseZxid(value);
   return typeof zxid === "bigint" ? zxid : 0n;

@@ -15,21 +15,21 @@ import { type Emit, Reporter } from "./reporter.ts";
 import type { RunListener } from "./run-listener.ts";
 import { Timers } from "./timers.ts";
 
-/** Sets what timers draw apart from what the network draws. */
+/** Gives the timers a random sequence that is independent of the network's. */
 const seedOfTimers = 0x7135;
-/** Inputs handled in one simulation; a protocol that never comes to rest is stopped there. */
+/** The maximum number of inputs in one simulation. It stops a protocol that never settles. */
 export const maxInputs = 5_000_000;
 /** Maximum number of trace lines that all `wait` and `for` periods of a run may add, if the caller keeps them in memory. */
 export const maxKeptWaitLines = 500_000;
 
 /**
- * How long, in ms, a server that was paused goes on as before until it handles what it missed. Its threads run again all
- * at once, and which of them is first is chance: it may answer clients, as the leader, say, before another thread reads
- * that it leads no more (Curator's Tech Note 10). This is the least that the clock knows; a busy machine takes longer.
+ * The delay in ms before a resumed server handles the events that it missed. All its threads resume at once, in no
+ * fixed order. A former leader may therefore answer clients before another thread learns that it was replaced
+ * (Curator's Tech Note 10). This is the clock's smallest unit; a busy machine takes longer.
  */
 const catchUpMs = 1;
 
-/** A cluster under a virtual clock, whose servers run a protocol other than ZooKeeper's own. */
+/** Simulates a cluster in virtual time for any protocol other than ZooKeeper's own. */
 export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #protocol: Protocol<S, M, E, O>;
   readonly #cluster: Cluster;
@@ -42,9 +42,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #network: Network<M>;
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
-  /** Who goes on after a pause, by when it handles what it missed. */
+  /** The resumed servers, scheduled by the time at which they handle the events they missed. */
   readonly #catchingUp = new Timeline<number>();
-  /** Whether the description says of single links what they are like. */
+  /** True if the scenario sets conditions for individual links. */
   readonly #hasLinks: boolean;
   /** Trace lines added during `wait` and `for` periods. */
   #waitLines = 0;
@@ -80,7 +80,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /** Runs one step: what it does, then until nothing new happens or for the time the step allows. */
+  /** Performs a step's action, then runs until the cluster settles or the step's time limit is reached. */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report.step(this.#now, step, index);
@@ -94,9 +94,12 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     else this.#settle(this.#observer?.untilRest === true && index === this.#cluster.steps.length - 1);
   }
 
-  /** What the step before held back goes on, but for what this step takes away. */
+  /**
+   * Performs the action and releases the messages held back by the previous step. A fault is applied before the
+   * release, so that it can drop those messages.
+   */
   #begin(action: Action): void {
-    // Who is paused has sent it before; what comes back to it waits until it goes on.
+    // A server sends its held-back messages before it pauses. The replies wait until it resumes.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#presence.runs(sid)) this.#give(sid, { kind: "release" });
     }
@@ -164,7 +167,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // It shut down itself; or it did not, though it was told to.
+    // The server still counts as up if it shut itself down or ignored a command to stop.
     if (this.#presence.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -175,7 +178,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #wipe(sid: number): void {
-    // It did not shut down, though it was told to.
+    // The server is still up if it ignored a command to stop.
     if (this.#presence.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -195,7 +198,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     if (from !== "DOWN") this.#report.crash(this.#now, sid, from);
   }
 
-  /** Who has a connection to it finds that broken; who is paused, when it has gone on. */
+  /** Notifies every connected actor that `gone` has crashed. Paused actors are notified when they resume. */
   #disconnect(gone: number): void {
     for (const address of this.#states.keys()) {
       if (!this.#presence.isUp(address) || !this.#presence.reachable(address, gone)) continue;
@@ -204,7 +207,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /** What it missed: first its own timers, then what came meanwhile. */
+  /** Gives a resumed server the events it missed: first its timers, then broken connections and messages. */
   #catchUp(sid: number): void {
     if (!this.#presence.catchUp(sid)) return;
     this.#timers.recheck();
@@ -225,7 +228,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return protocol.takesWrites?.(state) ?? protocol.status(state).state === "LEADING";
   }
 
-  /** What was held back and can be read now arrives. */
+  /** Delivers the backlog messages that their receivers can now read. */
   #release(): void {
     this.#network.redeliver(
       this.#now,
@@ -233,7 +236,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     );
   }
 
-  /** Handles all that is due now. */
+  /** Handles every event that is due now. */
   #instant(): void {
     while (this.#nextTime() <= this.#now) {
       if (this.#catchingUp.next() <= this.#now) for (const sid of this.#catchingUp.take()) this.#catchUp(sid);
@@ -287,13 +290,13 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #send(from: Address, effect: Extract<Effect<M, E>, { kind: "send" }>): void {
     const { to, message } = effect;
     const heartbeat = effect.heartbeat === true;
-    // Nobody listens there: the connection is refused.
+    // The receiver is down, so the connection is refused.
     if (!this.#presence.isUp(to)) return;
     if (!heartbeat) this.#report.message(this.#now, from, effect);
     this.#network.send(this.#now, { from, to, message, heartbeat, redundant: effect.redundant === true });
   }
 
-  /** @param place in the range that it is drawn from, 0 to 1 */
+  /** @param place the position within the timer's range, from 0 to 1; random by default */
   #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, place?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((place ?? this.#random()) * (ms[1] - ms[0] + 1));
     this.#timers.set(address, name, this.#now + delay, awaited && this.#now);
@@ -331,9 +334,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Lets virtual time pass until nothing new has happened for as long as the protocol says is enough.
+   * Advances virtual time until nothing new has happened for the protocol's quiet period.
    *
-   * @param untilRest or until it is at rest, which is asked after each piece of news
+   * @param untilRest if true, also stops as soon as the protocol reports that it is at rest
    */
   #settle(untilRest: boolean): void {
     const quietMs = this.#protocol.quietMs(this.#ensemble);
@@ -371,7 +374,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return { states: this.#states, running, reachable };
   }
 
-  /** What everything came to. */
+  /** Builds the final result of the simulation. */
   result(expected: { readonly leader: number | null } | undefined): ProtocolResult {
     const { leader, eligible, ...more } = this.#outcome();
     return {

@@ -1,26 +1,26 @@
 import type { Envelope } from "./network.ts";
 import type { Address } from "./protocol.ts";
 
-/** What has come for those who are paused, or from those who are out of reach. */
+/** Buffers messages whose receiver is paused or cannot be reached from the sender. */
 export class Backlog<M> {
   #envelopes: Envelope<M>[] = [];
-  /** By who had a connection to them: those whose processes are gone. */
+  /** The crashed servers that each paused actor has not been notified about yet. */
   readonly #broken = new Map<Address, number[]>();
 
-  /** Keeps what has arrived and cannot be read, but for signs of life. */
+  /** Buffers a message that cannot be read yet. Heartbeats are dropped. */
   add(envelope: Envelope<M>): void {
-    // When it arrives after all, something may come of it.
+    // A message that arrives late may have an effect, so it is no longer redundant.
     if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
   }
 
-  /** Takes what can be read now, in the order in which it came. */
+  /** Removes and returns the messages that can be read now, in order of arrival. */
   take(canRead: (envelope: Envelope<M>) => boolean): Envelope<M>[] {
     const readable = this.#envelopes.filter(canRead);
     this.#envelopes = this.#envelopes.filter((envelope) => !canRead(envelope));
     return readable;
   }
 
-  /** A paused one will find its connection to that server broken. */
+  /** Records that the paused actor must be notified that `gone` has crashed. */
   addBroken(address: Address, gone: number): void {
     this.#broken.set(address, [...(this.#broken.get(address) ?? []), gone]);
   }
@@ -31,7 +31,7 @@ export class Backlog<M> {
     return gone;
   }
 
-  /** Loses what is for a process that is gone, and what is from it. */
+  /** Drops all messages to and from a crashed server. */
   drop(gone: number): void {
     this.#broken.delete(gone);
     this.#envelopes = this.#envelopes.filter(({ from, to }) => from !== gone && to !== gone);

@@ -1,18 +1,21 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Address, Effect, Ensemble, Message, Protocol, UntimedEvent } from "./protocol.ts";
 
-/** How a run begins. Chance has no part in it: the runs of one cluster with many seeds share it. */
+/** The state at the start of a run. It involves no randomness, so runs with different seeds can share it. */
 export interface InitialState<S, M, E, O> {
   readonly ensemble: Ensemble<O>;
   readonly states: ReadonlyMap<Address, S>;
   readonly up: readonly number[];
-  /** What those who lead or follow wait for. */
+  /** The timers of the initial leader and its followers. */
   readonly timers: readonly { readonly address: Address; readonly timer: TimerEffect<M, E> }[];
 }
 
 export type TimerEffect<M, E> = Extract<Effect<M, E>, { kind: "timer" }>;
 
-/** Everybody down; with a leader at the start, everybody up but who is started later. Nothing of it is told. */
+/**
+ * Creates the initial state without emitting events. Without an initial leader, all servers are down. With one, all are
+ * up except those that a step starts later.
+ */
 export function createInitialState<S, M extends Message, E extends UntimedEvent, O>(
   protocol: Protocol<S, M, E, O>,
   cluster: Cluster,

@@ -6,41 +6,41 @@ import { Timeline } from "../timeline.ts";
 import { interleave } from "./interleave.ts";
 import type { Address } from "./protocol.ts";
 
-/** Something on its way. */
+/** A message in flight. */
 export interface Envelope<M> {
   readonly from: Address;
   readonly to: Address;
   readonly message: M;
-  /** Nothing waits for it, and it is not kept for a receiver that it cannot reach. */
+  /** A heartbeat does not keep a step running, and is dropped if its receiver is unreachable. */
   readonly heartbeat: boolean;
-  /** Nothing waits for it either; but it is told, and kept. */
+  /** A redundant message does not keep a step running, but it is traced, and buffered for an unreachable receiver. */
   readonly redundant: boolean;
 }
 
-/** Whether something new may come of it. */
+/** Checks whether a message can change anything, so that the step must wait for its delivery. */
 export function isAwaited({ heartbeat, redundant }: Pick<Envelope<unknown>, "heartbeat" | "redundant">): boolean {
   return !heartbeat && !redundant;
 }
 
 /**
- * Connections between all: in order, nothing lost while both ends are up. What arrives in the same millisecond is
- * handled in an order that is drawn.
+ * Simulates ordered connections between all actors, which lose nothing while both ends are up. Messages that arrive on
+ * different connections in the same millisecond are delivered in random order.
  */
 export class Network<M> {
   readonly #random: () => number;
   readonly #channels: Channels<Address>;
   readonly #inFlight = new Timeline<Envelope<M>>();
-  /** How many of those in flight somebody waits for. */
+  /** The number of messages in flight that the step must wait for. */
   #awaited = 0;
 
-  /** @param links what single ones are like; null: all are alike */
+  /** @param links per-link conditions, or null if all links are the same */
   constructor(conditions: Conditions, links: Links | null, onDraw?: () => void) {
     this.#random = createSeededRandom(conditions.seed, onDraw);
     const conditionsOf = links ? (from: Address, to: Address) => links.conditions(from, to) : undefined;
     this.#channels = new Channels(conditions, this.#random, conditionsOf);
   }
 
-  /** Whether nothing is on its way but signs of life. */
+  /** True if only heartbeats and redundant messages are in flight. */
   get idle(): boolean {
     return this.#awaited === 0;
   }
@@ -50,7 +50,7 @@ export class Network<M> {
     if (due !== undefined) this.#add(due, envelope);
   }
 
-  /** What waited for its receiver, at once. */
+  /** Schedules buffered messages for immediate delivery. */
   redeliver(now: number, envelopes: readonly Envelope<M>[]): void {
     for (const envelope of envelopes) this.#add(now, envelope);
   }
@@ -60,7 +60,7 @@ export class Network<M> {
     this.#inFlight.add(due, envelope);
   }
 
-  /** Loses what is on its way to and from a process that is gone. */
+  /** Drops the messages in flight to and from a crashed server. */
   drop(gone: Address): void {
     this.#inFlight.replace((envelope) => {
       if (envelope.from !== gone && envelope.to !== gone) return envelope;
@@ -69,12 +69,14 @@ export class Network<M> {
     });
   }
 
-  /** When the next arrives; Infinity when none is on its way. */
+  /** Returns the arrival time of the next message, or Infinity if none is in flight. */
   next(): number {
     return this.#inFlight.next();
   }
 
-  /** Takes what arrives next, each connection's in order, the connections among each other in a drawn one. */
+  /**
+   * Removes and returns the messages that arrive next. Connections are interleaved randomly, each keeping its order.
+   */
   take(): Envelope<M>[] {
     const envelopes = this.#inFlight.take();
     for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;
@@ -83,7 +85,7 @@ export class Network<M> {
   }
 }
 
-/** Up to so many envelopes a connection's batch is looked for, which costs less than to keep them in maps. */
+/** Up to this many envelopes, a linear search for each connection's batch is faster than building maps. */
 const fewEnvelopes = 32;
 
 /** Groups envelopes by connection, in the order of each connection's first envelope. */

@@ -3,26 +3,26 @@ import { findZooKeeperSide } from "../../trace/trackers/network-split.ts";
 import type { Links } from "../links.ts";
 import type { Address } from "./protocol.ts";
 
-/** Who is up, who is paused, and who can reach whom. The ZooKeeper service is always up. */
+/** Tracks which actors are up, paused and mutually reachable. The ZooKeeper service is always up. */
 export class Presence {
   readonly #up: Set<Address>;
   readonly #paused = new Set<Address>();
-  /** Those that handle neither messages nor timers: paused, or gone on just now. */
+  /** The actors that handle neither messages nor timers, because they are paused or have only just resumed. */
   readonly #stalled = new Set<Address>();
-  /** Sides of a partition; null: there is none. */
+  /** The groups of the current partition, or null if there is no partition. */
   #groups: readonly ReadonlySet<Address>[] | null = null;
   #links: Links | null;
 
   /**
-   * @param up servers that are up when the run begins
-   * @param links what single ones are like; null: all are alike
+   * @param up the servers that are up when the run begins
+   * @param links per-link conditions, or null if all links are the same
    */
   constructor(up: readonly number[], links: Links | null) {
     this.#up = new Set<Address>(["zookeeper", ...up]);
     this.#links = links;
   }
 
-  /** Those that handle neither messages nor timers, though they are up; now and later. */
+  /** A live view of the actors that are up but handle neither messages nor timers. */
   get stalled(): ReadonlySet<Address> {
     return this.#stalled;
   }
@@ -31,15 +31,15 @@ export class Presence {
     return this.#up.has(address);
   }
 
-  /** Whether it is up and not paused. */
+  /** Checks whether an actor is up and not paused. */
   readonly runs = (address: Address): boolean => this.#up.has(address) && !this.#paused.has(address);
 
-  /** Whether it handles what comes to it. */
+  /** Checks whether an actor currently handles messages and timers. */
   handles(address: Address): boolean {
     return this.#up.has(address) && !this.#stalled.has(address);
   }
 
-  /** Whether each gets what the other sends. */
+  /** Checks whether two actors can reach each other in both directions. */
   readonly reachable = (a: Address, b: Address): boolean =>
     this.#share(a, b) && (this.#links === null || (this.#links.carries(a, b) && this.#links.carries(b, a)));
 
@@ -47,7 +47,7 @@ export class Presence {
     return this.#groups === null || this.#groups.some((group) => group.has(a) && group.has(b));
   }
 
-  /** Whether what one sends to the other is read when it arrives now. */
+  /** Checks whether a message that arrives now can be delivered immediately. */
   canRead({ from, to }: { readonly from: Address; readonly to: Address }): boolean {
     return this.handles(to) && this.#share(from, to) && (this.#links === null || this.#links.carries(from, to));
   }
@@ -56,7 +56,7 @@ export class Presence {
     this.#up.add(sid);
   }
 
-  /** Its process is gone. */
+  /** Marks a server as down. */
   end(sid: number): void {
     this.#up.delete(sid);
     this.#paused.delete(sid);
@@ -68,12 +68,12 @@ export class Presence {
     this.#stalled.add(sid);
   }
 
-  /** Its threads go on; what has come for it, it handles after `catchUp`. */
+  /** Unpauses a server. It handles messages and timers again only after `catchUp`. */
   resume(sid: number): void {
     this.#paused.delete(sid);
   }
 
-  /** Whether it handles again what it missed: not where it was paused anew, or crashed, in between. */
+  /** Lets a resumed server handle inputs again. Returns false if it has crashed or been paused again since. */
   catchUp(sid: number): boolean {
     return !this.#paused.has(sid) && this.#stalled.delete(sid);
   }
@@ -86,14 +86,14 @@ export class Presence {
     this.#links = this.#links?.cut(links) ?? null;
   }
 
-  /** Ends partitions, and what was cut since the beginning. */
+  /** Ends the partition and restores the links that steps have cut. */
   heal(): void {
     this.#groups = null;
     this.#links = this.#links?.healed() ?? null;
   }
 }
 
-/** ZooKeeper's ensemble is elsewhere, and on the side of one group. */
+/** Adds the external ZooKeeper service to one group of a partition. */
 function withService(groups: readonly (readonly number[])[]): ReadonlySet<Address>[] {
   const side = findZooKeeperSide(groups);
   return groups.map((group) => new Set<Address>(group === side ? [...group, "zookeeper"] : group));

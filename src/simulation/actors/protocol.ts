@@ -1,47 +1,47 @@
 /**
- * What a protocol beside ZooKeeper's own is to the simulation: pure steps of its servers, and of the ZooKeeper service
- * where it has one. It knows no clock, no chance and no other server; what it wants done are effects.
+ * The interface between the simulation and any protocol other than ZooKeeper's own. A protocol is a pure step function
+ * for its servers and, if it uses one, the ZooKeeper service. It has no access to clocks, randomness or other servers,
+ * and acts only by returning effects.
  */
 
-/** Who sends and receives: a server, by its sid, or the ZooKeeper service of which the servers are clients. */
+/** Identifies an actor: a server by its sid, or the ZooKeeper service that the servers use as clients. */
 export type Address = number | "zookeeper";
 
-/** What travels; `kind` is the name that the protocol's source gives it. */
+/** A message between actors. `kind` is its name in the real system's source code. */
 export interface Message {
   readonly kind: string;
 }
 
-/** An event of a trace, of which the simulation adds the time. */
+/** A trace event without its time, which the simulation adds. */
 export interface UntimedEvent {
   readonly type: string;
 }
 
-/** As a trace names states, whatever the protocol calls them: a candidate is LOOKING, a master LEADING. */
+/** The states used in traces for every protocol. For example, a candidate is LOOKING and a master is LEADING. */
 export type ActorState = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
 
-/** What an actor is given. */
+/** An input to an actor's step function. */
 export type Input<M> =
-  /** Before the first step there is a leader, and this server or service is up: it becomes what it then is. */
+  /** Sent before the first step if the scenario has an initial leader. The actor takes on its established role. */
   | { readonly kind: "initial-leader"; readonly leader: number; readonly up: readonly number[] }
-  /** The process starts, with what its disk has. */
+  /** The process starts with the data on its disk. */
   | { readonly kind: "start"; readonly reason: "start" | "restart" }
   | { readonly kind: "message"; readonly from: Address; readonly message: M }
   | { readonly kind: "timer"; readonly name: string }
-  /** The connection to a server broke: its process crashed. Nothing says so when it is paused or out of reach. */
+  /** The connection to a server broke because it crashed. Not sent for a pause or a partition. */
   | { readonly kind: "disconnected"; readonly from: number }
-  /** To whoever takes writes: clients write `count` times. With `reach` only those get it before the next step. */
+  /** Clients request `count` writes. If `reach` is set, only those servers receive them before the next step. */
   | { readonly kind: "write"; readonly count: number; readonly reach?: readonly number[] }
-  /** To everybody: a command of a step, as the description writes it. */
+  /** A protocol-specific command from a scenario step. It is sent to every running actor. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
-  /** A new step begins: what `reach` held back goes on. */
+  /** A new step has begun, so the actor sends the messages that `reach` held back. */
   | { readonly kind: "release" };
 
-/** What an actor wants done. */
+/** An action that an actor asks the simulation to perform. */
 export type Effect<M, E> =
   /**
-   * `heartbeat`: a sign of life that is not counted and stands in no trace; nothing waits for it, and it is not kept for a
-   * receiver that it cannot reach. `redundant`: told and counted like others, but nothing new comes of it, and nothing waits
-   * for it.
+   * Sends a message. A `heartbeat` is neither counted nor traced, and is dropped if the receiver is unreachable. A
+   * `redundant` message is counted and traced but changes nothing. Neither keeps a step running.
    */
   | {
       readonly kind: "send";
@@ -51,19 +51,21 @@ export type Effect<M, E> =
       readonly redundant?: true;
     }
   /**
-   * Sets the timer of that name, in place of one that is running; of a range, the delay is drawn. `awaited`: something
-   * may come of it. When it has long been quiet, the step still goes on until those that were set before have fired.
+   * Sets a named timer, replacing any running timer of that name. For a range, the delay is chosen at random. An
+   * `awaited` timer may cause something new, so the step waits for it if it was set before the quiet period ended.
    */
   | {
       readonly kind: "timer";
       readonly name: string;
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
-      /** Of those who lead or follow: what is called the same is drawn once, and each gets the same place in its range. */
+      /**
+       * For initial timers: those with the same value share one random draw, and so the same position in their ranges.
+       */
       readonly together?: string;
     }
   | { readonly kind: "cancel"; readonly name: string }
-  /** Goes into the trace. A `redundant` event brings nothing new: an attempt that fails again and again, for example. */
+  /** Adds an event to the trace. A `redundant` event, such as a repeated failed attempt, does not count as progress. */
   | { readonly kind: "event"; readonly event: E; readonly redundant?: true };
 
 export interface Step<S, M, E> {
@@ -71,7 +73,7 @@ export interface Step<S, M, E> {
   readonly effects: readonly Effect<M, E>[];
 }
 
-/** A configured server, as a cluster description has it. */
+/** A server as configured in the scenario. */
 export interface ConfiguredServer {
   readonly sid: number;
   readonly zxid: bigint;
@@ -80,48 +82,55 @@ export interface ConfiguredServer {
   readonly log?: readonly bigint[];
 }
 
-/** What a protocol is told of the cluster. */
+/** The cluster configuration that a protocol receives. */
 export interface Ensemble<O> {
-  /** In sid order. */
+  /** The servers, in sid order. */
   readonly servers: readonly ConfiguredServer[];
   readonly leader: number | null;
   readonly timing: { readonly tickTime: number };
-  /** The protocol's own part of the description, every default filled in. */
+  /** The protocol's own options from the scenario, with defaults filled in. */
   readonly options: O;
 }
 
-/** What all are now. */
+/** The current state and connectivity of all actors. */
 export interface ClusterView<S> {
   readonly states: ReadonlyMap<Address, S>;
-  /** Up and not paused. */
+  /** Checks whether a server is up and not paused. */
   readonly running: (sid: number) => boolean;
   readonly reachable: (a: Address, b: Address) => boolean;
 }
 
-/** What it came to. More fields than these become fields of the trace's result. */
+/** The outcome of a run. Any extra fields are copied into the trace's result line. */
 export interface Outcome {
-  /** It leads, and a quorum lets it. */
+  /** The leader that has the support of a quorum, or null. */
   readonly leader: number | null;
-  /** Who could lead as things are now, by the protocol's own rules, the leader among them. */
+  /** The servers that could lead now under the protocol's rules, including the current leader. */
   readonly eligible: readonly number[];
   readonly [field: string]: unknown;
 }
 
-/** @template S state of an actor, M its messages, E its events, O its part of the description */
+/**
+ * A protocol that the simulation can run.
+ *
+ * @template S an actor's state
+ * @template M the messages
+ * @template E the trace events
+ * @template O the protocol's options in a scenario
+ */
 export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   readonly name: string;
-  /** Everybody before the first step, as they are while they are down; the service, if there is one, last. */
+  /** Returns the state of every actor before it first starts. The service, if there is one, comes last. */
   begin(ensemble: Ensemble<O>): ReadonlyMap<Address, S>;
   step(state: S, input: Input<M>): Step<S, M, E>;
-  /** What is left of a server that crashes: what its disk has. */
+  /** Returns a server's state after a crash, which keeps only the data on disk. */
   crash(state: S): S;
-  /** What is left where the disk of a server that is down is replaced by an empty one. Absent: nothing is on it. */
+  /** Returns a stopped server's state after its disk is erased. Omit it if the protocol stores nothing on disk. */
   wipe?(state: S): S;
-  /** What a server is, and whom it takes for the leader. More fields become fields of its line in the result. */
+  /** Returns a server's role and the leader it knows of. Any extra fields are copied into its entry in the result. */
   status(state: S): { readonly state: ActorState; readonly leader: number | null; readonly [field: string]: unknown };
-  /** Whether clients write to it. Absent: to whoever is LEADING. */
+  /** Checks whether an actor accepts client writes. By default, every LEADING server does. */
   takesWrites?(state: S): boolean;
-  /** After how many ms in which nothing new happens nothing more will. */
+  /** Returns how long the cluster must be quiet, in ms, before it is certain that nothing more will happen. */
   quietMs(ensemble: Ensemble<O>): number;
   /**
    * Returns a lower bound on the inputs of an election among this many servers that reach each other and have just started, or
@@ -130,10 +139,10 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
-   * Whether nothing new can come before something else happens to the cluster, while no counted message is on its way.
-   * No is always safe: then that is awaited, for `quietMs`. Absent: no.
+   * Checks whether the cluster will stay as it is until the next step, given that no awaited message is in flight.
+   * Returning false, the default, is always safe: the simulation then waits for `quietMs`.
    *
-   * @param latencyMs how long a message takes at most; none gets lost
+   * @param latencyMs the maximum message delay; no messages are lost
    */
   atRest?(view: ClusterView<S>, ensemble: Ensemble<O>, latencyMs: number): boolean;
 }

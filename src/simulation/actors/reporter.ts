@@ -7,7 +7,7 @@ import type { ActorState, Address, Effect, Message, UntimedEvent } from "./proto
 
 export type Emit = (event: StepEvent | SettledEvent | RoleEvent | MessageEvent | OwnEvent) => void;
 
-/** Turns what happens in a run into trace events, if anybody wants them, and counts messages in any case. */
+/** Counts the messages of a run, and emits trace events if there is a listener. */
 export class Reporter<M extends Message, E extends UntimedEvent> {
   readonly #emit: Emit | undefined;
   readonly #tellsMessages: boolean;
@@ -21,7 +21,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
     this.#tellsMessages = tellsMessages;
   }
 
-  /** Messages sent so far, signs of life aside. */
+  /** The number of messages sent so far, excluding heartbeats. */
   get messages(): number {
     return this.#messages;
   }
@@ -39,10 +39,10 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
     this.#emit?.({ type: "state", t, sid, from, to: "DOWN", reason: "crash" });
   }
 
-  /** What the protocol tells itself. */
+  /** Emits a protocol-specific event. */
   event(t: number, event: E): void {
     this.#lines++;
-    // A spread behind other fields takes V8 many times as long.
+    // An object spread after other fields is many times slower in V8.
     this.#emit?.(Object.assign({ type: event.type, t }, event));
   }
 

@@ -1,6 +1,6 @@
-/** What the caller of a run needs besides its trace. */
+/** Options and callbacks for callers that need more from a run than its trace. */
 export interface RunListener {
-  /** False: messages are counted but not emitted. */
+  /** If false, messages are counted but not emitted. */
   readonly messages?: boolean;
   /** The caller keeps all events in memory, so waits may add only a limited number of them. */
   readonly keepsEvents?: boolean;

@@ -9,15 +9,15 @@ import type { Emit } from "./reporter.ts";
 import type { RunListener } from "./run-listener.ts";
 
 /**
- * Runs a cluster's steps under a protocol other than ZooKeeper's own, and tells what happened. As with `simulate`, the
- * same cluster and options give the same events and the same result.
+ * Runs a cluster's steps with a protocol other than ZooKeeper's own. As with `simulate`, the same cluster and options
+ * produce the same events and result.
  *
- * @param options the protocol's part of the description, every default filled in
- * @param emit given each event as it happens
- * @param observer told what is no part of the trace
- * @param opening that of another run of the same cluster with another seed, where there was one
- * @returns the last line of a trace
- * @throws InputError when the protocol does not come to rest within the limit on events
+ * @param options the protocol's options from the scenario, with defaults filled in
+ * @param emit called with each event as it happens
+ * @param observer receives information that is not in the trace
+ * @param opening the initial state, which can be reused from a run of the same cluster with another seed
+ * @returns the last line of the trace
+ * @throws InputError if the protocol does not settle within the event limit
  */
 export function runProtocol<S, M extends Message, E extends UntimedEvent, O>(
   protocol: Protocol<S, M, E, O>,

@@ -22,16 +22,16 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// The effects of nearly every notification are lists made once and shared.
+// Nearly every notification has one of these effect lists, so they are allocated once and shared.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
 /**
- * One server's FastLeaderElection: what it becomes and what it wants done when something happens to it. Pure.
- * The source is FastLeaderElection.java of ZooKeeper 3.8: lookForLeader, Messenger.WorkerReceiver, and QuorumPeer
- * for what surrounds them.
+ * Applies one input to a server's election state and returns the new state and the effects to perform. Pure.
+ * Follows FastLeaderElection.java of ZooKeeper 3.8 (lookForLeader, Messenger.WorkerReceiver) and the surrounding code
+ * in QuorumPeer.
  *
- * @throws Error when the input does not fit the server's state, which is a bug of the caller
+ * @throws Error if the input is invalid in the server's state, which is a bug in the caller
  */
 export function stepElection(server: ServerState, input: ElectionInput): Result {
   switch (input.kind) {
@@ -46,7 +46,7 @@ export function stepElection(server: ServerState, input: ElectionInput): Result 
   }
 }
 
-/** The start of lookForLeader. */
+/** Starts a new election with the server's initial vote (the beginning of lookForLeader). */
 function becomeLooking(server: ServerState, zxid: bigint, currentEpoch: number): Result {
   const { self } = server;
   const vote: Vote = self.votes ? { leader: self.sid, zxid, peerEpoch: currentEpoch } : noVote;
@@ -60,7 +60,7 @@ function becomeLooking(server: ServerState, zxid: bigint, currentEpoch: number):
     initial: vote,
     proposal: vote,
     round: 1,
-    // A process that has just started has settled on nothing but itself (QuorumPeer.startLeaderElection).
+    // A process that has just started uses its own vote as its current vote (QuorumPeer.startLeaderElection).
     current: fresh ? { vote, electionEpoch: logicalClock, round: 1 } : server.current,
     recvset: votes,
     outofelection: votes,
@@ -79,7 +79,7 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
   return { ...server, current: { ...current, vote: { ...current.vote, peerEpoch: epoch } } };
 }
 
-/** The wait ran out before a quorum was found: send again if anything was ever delivered, and wait twice as long. */
+/** Handles a timeout without a quorum: doubles the timeout, and resends the vote if any vote was delivered. */
 function sendAgain(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");
   const next = Math.min(server.notTimeout * 2, server.self.maxNotificationInterval);
@@ -88,7 +88,7 @@ function sendAgain(server: ServerState, delivered: boolean): Result {
   return { state, effects: delivered ? [backoff, broadcast, poll] : [backoff, poll] };
 }
 
-/** finalizeWait passed without a better vote: the proposal is the leader. */
+/** Ends the election after finalizeWait has passed without a better vote: the proposed server is the leader. */
 function becomeDecided(server: ServerState): Result {
   assertState(server, server.peerState === "LOOKING", "decide");
   const { proposal, logicalClock, round, recvset } = server;
@@ -100,8 +100,9 @@ function becomeDecided(server: ServerState): Result {
 }
 
 /**
- * The receiving thread (WorkerReceiver), which hears everything and answers some of it itself. Unlike there, an observer
- * answers no voter: the voter would answer back at once, and real servers then go on like that without end.
+ * Handles a notification as the receiver thread (WorkerReceiver) does, which answers some of them directly.
+ * Unlike in ZooKeeper, an observer never answers a voter. The voter would reply at once, and real servers then exchange
+ * messages endlessly.
  */
 function receive(server: ServerState, n: Notification): Result {
   const sender = server.self.verifier.indexOf(n.from);
@@ -118,7 +119,7 @@ function receive(server: ServerState, n: Notification): Result {
   return settled(server, handled("replied", "looking"), answer(n, decisionNotification(server)));
 }
 
-/** One turn of the loop of lookForLeader, while waiting for a quorum or through finalizeWait. */
+/** Runs one iteration of the lookForLeader loop, either while waiting for a quorum or during finalizeWait. */
 function takeFromQueue(server: ServerState, sender: number, n: Notification): Result {
   const { self } = server;
   const leader = n.vote.leader === null ? undefined : self.verifier.indexOf(n.vote.leader);
@@ -138,7 +139,7 @@ function takeFromQueue(server: ServerState, sender: number, n: Notification): Re
   }
 }
 
-/** A vote that is still being cast: compare, adopt the better one, count. */
+/** Handles a vote from a LOOKING server: compares it with the proposal, adopts the better one and counts it. */
 function hearLooking(server: ServerState, sender: number, leader: number, n: Notification): Result {
   if (server.initial.zxid === unknownZxid || n.vote.zxid === unknownZxid) {
     return waiting(server, handled("ignored", "zxid-unknown"));
@@ -158,7 +159,10 @@ function adopt(server: ServerState, sender: number, leader: number, n: Notificat
   return count(server, server.logicalClock, n.vote, n.round + 1, server.recvset, sender, leader, n, adopted[by]);
 }
 
-/** A newer election: forget the votes of this one, and start from the better of theirs and one's own initial vote. */
+/**
+ * Switches to a newer election: clears the received votes and proposes the better of the sender's vote and this
+ * server's initial vote.
+ */
 function joinNewerElection(
   server: ServerState,
   sender: number,
@@ -176,8 +180,8 @@ function joinNewerElection(
 }
 
 /**
- * Puts a vote into recvset, under the clock and the proposal that it may have brought about; with a quorum for that
- * proposal, the last wait begins.
+ * Adds a vote to recvset and stores the given logical clock and proposal, which that vote may have changed. If the
+ * proposal has a quorum, finalizeWait begins.
  */
 function count(
   server: ServerState,
@@ -196,7 +200,7 @@ function count(
   const finalizing =
     proposed !== undefined && self.verifier.isQuorum(recvset.supportOfProposal(proposed, proposal, logicalClock));
   if (recvset === server.recvset && proposal === server.proposal && !finalizing) return { state: server, effects };
-  // Written out field by field, not spread: this is made for nearly every notification.
+  // This runs for nearly every notification, and listing the fields is faster than an object spread.
   const state: ServerState = {
     self,
     peerState: server.peerState,
@@ -213,7 +217,10 @@ function count(
   return { state, effects };
 }
 
-/** The report of a server that has decided: join its leader once a quorum and the leader itself say so. */
+/**
+ * Handles a notification from a FOLLOWING or LEADING server. Joins its leader once a quorum reports that leader and the
+ * leader itself confirms it.
+ */
 function hearDecided(server: ServerState, sender: number, leader: number, n: Notification): Result {
   const { verifier, reports: rules = reportRules["3.6.0"] } = server.self;
   let { recvset } = server;
@@ -236,7 +243,7 @@ function hearDecided(server: ServerState, sender: number, leader: number, n: Not
   return waiting(state, handled("kept", quorum ? "leader" : "quorum"));
 }
 
-/** Whether the reported leader really leads (FastLeaderElection.checkLeader). */
+/** Checks that the reported leader has confirmed that it is leading (FastLeaderElection.checkLeader). */
 function checkLeader(server: ServerState, votes: VoteSet, leader: number, n: Notification): boolean {
   if (n.vote.leader === server.self.sid) return server.logicalClock === n.electionEpoch;
   return votes.get(leader)?.state === "LEADING";

@@ -2,26 +2,30 @@ import type { Notification } from "./notification.ts";
 import type { Rule } from "./vote.ts";
 import type { VoteEquality, VoteSet } from "./vote-set.ts";
 
-/** What can happen to one server. */
+/** An input to one server's election state machine. */
 export type ElectionInput =
-  /** It starts, or has lost its leader: a new election, from what it has logged and its currentEpoch. */
+  /** The server has started or lost its leader. It begins an election with its last zxid and currentEpoch. */
   | { readonly kind: "look"; readonly zxid: bigint; readonly currentEpoch: number }
   | { readonly kind: "receive"; readonly notification: Notification }
-  /** Nothing came for as long as the last `poll` effect said. `delivered`: some queue to another server is empty. */
+  /** No notification arrived before the `poll` timeout. `delivered` is true if any send queue is empty. */
   | { readonly kind: "timeout"; readonly delivered: boolean }
-  /** Its leader's new epoch is established; its vote takes it on (QuorumPeer.updateElectionVote). */
+  /** The leader's new epoch is established and becomes the vote's peerEpoch (QuorumPeer.updateElectionVote). */
   | { readonly kind: "established"; readonly epoch: number };
 
-/** What a server made of a notification. */
+/** How a server handled a notification. */
 export type NotificationOutcome = "adopted" | "kept" | "ignored" | "replied" | "joined";
 
 /**
- * The rule that settled a notification, or the reason it changed nothing. Beside the rules of the vote order:
- * `electionEpoch`: it belongs to a newer election (adopted, kept) or an older one (replied);
- * `observer`: one side may not vote; `zxid-unknown`: a zxid of -1; `decided`: neither side is LOOKING;
- * `looking`: the receiver has decided, the sender has not; `member`: sender or proposed leader is no voting member;
- * `quorum`: too few servers report that leader yet; `leader`: the leader itself has not reported that it leads;
- * `established`: a quorum and the leader itself report it.
+ * The vote comparison rule that decided how a notification was handled, or one of these reasons:
+ * `electionEpoch`: the notification is from a newer election (adopted, kept) or an older one (replied).
+ * `observer`: the sender or the receiver cannot vote.
+ * `zxid-unknown`: one of the zxids is -1.
+ * `decided`: neither server is LOOKING.
+ * `looking`: the receiver has decided, but the sender has not.
+ * `member`: the sender or the proposed leader is not a voting member.
+ * `quorum`: too few servers have reported that leader so far.
+ * `leader`: the leader itself has not reported that it is leading.
+ * `established`: a quorum and the leader itself report that leader.
  */
 export type OutcomeReason =
   | Rule
@@ -36,27 +40,27 @@ export type OutcomeReason =
   | "established";
 
 /**
- * What a server wants done, and what there is to tell about a step. The state that the step made is part of what an
- * effect says: most effects are constants, for there is one set of them for every notification.
+ * An action that the caller must perform after an election step, or an event to report.
+ * Every notification produces effects, so most are shared constants. Read their details from the new state.
  */
 export type ElectionEffect =
-  /** Send the proposal (`proposalOf`) to every voting member, itself included. */
+  /** Send the server's proposal (`proposalNotification`) to every voting member, including itself. */
   | { readonly kind: "broadcast" }
   | { readonly kind: "answer"; readonly to: number; readonly notification: Notification }
-  /** Wait for the next notification for as long as `pollMs` says, then give it a `timeout`. */
+  /** Wait up to `pollMs` for the next notification. If none arrives, pass a `timeout` input. */
   | { readonly kind: "poll" }
   | {
       readonly kind: "handled";
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
-      /** In a newer election: what decided between the sender's vote and the receiver's own initial one. */
+      /** For a newer election: the rule that decided between the sender's vote and the receiver's initial vote. */
       readonly rule?: Rule;
     }
-  /** It cast the vote that is its proposal now, in the place of the one before, if it was LOOKING before. */
+  /** The server cast a new vote, which is now its proposal. */
   | { readonly kind: "vote"; readonly by: Rule | "initial" | "electionEpoch" }
-  /** It waited that many ms in vain; its next wait is twice as long, up to the limit. */
+  /** The server timed out after `waited` ms. Its next timeout is twice as long, up to the maximum. */
   | { readonly kind: "backoff"; readonly waited: number }
-  /** It has a leader; `votes` holds what it counted, in the set that gave the quorum, and `equality` says how. */
+  /** The server chose a leader. `votes` is the set that had the quorum, and `equality` is how votes were matched. */
   | {
       readonly kind: "decided";
       readonly via: "quorum" | "joined";

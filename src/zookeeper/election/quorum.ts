@@ -1,7 +1,7 @@
-/** How much support a vote has: the summed weight of its supporters, by group if there are several. Immutable. */
+/** The total weight of a vote's supporters, or one total per group if there are several groups. Immutable. */
 export type Support = number | readonly number[];
 
-/** A participant of the ensemble; observers are no part of a quorum. */
+/** A voting member of the ensemble. Observers never count towards a quorum. */
 export interface Voter {
   readonly sid: number;
   readonly weight: number;
@@ -9,11 +9,11 @@ export interface Voter {
 }
 
 /**
- * Which sets of participants decide. A group counts when its supporters' weight is more than half of the group's; a
- * quorum is more than half of the groups that have any weight (QuorumHierarchical.containsQuorum). Majority quorums
- * (QuorumMaj) are the case of one group in which every server weighs 1.
+ * Decides which sets of voters form a quorum. A group supports a vote if the supporters have more than half of its
+ * weight. A quorum is more than half of the groups with nonzero weight (QuorumHierarchical.containsQuorum). A simple
+ * majority (QuorumMaj) is the case of one group in which every server has weight 1.
  *
- * Support is kept as a sum, so that a tally costs the same however many servers have voted.
+ * Support is stored as a running sum, so the cost of a tally does not depend on the number of votes.
  */
 export class QuorumVerifier {
   /** The participants, in sid order. */
@@ -40,7 +40,7 @@ export class QuorumVerifier {
     this.none = names.length === 1 ? 0 : names.map(() => 0);
   }
 
-  /** Where a voting member stands among the voters; undefined for an observer or a stranger. */
+  /** Returns the server's index in `voters`, or undefined for an observer or an unknown sid. */
   indexOf(sid: number): number | undefined {
     return this.#indexBySid.get(sid);
   }
@@ -49,7 +49,7 @@ export class QuorumVerifier {
     return this.voters[index]?.weight ?? 0;
   }
 
-  /** The support with (sign 1) or without (sign -1) one more voter. */
+  /** Returns `support` with one voter's weight added (sign 1) or subtracted (sign -1). */
   add(support: Support, index: number, sign: 1 | -1 = 1): Support {
     const weight = sign * this.weightOf(index);
     if (typeof support === "number") return support + weight;
@@ -68,7 +68,7 @@ export class QuorumVerifier {
     return 2 * groups > this.#countedGroups;
   }
 
-  /** Whether these voters together are a quorum; sids that are no voters count for nothing. */
+  /** Checks whether these servers form a quorum. Sids of non-voters are ignored. */
   containsQuorum(sids: Iterable<number>): boolean {
     let support = this.none;
     for (const sid of new Set(sids)) {
@@ -79,7 +79,7 @@ export class QuorumVerifier {
   }
 }
 
-/** The sum of two supports without a voter in common. */
+/** Adds the support of two disjoint sets of voters. */
 export function sumSupport(a: Support, b: Support): Support {
   if (typeof a === "number" || typeof b === "number") return Number(a) + Number(b);
   return a.map((weight, group) => weight + (b[group] ?? 0));

@@ -1,23 +1,27 @@
 import type { VoteEquality } from "./vote-set.ts";
 
-/** How a LOOKING server counts what FOLLOWING and LEADING servers report (lookForLeader). */
+/** How a LOOKING server counts notifications from FOLLOWING and LEADING servers (lookForLeader). */
 export interface ReportRules {
-  /** Which reports of the election that it is in itself count together (recvset). */
+  /** Which fields must match for notifications of the current election to count together. */
   readonly recvset: VoteEquality;
-  /** The same of reports of any election (outofelection). */
+  /** Which fields must match for notifications of any election to count together. */
   readonly outofelection: VoteEquality;
-  /** Among which of them it looks for the leader's own report before it joins by recvset (checkLeader). */
+  /** The vote set that must contain the leader's own notification when the quorum is in recvset (checkLeader). */
   readonly leaderIn: "recvset" | "outofelection";
 }
 
-/** The first release of ZooKeeper with each of the rules. */
+/** The ZooKeeper releases that introduced each set of {@link ReportRules}. */
 export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 
 /**
- * From 3.4.6 on peerEpoch is enough in outofelection, because zxid and electionEpoch can differ among the servers of one
- * leader (ZOOKEEPER-1732, ZOOKEEPER-1805). Votes in recvset had no state up to 3.5, and so were compared like votes that
- * are still being cast. From 3.6 on they have one, but no version; the vote that they are compared with has, and
- * Vote.equals takes that for an ensemble in the middle of an upgrade, where peerEpochs are not to be compared.
+ * How each release counts notifications from servers that have already decided.
+ *
+ * Since 3.4.6, outofelection compares only the leader and peerEpoch, because followers of one leader can differ in zxid
+ * and electionEpoch (ZOOKEEPER-1732, ZOOKEEPER-1805).
+ *
+ * Up to 3.5, votes in recvset had no state, so they were compared like LOOKING votes. Since 3.6 they have a state but
+ * no version, while the vote they are compared with has a version. Vote.equals treats that as a rolling upgrade and
+ * does not compare peerEpochs.
  */
 export const reportRules: Readonly<Record<ReportRelease, ReportRules>> = {
   "3.4.0": { recvset: "all", outofelection: "all", leaderIn: "outofelection" },

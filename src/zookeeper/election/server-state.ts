@@ -4,53 +4,53 @@ import type { ReportRules } from "./release-rules.ts";
 import { noVote, type Vote } from "./vote.ts";
 import { VoteSet } from "./vote-set.ts";
 
-/** What one server knows of itself and its ensemble, and what never changes while it runs. */
+/** The settings of one server that stay fixed while it runs. */
 export interface ServerConfig {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
-  /** Whether it may vote: false for an observer. */
+  /** False for an observer, which cannot vote. */
   readonly votes: boolean;
-  /** Waits in ms (zookeeper.fastleader.minNotificationInterval, maxNotificationInterval; finalizeWait). */
+  /** Timeouts in ms (zookeeper.fastleader.minNotificationInterval, maxNotificationInterval, and finalizeWait). */
   readonly minNotificationInterval: number;
   readonly maxNotificationInterval: number;
   readonly finalizeWait: number;
-  /** How it counts the reports of others; as servers do since 3.6.0 without it. */
+  /** How notifications from FOLLOWING and LEADING servers are counted. Defaults to the rules of 3.6.0. */
   readonly reports?: ReportRules;
 }
 
-/** A vote that a server has settled on (QuorumPeer.currentVote). */
+/** The vote that a server has decided on (QuorumPeer.currentVote). */
 export interface CurrentVote {
   readonly vote: Vote;
   readonly electionEpoch: number;
   readonly round: number;
 }
 
-/** One server's whole state. Immutable: `step` makes a new one. */
+/** The complete election state of one server. Immutable: `stepElection` returns a new one. */
 export interface ServerState {
   readonly self: ServerConfig;
   readonly peerState: PeerState;
   readonly logicalClock: number;
-  /** Its vote for itself in this election (getInitId, getInitLastLoggedZxid, getPeerEpoch). */
+  /** The server's vote for itself in this election (getInitId, getInitLastLoggedZxid, getPeerEpoch). */
   readonly initial: Vote;
   readonly proposal: Vote;
-  /** Round of the proposal. */
+  /** The exchange round in which the proposal was cast. */
   readonly round: number;
-  /** What it decided last; before that, its vote for itself. */
+  /** The server's last decision, or its vote for itself if it has not decided yet. */
   readonly current: CurrentVote;
-  /** Votes of this election, by voter. */
+  /** The votes received in this election, by voter. */
   readonly recvset: VoteSet;
-  /** What servers that have decided report, whatever their election. */
+  /** The notifications received from FOLLOWING and LEADING servers, from any election. */
   readonly outofelection: VoteSet;
-  /** How long it waits for a notification before it sends again, in ms (notTimeout). */
+  /** How long the server waits for a notification before it resends its vote, in ms. */
   readonly notTimeout: number;
-  /** A quorum supports its proposal and it waits for finalizeWait in case a better vote is on its way. */
+  /** True while the proposal has a quorum and the server waits finalizeWait ms in case a better vote arrives. */
   readonly finalizing: boolean;
 }
 
 /**
- * A server before its first election.
+ * Creates the state of a server before its first election.
  *
- * @param electionEpoch its logical clock; the first election uses one more
+ * @param electionEpoch the initial logical clock; the first election increments it
  */
 export function newServer(self: ServerConfig, electionEpoch: number): ServerState {
   const votes = VoteSet.empty(self.verifier);
@@ -69,38 +69,38 @@ export function newServer(self: ServerConfig, electionEpoch: number): ServerStat
   };
 }
 
-/** A server that already follows or leads, in an ensemble whose leader was elected earlier. */
+/** Creates the state of a server that is already following or leading when the simulation begins. */
 export function initialServer(self: ServerConfig, current: CurrentVote): ServerState {
   const peerState = decidedState(self, current.vote.leader);
   return { ...newServer(self, current.electionEpoch), peerState, proposal: current.vote, current };
 }
 
-/** The state of a server that has decided on a leader (FastLeaderElection.learningState, setPeerState). */
+/** Returns the state that a server enters after choosing a leader (FastLeaderElection.setPeerState, learningState). */
 export function decidedState(self: ServerConfig, leader: number | null): PeerState {
   if (leader === self.sid) return "LEADING";
   return self.votes ? "FOLLOWING" : "OBSERVING";
 }
 
-/** How long a LOOKING server waits for the next notification, in ms. */
+/** Returns how long a LOOKING server waits for the next notification, in ms. */
 export function pollMs({ finalizing, self, notTimeout }: ServerState): number {
   return finalizing ? self.finalizeWait : notTimeout;
 }
 
-/** The notification a server sends to the voting members while it is looking (sendNotifications). */
+/** Builds the notification that a LOOKING server sends to the voting members (sendNotifications). */
 export function proposalNotification(server: ServerState): Notification {
   const { self, proposal, logicalClock, round } = server;
   return { from: self.sid, vote: proposal, electionEpoch: logicalClock, state: "LOOKING", round };
 }
 
-/** The notification with which a server that has decided answers one that is looking. */
+/** Builds the reply that a server sends to a LOOKING server after it has decided. */
 export function decisionNotification(server: ServerState): Notification {
   const { self, current, peerState } = server;
   return { from: self.sid, ...current, state: peerState };
 }
 
 /**
- * The answer to a server that may not vote. It carries the vote last settled on, even while the sender is looking,
- * under the logical clock of now (WorkerReceiver, the branch for non-voting servers).
+ * Builds the reply to a non-voting server. It has the current logical clock but the last decided vote, even while the
+ * sender is LOOKING (WorkerReceiver, the branch for non-voting servers).
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

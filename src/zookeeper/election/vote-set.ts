@@ -3,33 +3,33 @@ import { type QuorumVerifier, type Support, sumSupport } from "./quorum.ts";
 import { sameVote, type Vote } from "./vote.ts";
 
 /**
- * What of two votes must be equal for both to count together: all four numbers, leader and peerEpoch, or the leader alone.
- * It is so of servers that have decided; a vote that is still being cast counts only with all four (Vote.equals).
+ * Which fields must match for two votes to count together: all four (leader, zxid, peerEpoch, electionEpoch), leader
+ * and peerEpoch, or only the leader. This applies to servers that have decided. A LOOKING vote must always match in all
+ * four (Vote.equals).
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
-/** How many support one vote of one election; a decided supporter (FOLLOWING, LEADING) is compared more loosely. */
+/** The support for one vote in one election. Decided supporters are summed separately, as they match more loosely. */
 interface Count {
   readonly vote: Vote;
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /** Another vote for the same leader: with an older zxid or epoch, or in another election. */
+  /** The next count for the same leader, with a different zxid, peerEpoch or electionEpoch. */
   readonly next: Count | undefined;
 }
 
-/** By voter, two cells each: its last notification, and the counts of the votes for it. */
+/** A block of voters with two cells per voter: its last notification, and the counts of the votes for it. */
 type Chunk = readonly (Notification | Count | undefined)[];
 
 const chunkBits = 5;
 const votersPerChunk = 1 << chunkBits;
 
 /**
- * The last notification of each voter (recvset and outofelection of lookForLeader), with the support of every vote
- * kept up to date, so that a tally never walks over the votes.
+ * The last notification from each voter (recvset and outofelection in lookForLeader). The support for each vote is
+ * updated incrementally, so a tally never iterates over the votes.
  *
- * Immutable. A change copies only the chunks of voters that it touches, which is why a server's state can be a plain
- * value even among a thousand voters.
+ * Immutable. An update copies only the affected chunks of voters, so it stays cheap even with a thousand voters.
  */
 export class VoteSet {
   readonly #verifier: QuorumVerifier;
@@ -51,7 +51,7 @@ export class VoteSet {
     return empty;
   }
 
-  /** The last notification of the voter at that index. */
+  /** Returns the last notification from the voter with this index. */
   get(voter: number): Notification | undefined {
     return this.#chunks[voter >> chunkBits]?.[cell(voter)] as Notification | undefined;
   }
@@ -61,7 +61,7 @@ export class VoteSet {
   }
 
   /**
-   * The set with this voter's notification in place of its earlier one; the same set when it says nothing new.
+   * Returns a set in which this notification replaces the voter's previous one, or this set if nothing changes.
    *
    * @param voter the sender's voter index
    * @param leader the voter index of the proposed leader
@@ -80,7 +80,7 @@ export class VoteSet {
     return next;
   }
 
-  /** The chunk that holds a voter's cells, copied if it is still one of this set's own. */
+  /** Returns the chunk with the voter's cells, copying it first if `chunks` still shares it with this set. */
   #writable(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
@@ -90,7 +90,7 @@ export class VoteSet {
     return copy;
   }
 
-  /** The counts of one leader with this ballot added (sign 1) or taken away (sign -1). */
+  /** Returns one leader's counts with this ballot added (sign 1) or removed (sign -1). */
   #counted(count: Count | undefined, voter: number, ballot: Notification, sign: 1 | -1): Count {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isFor(count, vote, electionEpoch)) {
@@ -105,7 +105,7 @@ export class VoteSet {
       : { vote, electionEpoch, looking, decided: this.#verifier.add(decided, voter, sign), next };
   }
 
-  /** Support of a vote that is still being cast: all four numbers must be equal (Vote.equals, a side LOOKING). */
+  /** Returns the support for a LOOKING server's vote. All four fields must match (Vote.equals). */
   supportOfProposal(leader: number, vote: Vote, electionEpoch: number): Support {
     for (let count = this.#countsOf(leader); count; count = count.next) {
       if (isFor(count, vote, electionEpoch)) return sumSupport(count.looking, count.decided);
@@ -113,7 +113,7 @@ export class VoteSet {
     return this.#verifier.none;
   }
 
-  /** Support of the vote that a FOLLOWING or LEADING server reports. */
+  /** Returns the support for a vote reported by a FOLLOWING or LEADING server. */
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
@@ -124,7 +124,7 @@ export class VoteSet {
     return support;
   }
 
-  /** Sids of the voters whose last notification supports a vote, in sid order; walks over all voters. */
+  /** Returns the sorted sids of the voters whose last notification supports this vote. Iterates over all voters. */
   supporters(vote: Vote, electionEpoch: number, equality: VoteEquality): number[] {
     const sids: number[] = [];
     for (let voter = 0; voter < this.#verifier.voters.length; voter++) {
@@ -137,7 +137,7 @@ export class VoteSet {
   }
 }
 
-/** An empty set holds nothing of anybody's: one serves a whole ensemble. */
+/** Cache of empty sets. They are immutable, so all servers of an ensemble can share one. */
 const empties = new WeakMap<QuorumVerifier, VoteSet>();
 
 function cell(voter: number): number {
@@ -148,7 +148,7 @@ function isFor(count: Count, vote: Vote, electionEpoch: number): boolean {
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 
-/** Whether what two servers that have decided report is equal, although their votes are not the same. */
+/** Checks whether two different votes from decided servers still count together under `equality`. */
 function isReportOf(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;

@@ -1,6 +1,6 @@
 /**
  * A vote: the server proposed as leader, with that server's last logged zxid and its currentEpoch.
- * `leader` is null for a server that may not vote (Long.MIN_VALUE on the wire): it has nothing to propose.
+ * `leader` is null if the sender cannot vote and so proposes no server (ZooKeeper sends Long.MIN_VALUE).
  */
 export interface Vote {
   readonly leader: number | null;
@@ -9,7 +9,10 @@ export interface Vote {
   readonly peerEpoch: number;
 }
 
-/** What settled a comparison of two votes; `weight`: a candidate of weight 0 never wins; `equal`: they are the same. */
+/**
+ * The rule that decided a vote comparison. `weight`: a candidate of weight 0 never wins. `equal`: the votes are
+ * identical.
+ */
 export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
 
 export interface Comparison {
@@ -21,10 +24,10 @@ export interface Comparison {
 /** The vote of an observer, which every other vote beats. */
 export const noVote: Vote = { leader: null, zxid: 0n, peerEpoch: 0 };
 
-/** A last logged zxid of -1 in Java: the server has no usable history, and its notifications are ignored. */
+/** A last logged zxid of -1 in Java. It means that the server has no usable history, so its votes are ignored. */
 export const unknownZxid = 0xffff_ffff_ffff_ffffn;
 
-// One shared object for each outcome: the comparison is made for every notification.
+// Every notification causes a comparison, so each outcome is allocated once and shared.
 const outcome = (wins: boolean, by: Rule): Comparison => Object.freeze({ wins, by });
 const byEpoch = [outcome(false, "peerEpoch"), outcome(true, "peerEpoch")] as const;
 const byZxid = [outcome(false, "zxid"), outcome(true, "zxid")] as const;
@@ -33,9 +36,9 @@ const equal = outcome(false, "equal");
 const weightless = outcome(false, "weight");
 
 /**
- * Whether `candidate` beats `held`: the higher peerEpoch, then the higher zxid, then the higher sid. A candidate of
- * weight 0 never does. (FastLeaderElection.totalOrderPredicate, which reads the zxid as a signed long; no zxid that
- * a server can reach has the top bit set.)
+ * Compares two votes. The higher peerEpoch wins, then the higher zxid, then the higher sid. A candidate of weight 0
+ * never wins. Follows FastLeaderElection.totalOrderPredicate, which reads the zxid as a signed long. That makes no
+ * difference, because no real zxid has the top bit set.
  *
  * @param candidateWeight the weight of the server that `candidate` proposes
  */
@@ -49,7 +52,7 @@ export function compareVotes(candidate: Vote, held: Vote, candidateWeight: numbe
   return bySid[candidate.leader > held.leader ? 1 : 0];
 }
 
-/** Whether two votes propose the same server with the same numbers. */
+/** Checks whether two votes have the same leader, peerEpoch and zxid. */
 export function sameVote(a: Vote, b: Vote): boolean {
   return a === b || (a.leader === b.leader && a.peerEpoch === b.peerEpoch && a.zxid === b.zxid);
 }

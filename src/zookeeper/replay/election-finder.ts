@@ -12,20 +12,20 @@ import type { Divergence } from "./server/divergence.ts";
 import type { Snapshot } from "./snapshot.ts";
 import { ElectionSummarizer } from "./summary.ts";
 
-/** Who is told what logs say, stretch by stretch. */
+/** Receives the events replayed from logs, one segment at a time. A segment contains at most one election. */
 export interface ElectionListener {
-  /** A stretch begins, and what every server is then. */
+  /** Called at the start of a segment, with the state of every server. */
   begin(before: Snapshot): void;
-  /** Its events, with `t` in ms since 1970, and the lines that show them. */
+  /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   event(event: TraceEvent, record: LogRecord): void;
-  /** It is over; without a summary when nobody was LOOKING in it. */
+  /** Called at the end of a segment. `summary` is undefined if the segment had no election. */
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
-  /** The logs pause in this stretch, and no election goes on: what is told of it so far. More may follow. */
+  /** Called when live logs go idle outside an election, with the segment's summary so far. More events may follow. */
   pause?(summary: ElectionSummary | undefined): void;
 }
 
-/** Finds the elections in the records of all servers. */
+/** Finds and replays the elections in the merged log records of all servers. */
 export class ElectionFinder implements SegmentSink {
   readonly #audience: ElectionListener;
   readonly #replay: Replay;
@@ -44,12 +44,12 @@ export class ElectionFinder implements SegmentSink {
     });
   }
 
-  /** @param records in the order of time */
+  /** @param records in chronological order */
   add(records: readonly TimedRecord[]): void {
     for (const timed of records) this.#stretches.add(timed);
   }
 
-  /** Nothing more comes for now. */
+  /** Signals that the logs have no more records for now. */
   pause(): void {
     if (this.#stretches.pause() && this.#begun)
       this.#audience.pause?.(this.#summary.finish(this.#number + 1, undefined));
@@ -94,7 +94,7 @@ export class ElectionFinder implements SegmentSink {
   }
 }
 
-/** A member as far as quorums are concerned. */
+/** Converts a member into a trace server that has only the fields needed to compute quorums. */
 function emptyServer({ inferred: _, ...member }: Member): TraceServer {
   return { ...member, zxid: 0n, epoch: 0, electionEpoch: 0 };
 }

@@ -1,22 +1,22 @@
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { Ballot, ReplayContext } from "./server/context.ts";
 
-/** Who finds a leader sends its vote for no longer than that, in ms. */
+/** A server that finds an existing leader stops sending its vote within this time, in ms. */
 const joinsWithinMs = 1000;
 
-/** A server without a log looks for a leader that others have. */
+/** The observed attempts of a server without a log to find an existing leader. */
 interface Look {
   readonly ballot: Ballot;
-  /** What those who have a leader answer it. */
+  /** The vote that the established servers reply with. */
   readonly told: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
-  /** Between the last two times that it was heard. */
+  /** The time between the last two notifications from this server. */
   readonly gapMs: number;
   readonly record: LogRecord;
 }
 
-/** Servers without a log that join a leader: they are heard to look for one, and then no more. */
+/** Infers that a server without a log has joined the leader when its LOOKING notifications stop. */
 export class InferredJoins {
   readonly #world: ReplayContext;
   readonly #looks = new Map<number, Look>();
@@ -25,18 +25,25 @@ export class InferredJoins {
     this.#world = world;
   }
 
-  /** @param told the vote of the server that heard it, which has a leader */
+  /**
+   * Records a LOOKING notification from a server without a log.
+   *
+   * @param told the vote of the receiver, which already has a leader
+   */
   look(sid: number, ballot: Ballot, told: Ballot, t: number, record: LogRecord): void {
     const { firstMs, lastMs } = this.#looks.get(sid) ?? { firstMs: t, lastMs: t };
     this.#looks.set(sid, { ballot, told, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
-  /** It is gone, or in another election. */
+  /** Discards the attempts of a server that has died or moved to another election. */
   forget(sid: number): void {
     this.#looks.delete(sid);
   }
 
-  /** Those who have found the leader by now: who has not sends its vote again, after at most twice the last time. */
+  /**
+   * Marks servers as joined if they have stopped sending. One that is still LOOKING resends its vote after at most
+   * twice the previous interval.
+   */
   settle(now: number): void {
     for (const [sid, look] of this.#looks) {
       const { firstMs, lastMs, gapMs } = look;
@@ -45,7 +52,7 @@ export class InferredJoins {
     }
   }
 
-  /** If it was looking for a leader, it has found the one that it was told of. */
+  /** If the server was looking for a leader, emits the inferred events for joining the leader it was sent. */
   found(sid: number): void {
     const look = this.#looks.get(sid);
     if (!look) return;

@@ -6,7 +6,7 @@ import { InferredJoins } from "./inferred-joins.ts";
 import type { InferredLooking } from "./segments/inferred-looking.ts";
 import type { Ballot, ReplayContext } from "./server/context.ts";
 
-/** What is known of servers without a log: what others heard from them. */
+/** Infers the state of servers without a log from the notifications that other servers received from them. */
 export class InferredServers {
   readonly #world: ReplayContext;
   readonly #last = new Map<number, Ballot>();
@@ -15,7 +15,7 @@ export class InferredServers {
   readonly #members: readonly Member[];
   readonly #logged: ReadonlySet<number>;
 
-  /** @param logged sids of the servers whose own logs are read */
+  /** @param logged the sids of the servers whose logs are available */
   constructor(world: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
     this.#world = world;
     this.#joins = new InferredJoins(world);
@@ -23,12 +23,12 @@ export class InferredServers {
     this.#logged = logged;
   }
 
-  /** The vote that it was last heard with. */
+  /** Returns the last vote received from this server. */
   lastOf(sid: number): Ballot | undefined {
     return this.#last.get(sid);
   }
 
-  /** A notification from it: it is in that state, and holds that vote, if that is news. */
+  /** Handles a notification from a server without a log, and emits events if its state or vote has changed. */
   hear(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
     const last = this.#last.get(sid);
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
@@ -36,7 +36,7 @@ export class InferredServers {
     const { electionEpoch, vote } = ballot;
     const from = this.#world.states.get(sid) ?? "DOWN";
     const again = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
-    // A vote of before its decision may arrive after others have heard of that.
+    // A vote sent before the server decided may arrive after other servers have learned of the decision.
     if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !again) return;
     this.#last.set(sid, ballot);
     this.#joins.forget(sid);
@@ -48,9 +48,9 @@ export class InferredServers {
   }
 
   /**
-   * It looks for a leader that the server has which hears it.
+   * Handles a LOOKING notification whose receiver already has a leader.
    *
-   * @param told the vote of that server
+   * @param told the receiver's vote
    */
   look(sid: number, ballot: Ballot, look: InferredLooking, told: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
@@ -63,12 +63,12 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /** Nothing more is known for now of what was up to that time. */
+  /** Emits the joins that can be inferred from the records up to `now`. */
   settle(now: number): void {
     this.#joins.settle(now);
   }
 
-  /** A server has decided on a leader: so have those, by all that is known, that it heard vote for it as well. */
+  /** When a server decides, infers that the leader and the servers that voted for it have decided too. */
   follow({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
     for (const { sid } of this.#members) {
@@ -82,7 +82,7 @@ export class InferredServers {
     }
   }
 
-  /** Others find nobody there any more. */
+  /** Marks a server as DOWN because other servers can no longer connect to it. */
   die(sid: number, t: number, record: LogRecord): void {
     this.#joins.forget(sid);
     this.#become(sid, "DOWN", this.#last.get(sid)?.electionEpoch ?? 0, t, record);
@@ -92,7 +92,7 @@ export class InferredServers {
     if ((this.#world.states.get(sid) ?? "DOWN") !== to) this.#enter(sid, to, electionEpoch, t, record);
   }
 
-  /** Also where it was in that state before, and begins anew. */
+  /** Emits an inferred state change, even if the state is the same, as when a LOOKING server starts a new election. */
   #enter(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#world.states.get(sid) ?? "DOWN";
     this.#world.states.set(sid, to);

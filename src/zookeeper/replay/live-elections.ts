@@ -7,8 +7,8 @@ import type { Divergence } from "./server/divergence.ts";
 import type { EnsembleInfo, Snapshot } from "./snapshot.ts";
 
 /**
- * Tells the last elections when the logs have ended. Where they are still being written, they are told as soon as the logs pause,
- * and from then on everything as it comes.
+ * Writes the trace of the latest elections when the logs end. If the logs are still being written, it writes them as
+ * soon as the logs go idle, and then streams every new event.
  */
 export class LiveElections implements ElectionListener {
   readonly #known: EnsembleInfo;
@@ -24,12 +24,12 @@ export class LiveElections implements ElectionListener {
     this.#last = new SelectedElections(null, diverged);
   }
 
-  /** How many elections there are. */
+  /** The number of elections found. */
   get elections(): number {
     return this.#last.elections + (this.#all?.elections ?? 0);
   }
 
-  /** How many of them are told. */
+  /** The number of elections included in the trace. */
   get shown(): number {
     return this.#all ? this.elections : this.#last.shown;
   }
@@ -60,7 +60,7 @@ export class LiveElections implements ElectionListener {
     }
   }
 
-  /** Ends the trace. */
+  /** Writes the rest of the trace. */
   finish(): void {
     if (this.#all) this.#all.finish();
     else for (const line of this.#last.lines(this.#known)) this.#write(line);

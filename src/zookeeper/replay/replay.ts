@@ -15,47 +15,47 @@ import { ballotOf, Lookahead } from "./server/lookahead.ts";
 import { Replica } from "./server/replica.ts";
 import type { Snapshot } from "./snapshot.ts";
 
-/** How long a record waits for the vote that it must have come after, in ms. */
+/** The maximum time in ms by which a received vote is delayed to place it after the sender's own record of it. */
 const patienceMs = 1000;
 
-/** Only notifications tell of an election before the first: what a server did itself was in one. */
+/** Raises a negative electionEpoch to 0, except in notifications. A server's own actions are always in an election. */
 function begun(event: TraceEvent): TraceEvent {
   if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
   return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
 }
 
-/** Who takes what a replay finds. */
+/** Receives the results of a replay. */
 export interface ReplayListener {
-  /** An event, its `t` in ms since 1970, and the line that shows it. */
+  /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   readonly event: (event: TraceEvent, record: LogRecord) => void;
   readonly divergence: (divergence: Divergence) => void;
 }
 
 /**
- * Tells in trace events what logs say happened: it gives each server's own copy of the protocol what that server's log
- * says it was given, and puts what the servers did in the order of cause and effect.
+ * Converts log records into trace events. It feeds the inputs in each server's log to that server's own election state
+ * machine, and orders the resulting events so that causes precede effects.
  */
 export class Replay {
-  /** Of all that ever belong to the ensemble, with what they are in it now. */
+  /** Every server that is ever a member, with its current role. */
   #members: readonly Member[];
-  /** By the line from which on they hold. */
+  /** Membership changes, keyed by the log record at which they take effect. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #world: ReplayContext;
   readonly #heard: InferredServers;
-  /** By sid; those that only claim one by that and their number. */
+  /** Keyed by sid. A second process that claims the same sid is keyed by the sid and its claimant number. */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #witness: ReplayListener;
-  /** What a stretch has brought so far; it is handed on when it is over, in the order of time. */
+  /** The buffered events of the current batch of records. They are emitted in time order at the end of the batch. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
-  /** The lines of the stretch in which servers say that they lead. */
+  /** The records in the current batch in which a server logs that it is LEADING. */
   #leads: readonly AnnotatedRecord[] = [];
-  /** Nothing that is still to be told was before that. */
+  /** The time of the last emitted event. Later events are never given an earlier time. */
   #floor = Number.NEGATIVE_INFINITY;
   readonly #last = new Map<Replica, number>();
 
-  /** @param logged sids of the servers whose own logs are read */
+  /** @param logged the sids of the servers whose logs are available */
   constructor(
     { members: all, history, departures }: Ensemble,
     logged: ReadonlySet<number>,
@@ -92,7 +92,7 @@ export class Replay {
     return this.#world.states;
   }
 
-  /** A stretch of what happened, in the order of time. */
+  /** Replays a batch of records, which must be in chronological order. */
   run(records: readonly AnnotatedRecord[]): void {
     this.#leads = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
     const queues = new Map<Replica, AnnotatedRecord[]>();
@@ -124,14 +124,14 @@ export class Replay {
     this.#tell();
   }
 
-  /** When it happened: not before what the same server did before, nor before its cause. */
+  /** Returns a record's time, adjusted so that it precedes neither the server's previous record nor its own cause. */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
     if (entry.kind !== "notification" || entry.from === sid) return last;
     return Math.max(last, this.#world.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
   }
 
-  /** Servers were followed one by one, each as far as it could go; what they did is told in the order of time. */
+  /** Sorts the buffered events by time and emits them. Servers are replayed separately, so they can be out of order. */
   #tell(): void {
     const events = this.#events;
     this.#events = [];
@@ -140,13 +140,15 @@ export class Replay {
     this.#floor = events.at(-1)?.t ?? this.#floor;
   }
 
-  /** The logs have come to their end. */
+  /** Emits the remaining events at the end of the logs. */
   finish(): void {
     for (const replica of this.#replicas.values()) replica.finish();
     this.#tell();
   }
 
-  /** Who led before has left the members, and the others follow the new leader. */
+  /**
+   * Handles a leader change without an election: the old leader has left the ensemble, and the rest follow `leader`.
+   */
   #handOver(leader: number, t: number, record: LogRecord): void {
     for (const [sid, state] of this.states) {
       if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#heard.die(sid, t, record);
@@ -154,7 +156,7 @@ export class Replay {
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
 
-  /** The last that says so, up to a moment later; else who has led since before. */
+  /** Returns the last server other than `sid` to log LEADING by shortly after `ms`, or else an existing leader. */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + patienceMs);
     const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
@@ -169,7 +171,7 @@ export class Replay {
     return { verifier: verifierOf(own), votes: true };
   }
 
-  /** A reconfiguration: others belong to the ensemble from now on. */
+  /** Applies the membership change that takes effect at this record, if there is one. */
   #change({ record, ms }: TimedRecord): void {
     const change = this.#changes.get(record);
     if (!change) return;
@@ -186,7 +188,7 @@ export class Replay {
     else this.#heard.die(sid, ms, record);
   }
 
-  /** What every configured server has come to, and whether it is one still. */
+  /** Returns the current state and membership of every server. */
   results(): Snapshot {
     return { members: this.#members, servers: this.#members.map((member) => this.#resultOf(member)) };
   }
@@ -220,14 +222,14 @@ export class Replay {
     return replica;
   }
 
-  /** The earliest record that has its cause behind it; the earliest of all where every one waits for another. */
+  /** Picks the queue with the earliest record whose cause has been replayed. If all are blocked, picks the earliest. */
   #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
     if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
     return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
   }
 
-  /** Whether the vote that a notification carries has been cast, as far as its sender's log shows. */
+  /** Checks that a record can be replayed: a received vote must first have been cast in the sender's log. */
   #isReady(
     { record: { sid, entry }, ms }: TimedRecord,
     all: readonly { replica: Replica; ahead: Lookahead }[],
@@ -239,11 +241,11 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#world;
     if (entry.state === "LOOKING") {
-      // Who may not vote is answered with the vote that was decided on last (FastLeaderElection.WorkerReceiver.run).
+      // A non-voter receives the last decided vote as its reply (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // It may look again by now.
+    // The sender may have started a new election since.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 
@@ -259,7 +261,7 @@ export class Replay {
   }
 }
 
-/** Of those that have a record left; of equals the first. */
+/** Returns the queue whose next record is earliest. On a tie, the first queue wins. */
 function earliest<T extends { ahead: Lookahead }>(all: readonly T[]): T | undefined {
   let first: T | undefined;
   let firstMs = Number.POSITIVE_INFINITY;

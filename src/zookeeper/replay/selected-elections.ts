@@ -14,13 +14,13 @@ import {
   type Snapshot,
 } from "./snapshot.ts";
 
-/** Which elections are wanted: those that it says yes to, or, with null, the last ones. */
+/** Selects the elections to show. Null selects the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
-/** So many times servers may find a leader that is there, and are still told with the election that it is from. */
+/** The maximum number of segments kept: the last election, and the later ones in which servers joined its leader. */
 const mostJoins = 50;
 
-/** An event, and the line that shows it. */
+/** An event and the log record that it comes from. */
 interface Shown {
   readonly event: TraceEvent;
   readonly record: LogRecord;
@@ -33,16 +33,16 @@ interface Segment {
 }
 
 /**
- * Keeps the elections that are wanted, and tells them as one trace. The last ones are: the last in which a leader was
- * elected, those after it in which servers found that leader, and one that still goes on.
+ * Collects the selected elections and writes them as one trace. By default, it selects the last election that chose a
+ * leader, the later ones in which servers joined that leader, and any unfinished election.
  */
 export class SelectedElections implements ElectionListener {
-  /** How many elections there are. */
+  /** The number of elections found. */
   elections = 0;
   readonly #wanted: ElectionFilter;
   readonly #diverged: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** What is told where there is no election. */
+  /** The last segment, which is shown if no election is selected. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: Shown[] = [];
@@ -52,7 +52,7 @@ export class SelectedElections implements ElectionListener {
     this.#diverged = diverged;
   }
 
-  /** How many of the elections are wanted. */
+  /** The number of selected elections. */
   get shown(): number {
     return this.#kept.length;
   }
@@ -86,9 +86,9 @@ export class SelectedElections implements ElectionListener {
   }
 
   /**
-   * What would be told now, with the stretch that is not over yet.
+   * Returns the events selected so far, including those of the unfinished segment.
    *
-   * @param summary of that stretch
+   * @param summary the summary of the unfinished segment
    */
   soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly Shown[] } {
     const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
@@ -96,7 +96,7 @@ export class SelectedElections implements ElectionListener {
     return { before: kept[0]?.before ?? this.#before, events };
   }
 
-  /** The trace of what was wanted. */
+  /** Generates the trace of the selected elections. */
   *lines(known: EnsembleInfo): Generator<TraceLine> {
     const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
     const events = kept.flatMap((stretch) => stretch.events);
@@ -122,16 +122,16 @@ export class SelectedElections implements ElectionListener {
   }
 }
 
-/** Tells everything, as it comes. */
+/** Streams the events of all elections as one trace. */
 export class AllElections implements ElectionListener {
-  /** How many elections there are. */
+  /** The number of elections found. */
   elections = 0;
   readonly #known: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #diverged: (divergence: Divergence) => void;
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
-  /** Events of before the header is written, for which the first election is waited for. */
+  /** Events buffered until the first election ends, because the header needs them. Null after the header is written. */
   #early: Shown[] | null = [];
   #start = 0;
   #end = 0;
@@ -166,12 +166,12 @@ export class AllElections implements ElectionListener {
     if (summary) this.start();
   }
 
-  /** Tells what there is; from now on everything is told as it comes. */
+  /** Writes the header and the buffered events. Later events are written immediately. */
   start(): void {
     if (this.#early) this.#begin(this.#early);
   }
 
-  /** Ends the trace. */
+  /** Writes the rest of the trace. */
   finish(): void {
     if (this.#early) this.#begin(this.#early);
     this.#write(buildLogTraceResult(this.#known, this.#after, this.#counts, this.#end));
@@ -192,7 +192,7 @@ export class AllElections implements ElectionListener {
   }
 }
 
-/** The event as a trace has it: with its place in the logs, and its time since the first. */
+/** Adds the log position to an event and makes its time relative to the start of the trace. */
 function written({ event, record: { at, file, line } }: Shown, start: number): TraceEvent {
   return { ...event, t: event.t - start, at, log: `${file}:${line}` };
 }

@@ -10,26 +10,26 @@ import type {
   TraceServer,
 } from "../../trace/format/events.ts";
 
-/** What every server is and has at some moment, and who belongs to the ensemble then. */
+/** The state of every server and the ensemble's membership at one moment. */
 export interface Snapshot {
   readonly servers: readonly ServerResult[];
   readonly members: readonly Member[];
 }
 
-/** Of before anything was read. */
+/** The snapshot before any log record has been read. */
 export const emptySnapshot: Snapshot = { servers: [], members: [] };
 
-/** What is known of the ensemble beside what its servers do. */
+/** Background information about the ensemble and its logs, for the trace header. */
 export interface EnsembleInfo extends Ensemble {
-  /** Whether anything tells what that server is. */
+  /** Checks whether the logs contain any information about this server's state. */
   readonly isKnown: (sid: number) => boolean;
-  /** Files that were read, as the user named them, and how far clocks were ahead, by sid, in ms. */
+  /** The files that were read, as the user named them. `skew` is how far each clock was ahead in ms, by sid. */
   readonly files: readonly string[];
   readonly skew: ReadonlyMap<number, number>;
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/** What holds before and after some events, without servers that are no members then and do nothing. */
+/** Removes from both snapshots the servers that are not members, are down, and appear in none of the events. */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -46,7 +46,7 @@ export function dropIdleNonMembers(
   return [only(before), only(after)];
 }
 
-/** The first line of a trace from logs: the ensemble as it was before the first event. */
+/** Builds the header of a trace from logs. It describes the ensemble before the first event. */
 export function buildLogTraceHeader(known: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
   const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
   const cluster: TraceCluster = {
@@ -69,11 +69,11 @@ function server(
   const was = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
   const first = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
-  // Without a vote for itself, and without one in an earlier election, nothing tells what it has logged.
+  // The server's zxid and epochs are known only from its initial vote or from an earlier election.
   const unknown = first === undefined && (was === undefined || was.leader === null);
   const missing = [
     ...(inferred ? ["role"] : []),
-    // Weights come with groups, and only a configuration names these.
+    // Weights require groups, and only a configuration file lists the groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isKnown(member.sid) ? [] : ["state"]),
@@ -81,7 +81,7 @@ function server(
   return {
     sid: member.sid,
     zxid: first?.vote.zxid ?? was?.zxid ?? 0n,
-    // A description of a cluster knows no server without epochs, which answers others with -1.
+    // A server without epoch files reports -1, which a scenario does not allow.
     epoch: Math.max(0, first?.vote.peerEpoch ?? was?.currentEpoch ?? 0),
     electionEpoch: Math.max(0, first ? first.electionEpoch - 1 : (was?.electionEpoch ?? 0)),
     role: member.role,
@@ -89,12 +89,12 @@ function server(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: was?.state ?? "DOWN",
-    // Also where it is empty: programs look into it.
+    // Always present, even if empty, because other programs read it.
     inferred: missing,
   };
 }
 
-/** The last line of a trace from logs. */
+/** Builds the result line of a trace from logs. */
 export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events: EventCounts, t: number): ResultEvent {
   const { servers, members } = after;
   const leading = servers.filter(({ state }) => state === "LEADING");
@@ -116,10 +116,10 @@ export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events
   };
 }
 
-/** What a result counts. */
+/** The totals that go into a trace's result line. */
 export interface EventCounts {
   notifications: number;
-  /** Highest round by electionEpoch. */
+  /** The highest round of each election, by electionEpoch. */
   readonly rounds: Map<number, number>;
 }
 

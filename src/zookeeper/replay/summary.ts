@@ -4,13 +4,13 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 
-/** Sums up one election from its events. */
+/** Builds the summary of one election from its events. */
 export class ElectionSummarizer {
   readonly #looking = new Map<number, StateEvent>();
   readonly #left = new Set<number>();
-  /** Who was elected in it and leads still, by its own log. */
+  /** The servers whose own logs show that they won this election and are still leading. */
   readonly #leading = new Set<number>();
-  /** Who follows without having decided on anybody, as far as the logs show. */
+  /** The servers that became followers in this election. Reported if the logs do not show which leader they chose. */
   readonly #astray = new Set<number>();
   #start: LogPoint | undefined;
   #end: LogPoint | undefined;
@@ -22,7 +22,7 @@ export class ElectionSummarizer {
   readonly #joined: DecideEvent[] = [];
   #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
 
-  /** @param before the leader that was there already */
+  /** @param before the leader before this election, if any */
   constructor(before?: number) {
     this.#before = before;
   }
@@ -52,9 +52,9 @@ export class ElectionSummarizer {
   }
 
   /**
-   * Undefined where nobody was LOOKING.
+   * Returns the summary, or undefined if there was neither an election nor a change of leader.
    *
-   * @param outage the time without service that ended in it
+   * @param outage the outage that this election ended
    */
   finish(number: number, outage: Outage | undefined): ElectionSummary | undefined {
     if (!this.#start) return this.#handOver(number);
@@ -82,7 +82,7 @@ export class ElectionSummarizer {
     };
   }
 
-  /** The leader's own decision counts most; without its log, that of any server. */
+  /** Records a decision. The leader's own decision takes precedence over those of other servers. */
   #decide(event: DecideEvent, point: LogPoint): void {
     this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
     if (event.via === "joined") this.#joined.push(event);
@@ -95,7 +95,7 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
-      // Votes of when it was elected were enough for one that came late.
+      // A late server reached a quorum with the votes left over from the existing leader's election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

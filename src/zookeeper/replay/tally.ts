@@ -3,27 +3,27 @@ import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./election-finder.ts";
 import type { Divergence } from "./server/divergence.ts";
 
-/** Counts what is replayed of the elections that are wanted, and keeps where it differs. */
+/** Counts the replayed events of the selected elections, and collects the points where logs and algorithm disagree. */
 export class ReplayTally implements ElectionListener {
-  /** Those that are wanted, and how many there are. */
+  /** The selected elections. `all` is the total number of elections found. */
   readonly elections: ElectionSummary[] = [];
   all = 0;
   notifications = 0;
   votes = 0;
   decisions = 0;
   readonly divergences: Divergence[] = [];
-  /** Acts that cannot be held against the protocol, for it is not known what the server knew. */
+  /** The number of actions that cannot be checked, because the logs do not show what the server knew. */
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #told: (election: ElectionSummary) => void;
-  /** Whether the logs have paused, and the last election that was told then. */
+  /** `#isLive` is true once the logs have gone idle. `#last` is the number of the last election reported. */
   #isLive = false;
   #last = 0;
-  /** Who has just decided, and nobody can say whether rightly. */
+  /** The servers whose latest decision cannot be checked, and so is not counted. */
   readonly #open = new Set<number>();
   #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 
-  /** @param told given each wanted election as soon as it is over, where the logs are still being written */
+  /** @param told called with each selected election as soon as it ends, if the logs are still being written */
   constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
     this.#wanted = wanted;
     this.#told = told;

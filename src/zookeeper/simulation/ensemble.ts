@@ -10,19 +10,20 @@ import { TickLimits } from "./tick-limits.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
-/** What the ensemble asks of the simulation. */
+/** Callbacks from the ensemble to the simulation. */
 export interface EnsembleEvents {
-  /** The server looks for a leader again. */
+  /** The server must start a new election. */
   look(node: Node, reason: StateReason): void;
-  /** The server has come to where it is to crash. */
+  /** The server has reached the point where the scenario crashes it. */
   stops(node: Node): void;
-  /** The server serves in that epoch. */
+  /** The server has started serving in `epoch`. */
   serves(node: Node, epoch: number): void;
 }
 
 /**
- * Who follows whom once elections have decided, and when they lose each other: connections, ticks and limits. A broken
- * connection is noticed at once, silence after syncLimit ticks; a leader acts on it when it next looks. What goes through the connections is Zab's.
+ * Manages the connections between leaders and learners after an election, and their timeouts. A closed connection is
+ * detected at once, and a silent one after syncLimit ticks. A leader reacts at its next quorum check. `ZabRunner`
+ * handles the packets.
  */
 export class Ensemble {
   readonly #nodes: readonly Node[];
@@ -36,9 +37,9 @@ export class Ensemble {
   readonly #leaderships = new Map<Node, Leadership>();
   readonly #links: QuorumNetwork;
   readonly #serving: ZabRunner;
-  /** Whether leaders have dropped learners that do not know it yet. */
+  /** True if a leader has dropped learners that have not noticed yet. */
   #hasDropped = false;
-  /** From which zxid on a step holds back what a leader proposes; null when none does. */
+  /** The first zxid whose proposals the current step holds back, or null if it holds back none. */
   #heldFrom: bigint | null = null;
 
   constructor(
@@ -73,13 +74,13 @@ export class Ensemble {
     });
   }
 
-  /** The server has decided to lead or to follow. */
+  /** Records that the server has decided to lead or to follow. */
   decided(node: Node): void {
     this.#leaderships.set(node, newLeadership(this.#clock.now));
     if (this.#establishes) this.#serving.begin(node, node.fle?.current.vote.leader ?? -1);
   }
 
-  /** The server looks for a leader again, or its process is gone: it closes all its connections. */
+  /** Closes all of a server's connections when it starts a new election or crashes. */
   left(node: Node): void {
     const leadership = this.#leaderships.get(node);
     if (!leadership) return;
@@ -89,7 +90,7 @@ export class Ensemble {
     this.#serving.end(node);
   }
 
-  /** Makes a server the leader before the simulation begins, with its followers. */
+  /** Sets up the initial leader and its learners before the simulation begins. */
   install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
     for (const node of [leader, ...learners]) this.#leaderships.set(node, newLeadership(0));
     for (const node of learners) this.#attach(node, leader);
@@ -97,10 +98,10 @@ export class Ensemble {
     this.#serving.install(leader, learners, committed);
   }
 
-  /** Makes and breaks connections until nothing changes at this instant. */
+  /** Opens and closes connections until nothing more changes at the current time. */
   update(): void {
     this.#links.unblock(this.#clock.now);
-    // What has waited is heard before anybody gives up for silence.
+    // Deliver delayed packets first, so that no server times out while a packet is waiting for it.
     if (this.nextArrival() <= this.#clock.now) return;
     let changed = true;
     while (changed) {
@@ -112,7 +113,7 @@ export class Ensemble {
           changed = true;
         }
       }
-      // Learners that it has dropped may have had their turn already.
+      // A dropped learner may have been checked earlier in this pass, so run another pass.
       if (this.#hasDropped) changed = true;
       this.#hasDropped = false;
       for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
@@ -120,16 +121,16 @@ export class Ensemble {
     }
   }
 
-  /** When the next packet arrives; Infinity when none is on its way. */
+  /** Returns the arrival time of the next packet, or Infinity if none is in flight. */
   nextArrival(): number {
     return this.#links.nextArrival();
   }
 
-  /** Hands out the packets that arrive next. */
+  /** Delivers the packets that arrive next. */
   deliver(): void {
     this.#serving.tell();
     for (const { link, to, packet } of this.#links.arrivals()) {
-      // What came just before may have closed it, or stopped the server.
+      // An earlier packet in this batch may have closed the link or stopped the server.
       if (!link.open || to.paused) continue;
       const leadership = this.#leadershipOf(to);
       if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
@@ -139,12 +140,12 @@ export class Ensemble {
     }
   }
 
-  /** The instant is over: what was committed in it is told. */
+  /** Reports the pending commits. Called after all events at the current time have been handled. */
   tell(): void {
     this.#serving.tell();
   }
 
-  /** When silence or a vain wait next makes somebody act, in virtual ms; Infinity when nothing of it is pending. */
+  /** Returns the virtual time of the next timeout in ms, or Infinity if none is pending. */
   nextDeadline(): number {
     let next = Number.POSITIVE_INFINITY;
     for (const [node, leadership] of this.#leaderships) {
@@ -153,15 +154,16 @@ export class Ensemble {
     return next;
   }
 
-  /** In how many ms silence or a vain wait makes that server act, unless something happens before; Infinity: never. */
+  /** Returns the time until this server's next timeout in ms, or Infinity if none is pending. */
   patienceOf(node: Node): number {
     const leadership = this.#leaderships.get(node);
     return leadership ? this.#limits.next(node, leadership) - this.#clock.now : Number.POSITIVE_INFINITY;
   }
 
   /**
-   * When a leader next drops a learner for want of an acknowledgement, in virtual ms. Only a step that holds them back
-   * brings that about, and the next one lets them go: nobody waits for it.
+   * Returns the virtual time in ms at which a leader next drops a learner for a missing acknowledgement. This happens
+   * only while a step holds acknowledgements back. The next step releases them, so the simulation does not wait for
+   * this timeout.
    */
   nextAckLimit(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -173,7 +175,7 @@ export class Ensemble {
     return next;
   }
 
-  /** The server that leads with a quorum following it; null when none does. */
+  /** Returns the leader that has a quorum of followers, or null if there is none. */
   leader(): Node | null {
     for (const [node, leadership] of this.#leaderships) {
       if (isEstablished(node, leadership) && !node.paused && this.#isQuorum(node, this.#heard(node, leadership)))
@@ -183,10 +185,10 @@ export class Ensemble {
   }
 
   /**
-   * Clients want so many transactions of the leader. Where none has a quorum, one that has lost it and does
-   * not know yet logs them, and waits for acknowledgements.
+   * Sends `count` client writes to the leader. If no leader has a quorum, they go to a leader that has not yet noticed
+   * losing it. That leader logs them and waits for acknowledgements.
    *
-   * @param reach those who get the proposals before the next step; without it, all do who can
+   * @param reach the servers that receive the proposals before the next step; by default, all reachable ones
    */
   write(count: number, reach: readonly number[] | undefined): void {
     const leader = this.leader() ?? this.#nodes.find((node) => !node.paused && node.leader?.stage === "broadcast");
@@ -196,7 +198,7 @@ export class Ensemble {
     if (reach) this.#expectAcks(leader);
   }
 
-  /** Nothing but a step that holds them back keeps acknowledgements away for long from a leader that hears its learners. */
+  /** Starts the acknowledgement timeout for each follower. Needed only when a step holds acknowledgements back. */
   #expectAcks(leader: Node): void {
     const leadership = this.#leadershipOf(leader);
     for (const [learner, side] of leadership.learners) {
@@ -206,8 +208,8 @@ export class Ensemble {
   }
 
   /**
-   * Transactions from that zxid on get only to those of `reach`, and no acknowledgement of them back. Who is being
-   * brought up to date gets them with that, whoever it is, but is not heard either.
+   * Delivers transactions from zxid `from` onwards only to the servers in `reach`, and holds back all their
+   * acknowledgements. A learner that is still synchronizing receives them even if it is not in `reach`.
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
@@ -218,7 +220,7 @@ export class Ensemble {
     }
   }
 
-  /** What a step has held back goes on its way. */
+  /** Releases the packets that a step has held back. */
   release(): void {
     if (this.#heldFrom === null) return;
     this.#heldFrom = null;
@@ -247,12 +249,12 @@ export class Ensemble {
     return to.paused || !this.#carries(from.index, to.index);
   }
 
-  /** Whether nothing comes back from the other: it is paused, or the link is cut in one direction at least. */
+  /** Checks whether `other` cannot reply: it is paused, or the link is cut in at least one direction. */
   #apart(node: Node, other: Node): boolean {
     return this.#cut(node, other) || !this.#carries(other.index, node.index);
   }
 
-  /** Learners that the leader still hears. */
+  /** Returns the learners whose replies still reach the leader. */
   #heard(leader: Node, leadership: Leadership): Node[] {
     return [...leadership.learners.keys()].filter((learner) => !this.#apart(leader, learner));
   }
@@ -286,7 +288,7 @@ export class Ensemble {
         leadership.givesUpAt = Number.POSITIVE_INFINITY;
         return undefined;
       }
-      // It does not notice before it looks, and goes on proposing.
+      // The leader keeps proposing until its next quorum check.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
         leadership.givesUpAt = this.#limits.nextLook(leadership, this.#clock.now);
       }
@@ -315,7 +317,9 @@ export class Ensemble {
     return side.silentSince === undefined ? "leader-lost" : "leader-silent";
   }
 
-  /** Whether this side gives the connection up: it is closed over there and that can be seen, or silent for too long. */
+  /**
+   * Checks whether this side abandons the connection, because it sees it closed or it has been silent for `limitMs`.
+   */
   #losesOther(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
       side.silentSince ??= this.#clock.now;
@@ -325,13 +329,16 @@ export class Ensemble {
     return !side.link.open;
   }
 
-  /** A leader hears only answers to what it sends; a learner hears its leader, whether or not it answers. */
+  /**
+   * Checks whether `node` receives nothing from `other`. A leader receives only replies, so it needs both directions of
+   * the link. A learner needs only the direction from the leader.
+   */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#apart(node, other);
     return other.paused || !this.#carries(other.index, node.index);
   }
 
-  /** The server that it has decided on is there, but does not listen as its leader. */
+  /** Checks whether the chosen leader is reachable. If the learner is still unconnected, that means it was refused. */
   #isRefused(node: Node): boolean {
     const leader = this.#chosen(node);
     return leader !== undefined && !this.#apart(node, leader);
@@ -362,7 +369,7 @@ export class Ensemble {
     return link;
   }
 
-  /** Where elections are followed to the decisions only, a leader leads when a quorum has connected to it. */
+  /** If Zab is not simulated, marks a leader as established as soon as a quorum has connected to it. */
   #tryToServe(node: Node): boolean {
     const leadership = this.#leaderships.get(node);
     if (this.#establishes || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")

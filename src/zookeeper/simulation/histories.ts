@@ -4,15 +4,15 @@ import { type History, loadDatabase } from "../zab/history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/log.ts";
 
 /**
- * What every server has when the simulation begins, by sid. Servers whose log is not given have one history in common,
- * each up to its zxid; those whose log is given have that, and before it what the others have.
+ * Builds each server's initial history, by sid. Servers without an explicit log share one history, each up to its own
+ * zxid. An explicit log is appended to the part of the shared history that precedes it.
  */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
   return new Map(servers.map((server) => [server.sid, historyOf(server, common, commitLogCount)]));
 }
 
-/** What a server has whose disk is empty. */
+/** Returns the history of a server with an empty disk. */
 export function emptyHistory(commitLogCount: number): History {
   return historyOf({ zxid: 0n, epoch: 0, acceptedEpoch: 0 }, emptyLog, commitLogCount);
 }
@@ -23,7 +23,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
   const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
-  // A snapshot is taken when a file of the log is full: the next one goes on behind it.
+  // A server takes a snapshot when a log file is full, so the next file starts after the snapshot.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);
@@ -42,19 +42,19 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   return { ...loadDatabase(history, commitLogCount), zxid, processed: zxid };
 }
 
-/** The beginning of an epoch can only have come with a snapshot; so has what stands before a log that is given. */
+/** Infers the last snapshot's zxid. An epoch start, or data before an explicit log, must be from a snapshot. */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);
   return counterOf(server.zxid) === 0 ? server.zxid : 0n;
 }
 
-/** The zxid before a given log: nothing, where it begins with the first transaction of all. */
+/** Returns the zxid just before the server's explicit log, or 0 if the log starts with the very first transaction. */
 function beforeLog({ log = [] }: Disk): bigint {
   const [first = 1n] = log;
   return first - 1n;
 }
 
-/** Of every epoch as many transactions as the zxids say that there were. */
+/** Builds the shared history: for each epoch, all transactions up to the highest zxid that any server has in it. */
 function commonHistory(servers: readonly Server[]): TransactionLog {
   const counters = new Map<number, number>();
   for (const server of servers) {

@@ -5,35 +5,35 @@ import type { Link } from "./quorum-network.ts";
 /** One side of a connection between a leader and a learner. */
 export interface ConnectionSide {
   readonly link: Link;
-  /** Since when this side hears nothing of the other, in virtual ms. */
+  /** The virtual time in ms since which this side has received nothing from the other. */
   silentSince: number | undefined;
-  /** A leader's side: when it closes the connection if the learner has not acknowledged a proposal by then, in virtual ms. */
+  /** Leader only: the virtual time in ms at which it disconnects a learner that has not acknowledged a proposal. */
   ackUntil?: number | undefined;
 }
 
-/** A learner's side. */
+/** A learner's side of its connection to the leader. */
 export interface LeaderSide extends ConnectionSide {
-  /** When something last came from the leader, in virtual ms. */
+  /** The virtual time in ms of the last packet from the leader. */
   heardAt: number;
 }
 
-/** What a server that has decided keeps of its ensemble. */
+/** The connection state of a server that has decided to lead or to follow. */
 export interface Leadership {
-  /** When it decided; of a leader, when it last came a step further. */
+  /** The virtual time in ms of the decision. For a leader, it is reset at each new Zab stage. */
   since: number;
   /** A learner's side of its connection to the leader, once there is one. */
   leader: LeaderSide | null;
   /** A leader's sides of the connections to its learners. */
   readonly learners: Map<Node, ConnectionSide>;
-  /** A leader's: whether a quorum has ever followed it. */
+  /** Leader only: true once a quorum has followed it. */
   established: boolean;
-  /** A leader's: when it next looks at its followers, in virtual ms, since it has no quorum of them; Infinity while it has. */
+  /** Leader only: the virtual time in ms at which it will notice that it lost its quorum. Infinity if it has one. */
   givesUpAt: number;
-  /** Why it must give up, whatever its connections are. */
+  /** If set, the server must start a new election for this reason, regardless of its connections. */
   leaving: StateReason | undefined;
 }
 
-/** @param since virtual ms */
+/** @param since the virtual time of the decision, in ms */
 export function newLeadership(since: number): Leadership {
   return {
     since,
@@ -45,7 +45,7 @@ export function newLeadership(since: number): Leadership {
   };
 }
 
-/** Whether a leader's quorum has come to follow it. */
+/** Checks whether a quorum has ever followed this leader. */
 export function isEstablished(node: Node, leadership: Leadership): boolean {
   return leadership.established || node.leader?.stage === "broadcast";
 }

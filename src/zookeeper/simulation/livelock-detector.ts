@@ -1,20 +1,20 @@
 import { counterOf, epochOf } from "../../zxid.ts";
 import type { Node } from "./node.ts";
 
-/** So many times in a row the same must come again, at equal intervals, until it is taken to go on for ever. */
+/** How many times a state must repeat at equal intervals before it counts as a livelock. */
 const enoughTimes = 3;
-/** The same where chance has a say in it: then intervals differ, and one day it may come otherwise. */
+/** Repetitions required on a random network, where intervals vary and the cycle may eventually break. */
 const enoughDrawn = 50;
 
-/** What all servers are at one moment. */
+/** The state of all servers at one moment. */
 interface Picture {
-  /** Without clocks and epochs, which only grow. */
+  /** The serialized state without logical clocks and epochs, because those only grow. */
   readonly text: string;
   readonly clocks: readonly Clock[];
 }
 
 interface Clock {
-  /** Which servers can have to do with each other, and what is counted: only within these are clocks compared. */
+  /** Identifies the counter type and the network partition. Only clocks with the same scale are compared. */
   readonly scale: string;
   readonly value: number;
 }
@@ -22,30 +22,31 @@ interface Clock {
 interface Sighting {
   readonly clocks: readonly Clock[];
   readonly t: number;
-  /** When it was first seen, and how often it has come again since. */
+  /** The time at which the state was first seen, and how many times it has repeated since. */
   readonly first: number;
   readonly times: number;
   readonly interval: number;
 }
 
 /**
- * Notices that a step comes to no end: who reaches only some of the others may choose a leader that cannot lead, give up
- * and choose it again, as real servers do, for as long as they are let.
+ * Detects a step that never settles. A server that reaches only some of the others may repeatedly choose a leader that
+ * cannot lead, time out, and choose it again. Real servers do the same.
  *
- * What all are is looked at whenever somebody gives up. It is the same again when all votes, states and waits are, but for
- * clocks and epochs: those that grow have grown alike, and those that rest are below them, so that every comparison comes
- * out as before. Waits of servers that only send their votes again do not count: they double.
+ * The cluster state is sampled whenever a server abandons its leader. Two samples match if all votes, states and
+ * remaining timeouts are equal. Clocks and epochs may differ if those that grew did so by the same amount and the rest
+ * are below them, because every comparison then has the same result. Vote resend timeouts are ignored, because they
+ * double.
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
-  /** In how many ms a server gives up whom it has chosen, if nothing happens; Infinity when it will not. */
+  /** Returns the time in ms until a server abandons its chosen leader, or Infinity if no timeout is pending. */
   readonly #patienceOf: (node: Node) => number;
   readonly #partOf: ReadonlyMap<Node, number>;
-  /** Where chance has a say, for how many ms at least the same must have come again and again; else undefined. */
+  /** On a random network, the minimum time in ms for which a state must keep repeating. Otherwise undefined. */
   readonly #drawnMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
-  /** @param connected whether anything gets from one server to the other, or back */
+  /** @param connected checks whether two servers can communicate in at least one direction */
   constructor(
     nodes: readonly Node[],
     connected: (a: Node, b: Node) => boolean,
@@ -58,7 +59,9 @@ export class LivelockDetector {
     this.#drawnMs = drawnMs;
   }
 
-  /** Somebody has given up, now. Returns after how many ms it all comes again, once that is certain. */
+  /**
+   * Samples the cluster after a server has abandoned its leader. Returns the period in ms once a livelock is certain.
+   */
   look(now: number): number | undefined {
     const { text, clocks } = this.#picture(now);
     const before = this.#seen.get(text);
@@ -96,7 +99,7 @@ export class LivelockDetector {
   }
 }
 
-/** Whether those that have grown have grown by the same, and all others of their scale are below them. */
+/** Checks that, within each scale, all growing clocks grew by the same amount and the unchanged ones are below them. */
 function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): boolean {
   const scales = new Map<string, { growth: number; least: number; resting: number }>();
   for (const [index, { scale, value }] of before.entries()) {
@@ -113,7 +116,7 @@ function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): bool
   return [...scales.values()].every(({ least, resting }) => resting <= least);
 }
 
-/** The number of the part that each running server is in: servers of different parts never hear of each other. */
+/** Maps each running server to the number of its connected component in the network. */
 function partsOf(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const parts = new Map<Node, number>();
   const running = nodes.filter(({ fle, paused }) => fle && !paused);

@@ -5,31 +5,31 @@ import { createSeededRandom } from "../../simulation/random.ts";
 import { Timeline } from "../../simulation/timeline.ts";
 import type { Notification } from "../election/notification.ts";
 
-/** A notification on its way, to all those that get it at the same time; servers are named by their index. */
+/** A notification in flight, with all recipients that receive it at the same time. Servers are given by index. */
 export interface Delivery {
   readonly from: number;
   readonly to: readonly number[];
   readonly notification: Notification;
 }
 
-/** Told of each notification that leaves, and whether the network loses it. */
+/** Called for each notification sent. `lost` is true if the network drops it. */
 export type OnSend = (to: number, notification: Notification, lost: boolean) => void;
 
-/** What one server wants sent when the instant is over: to every voter, and to single servers. */
+/** The notifications that one server has queued for the next flush: a broadcast and direct replies. */
 interface Queued {
   broadcast: Notification | undefined;
   direct: Map<number, Notification> | undefined;
 }
 
 /**
- * The connections between servers, as QuorumCnxManager keeps them: one unsent notification per destination, of which
- * only the newest is kept; the last one sent goes out again when a connection is made anew and nothing is queued.
+ * Simulates the election connections as QuorumCnxManager manages them. Only the newest unsent notification is kept for
+ * each destination. On reconnection, the last notification is resent if nothing is queued.
  */
 export class Network {
   readonly #size: number;
   readonly #sids: readonly number[];
   readonly #channels: Channels<number>;
-  /** Whether some votes may be lost for good, so that silence does not mean that all were heard. */
+  /** True if the network randomly drops votes, so an idle network does not mean that every vote arrived. */
   readonly lossy: boolean;
   readonly #up: boolean[];
   readonly #paused: boolean[];
@@ -37,7 +37,7 @@ export class Network {
   #links: Links | null;
   readonly #unsent: (Notification | undefined)[][] = [];
   readonly #lastSent: (Notification | undefined)[][] = [];
-  /** By sender: what was queued since the last flush. A broadcast stands for one notification to every voter. */
+  /** The notifications queued since the last flush, by sender. A broadcast is addressed to every voter. */
   readonly #queued: Queued[] = [];
   readonly #voters: readonly number[];
   readonly #isVoter: boolean[];
@@ -45,9 +45,9 @@ export class Network {
   readonly #inFlight = new Timeline<Delivery>();
 
   /**
-   * @param sids those of the servers, by their indexes
-   * @param voters indexes of those that a broadcast reaches
-   * @param links what single ones are like; null: all are alike
+   * @param sids the sid of each server, by index
+   * @param voters the indexes of the servers that receive broadcasts
+   * @param links per-link conditions, or null if all links are the same
    */
   constructor(sids: readonly number[], voters: readonly number[], conditions: Conditions, links: Links | null) {
     const size = sids.length;
@@ -75,7 +75,7 @@ export class Network {
     return this.#sids[server] ?? -1;
   }
 
-  /** Whether the network lets anything from one server to the other, up or not. */
+  /** Checks whether the link from `from` to `to` is intact, regardless of whether the servers are up. */
   carries(from: number, to: number): boolean {
     if (this.#groups === null && this.#links === null) return true;
     return this.#carriesAmong(this.#groups, this.#links, from, to);
@@ -86,7 +86,7 @@ export class Network {
     return links === null || links.carries(this.#sid(from), this.#sid(to));
   }
 
-  /** The process starts: it connects to all it can reach, and they to it. */
+  /** Connects a starting server to every reachable server, in both directions. */
   open(server: number): void {
     this.#up[server] = true;
     for (let other = 0; other < this.#size; other++) {
@@ -95,7 +95,7 @@ export class Network {
     }
   }
 
-  /** The process is gone, with what it had queued and what was in flight to and from it. */
+  /** Disconnects a crashed server and drops its queued notifications and those in flight to and from it. */
   close(server: number): void {
     this.#up[server] = false;
     this.#paused[server] = false;
@@ -103,7 +103,7 @@ export class Network {
     this.#drop((from, to) => from === server || to === server);
   }
 
-  /** The process stops, its connections open: what it would send on one made anew leaves when it goes on. */
+  /** Pauses a server with its connections open. Any resends after a reconnection are delayed until it resumes. */
   pause(server: number): void {
     this.#paused[server] = true;
   }
@@ -113,24 +113,24 @@ export class Network {
     this.#dirty = true;
   }
 
-  /** Only servers that share a group reach each other from now on; what is in flight between others is lost. */
+  /** Lets only servers in the same group reach each other. Notifications in flight between groups are lost. */
   partition(groups: readonly ReadonlySet<number>[]): void {
     this.#change([...groups], this.#links);
     this.#drop((from, to) => !this.carries(from, to));
   }
 
-  /** Nothing gets over these links any more; what is in flight there is lost. */
+  /** Cuts these links and drops the notifications in flight on them. */
   cut(links: readonly LinkEnds[]): void {
     this.#change(this.#groups, this.#links?.cut(links) ?? null);
     this.#drop((from, to) => !this.carries(from, to));
   }
 
-  /** Ends partitions, and what was cut since the beginning. */
+  /** Ends the partition and restores the links that steps have cut. */
   heal(): void {
     this.#change(null, this.#links?.healed() ?? null);
   }
 
-  /** Loses what is in flight on the connections that match. */
+  /** Drops the notifications in flight on the matching connections. */
   #drop(matches: (from: number, to: number) => boolean): void {
     this.#inFlight.replace((delivery) => {
       const to = delivery.to.filter((server) => !matches(delivery.from, server));
@@ -138,7 +138,7 @@ export class Network {
     });
   }
 
-  /** Where something gets through that did not, connections are made anew. */
+  /** Applies a new topology and reconnects the servers that it makes reachable again. */
   #change(groups: ReadonlySet<number>[] | null, links: Links | null): void {
     const [oldGroups, oldLinks] = [this.#groups, this.#links];
     this.#groups = groups;
@@ -150,7 +150,7 @@ export class Network {
     }
   }
 
-  /** One direction of a connection. */
+  /** Opens one direction of a connection, if the servers can reach each other. */
   #connect(from: number, to: number): void {
     if (this.#linked(from, to)) this.#resend(from, to);
   }
@@ -159,20 +159,20 @@ export class Network {
     return from !== to && this.#up[from] === true && this.#up[to] === true && this.carries(from, to);
   }
 
-  /** The start of SendWorker.run: what waits in the queue goes out, else the last one sent, again. */
+  /** On a new connection, sends the unsent notification or else resends the last one (start of SendWorker.run). */
   #resend(from: number, to: number): void {
     const notification = this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
   }
 
-  /** Whether something newer waits: a process that has stopped sends it when it goes on. */
+  /** Checks whether a newer notification is already queued. A paused server sends it when it resumes. */
   #hasQueued(from: number, to: number): boolean {
     const queued = this.#queued[from];
     if (!queued) return false;
     return (queued.broadcast !== undefined && this.#isVoter[to] === true) || queued.direct?.has(to) === true;
   }
 
-  /** Queues a notification for a destination, in place of one that has not left yet. */
+  /** Queues a notification for one server, replacing any that has not been sent yet. */
   queue(from: number, to: number, notification: Notification): void {
     const queued = this.#queued[from];
     if (!queued) return;
@@ -181,7 +181,7 @@ export class Network {
     this.#dirty = true;
   }
 
-  /** Queues a notification for every voter but the sender, in place of what has not left yet. */
+  /** Queues a notification for every other voter, replacing any that have not been sent yet. */
   broadcast(from: number, notification: Notification): void {
     const queued = this.#queued[from];
     if (!queued) return;
@@ -190,7 +190,7 @@ export class Network {
     this.#dirty = true;
   }
 
-  /** Whether anything ever left, or could leave, towards a voter (QuorumCnxManager.haveDelivered). */
+  /** Checks whether the send queue to at least one other voter is empty (QuorumCnxManager.haveDelivered). */
   haveDelivered(from: number): boolean {
     return this.#voters.some((to) => to !== from && this.#unsent[from]?.[to] === undefined);
   }
@@ -199,7 +199,7 @@ export class Network {
     return this.#dirty;
   }
 
-  /** Sends what is queued on every connection that stands, in the order of the senders. */
+  /** Sends the queued notifications on every open connection, in sender order. */
   flush(now: number, onSend: OnSend | undefined): void {
     this.#dirty = false;
     for (let from = 0; from < this.#size; from++) {
@@ -218,7 +218,7 @@ export class Network {
     }
   }
 
-  /** A broadcast; where every copy takes equally long, those that are alike travel as one. */
+  /** Sends a broadcast. On links with fixed latency, copies that arrive at the same time share one delivery. */
   #sendToVoters(
     now: number,
     from: number,
@@ -247,7 +247,7 @@ export class Network {
     this.#inFlight.add(this.#channels.between(from, to).arrival(now), { from, to: [to], notification });
   }
 
-  /** Whether a notification gets out and will arrive; one for which there is no connection stays queued. */
+  /** Records a send and returns true if the notification will arrive. Without a connection, it stays queued. */
   #leaves(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
     const unsent = this.#unsent[from];
     const lastSent = this.#lastSent[from];
@@ -263,12 +263,12 @@ export class Network {
     return !lost;
   }
 
-  /** When the next notification arrives; Infinity when none is on its way. */
+  /** Returns the arrival time of the next notification, or Infinity if none is in flight. */
   nextArrival(): number {
     return this.#inFlight.next();
   }
 
-  /** Takes the notifications that arrive next, in the order in which they left. */
+  /** Removes and returns the notifications that arrive next, in the order they were sent. */
   arrivals(): Delivery[] {
     return this.#inFlight.take();
   }

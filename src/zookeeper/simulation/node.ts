@@ -8,33 +8,33 @@ import type { LeaderState } from "../zab/leader-state.ts";
 import type { LearnerState } from "../zab/learner.ts";
 import type { SyncMilestone } from "../zab/packets.ts";
 
-/** One simulated server: the process, what it has on disk, and what is on its way to it. */
+/** One simulated server: its process, its data on disk and its pending notifications. */
 export interface Node {
-  /** Its place among the configured servers, in sid order. */
+  /** The index among all configured servers, in sid order. */
   readonly index: number;
   readonly sid: number;
   readonly self: ServerConfig;
-  /** Its place among the voters; undefined for an observer. */
+  /** The index among the voters, or undefined for an observer. */
   readonly voter: number | undefined;
-  /** Its election; null while the process is down. */
+  /** The FastLeaderElection state, or null while the process is down. */
   fle: ServerState | null;
-  /** What it has on disk, which survives a crash, and what its process knows of it. */
+  /** The server's data, both on disk (which survives a crash) and in memory. */
   history: History;
-  /** Its part in Zab, once it has decided: one of the two, or none. */
+  /** The Zab state after an election. At most one of `leader` and `learner` is set. */
   leader: LeaderState | null;
   learner: LearnerState | null;
-  /** Logical clock with which the process starts: the configured one at first, 0 after a crash. */
+  /** The logical clock at process start: the configured value the first time, and 0 after a crash. */
   startClock: number;
   paused: boolean;
-  /** What arrived while it was paused. */
+  /** Notifications that arrived while the server was paused. */
   inbox: Notification[];
-  /** Where on its way to serve under a leader it is to crash; null when that is not said. */
+  /** The synchronization step at which the scenario crashes this server, or null if there is none. */
   failsAt: SyncMilestone | null;
-  /** It has come there: its last zxid on disk then. */
+  /** The last zxid on disk when the server reached `failsAt`, or null if it has not reached it. */
   failedWith: bigint | null;
-  /** When its wait for a notification ends, in virtual ms; Infinity when it does not wait. */
+  /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
   pollUntil: number;
-  /** The vote it last decided on, as it decided. */
+  /** The vote that the server last decided on, with the values it had at the decision. */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }
 
@@ -72,13 +72,13 @@ export function newNode(
   };
 }
 
-/** Starts the process; it looks for a leader only when told to. */
+/** Starts the process. The caller starts the election separately. */
 export function startProcess(node: Node): ServerState {
   node.fle = newServer(node.self, node.startClock);
   return node.fle;
 }
 
-/** Ends the process: what it knew only in memory is gone. */
+/** Ends the process and discards its in-memory election state. */
 export function killProcess(node: Node): void {
   node.fle = null;
   node.startClock = 0;
@@ -88,7 +88,7 @@ export function killProcess(node: Node): void {
   node.pollUntil = Number.POSITIVE_INFINITY;
 }
 
-/** What the server proposes, or last decided on; a server that never ran has nothing but its own numbers. */
+/** Returns the server's current proposal or last decision. If it has neither, the vote has no leader. */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
   if (node.decided) return node.decided;

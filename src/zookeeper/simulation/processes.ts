@@ -9,16 +9,16 @@ import { killProcess, type Node } from "./node.ts";
 import { isSettled } from "./settled.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
-/** Inputs that one step may take: beyond what waiting long needs, and what many servers tell each other. */
+/** The limit on inputs per step is this base, which allows long waits, plus `inputsPerPair` per pair of servers. */
 export const inputsPerStep = 2_000_000;
 export const inputsPerPair = 50;
 
-/** Virtual time, in ms, shared by all that happens in one simulation. */
+/** The virtual time in ms, shared by all parts of one simulation. */
 export interface Clock {
   now: number;
 }
 
-/** The servers' processes: gives their elections what happens to them, and does what they want done. */
+/** Runs the election state machine of every server: feeds it inputs and performs the resulting effects. */
 export class Processes {
   readonly #nodes: readonly Node[];
   readonly #bySid: ReadonlyMap<number, Node>;
@@ -26,24 +26,24 @@ export class Processes {
   readonly #clock: Clock;
   readonly #report: TraceReporter | undefined;
   readonly #onDecided: (node: Node) => void;
-  /** Notifications handled, those of servers to themselves among them. */
+  /** The number of notifications handled, including those that servers sent to themselves. */
   notifications = 0;
-  /** Notifications of servers to themselves, which never leave the process. */
+  /** Pending notifications that servers sent to themselves. They bypass the network. */
   #loopback: Notification[] = [];
   /** Maximum number of inputs in one step. */
   readonly maxInputs: number;
   /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
   lastNews = 0;
   #inputs = 0;
-  /** Counts what changes what anybody knows or may come to know. */
+  /** Incremented by every change that could affect an election, to detect when the cluster has settled. */
   #changes = 0;
-  /** By node: the count of changes when it last sent its vote again. */
+  /** The value of `#changes` when each server last resent its vote, by node index. */
   readonly #sentAgainAt: number[];
-  /** By node and the sender's sid: what it heard last; kept only where votes may be lost. */
+  /** The last notification received, by receiver and then by sender's sid. Recorded only on a lossy network. */
   readonly #heard = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
 
-  /** @param onDecided told when a server has decided on a leader */
+  /** @param onDecided called when a server has decided on a leader */
   constructor(
     nodes: readonly Node[],
     network: Network,
@@ -61,7 +61,7 @@ export class Processes {
     this.#sentAgainAt = new Array(nodes.length).fill(-1);
   }
 
-  /** @param changes whether the step changes what servers may come to know */
+  /** @param changes true if the step's action can affect an election */
   beginStep(changes: boolean): void {
     this.#inputs = 0;
     if (changes) this.#changes++;
@@ -72,12 +72,12 @@ export class Processes {
     return this.#inputs;
   }
 
-  /** Highest round of the votes cast in that election; 0 when there were none. */
+  /** Returns the highest round of any vote cast in this election, or 0 if there were no votes. */
   highestRound(electionEpoch: number): number {
     return this.#rounds.get(electionEpoch) ?? 0;
   }
 
-  /** Whether servers have told themselves something that they have not read yet. */
+  /** True if a notification that a server sent to itself is still undelivered. */
   get hasOwnMail(): boolean {
     return this.#loopback.length > 0;
   }
@@ -95,7 +95,7 @@ export class Processes {
     this.#network.pause(node.index);
   }
 
-  /** It goes on, and reads what came meanwhile. */
+  /** Resumes a paused server and delivers the notifications that arrived in the meantime. */
   resume(node: Node): void {
     node.paused = false;
     this.#network.resume(node.index);
@@ -104,7 +104,7 @@ export class Processes {
     for (const notification of inbox) this.#deliver(node, notification);
   }
 
-  /** The server looks for a leader, from what it has logged. */
+  /** Starts an election on the server, using its last zxid and currentEpoch. */
   look(node: Node, reason: StateReason): void {
     const from = reason === "start" || reason === "restart" ? "DOWN" : (node.fle?.peerState ?? "DOWN");
     this.lastNews = this.#clock.now;
@@ -117,7 +117,7 @@ export class Processes {
     this.#perform(node, before, effects);
   }
 
-  /** The server serves in that epoch: its vote takes it on. */
+  /** Sets the peerEpoch of the server's vote to the epoch in which it now serves. */
   establish(node: Node, epoch: number): void {
     this.#step(node, { kind: "established", epoch });
   }
@@ -127,7 +127,7 @@ export class Processes {
     return node.fle;
   }
 
-  /** Gives a server something and keeps what it becomes. */
+  /** Applies an input to a server's election, stores the new state and returns the effects. */
   #step(node: Node, input: ElectionInput): readonly ElectionEffect[] {
     if (++this.#inputs > this.maxInputs) {
       throw new InputError([{ fault: ["unsettled", this.maxInputs, this.#clock.now] }]);
@@ -153,8 +153,9 @@ export class Processes {
   }
 
   /**
-   * Waits that no longer grow can end in the same ms for ever, each put off by what the other server sends at that
-   * moment. So a wait of that length that ends now is over before what arrives now is read.
+   * Checks whether the server's timeout has reached its maximum. Two such servers can time out in the same ms forever,
+   * each postponed by the other's message. The caller therefore fires this timeout before it delivers a message that
+   * arrives at the same time.
    */
   #waitsLongest({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
@@ -214,7 +215,7 @@ export class Processes {
     else this.#network.queue(node.index, to.index, notification);
   }
 
-  /** Hands out what arrives at this time. */
+  /** Delivers the notifications that arrive at the current time. */
   arrive(): void {
     for (const { to, notification } of this.#network.arrivals()) {
       for (const index of to) {
@@ -224,7 +225,7 @@ export class Processes {
     }
   }
 
-  /** Ends the waits that are over. */
+  /** Fires the election timeouts that are due. */
   expire(): void {
     for (const node of this.#nodes) {
       if (node.pollUntil <= this.#clock.now && !node.paused) this.#timeOut(node);
@@ -240,7 +241,7 @@ export class Processes {
     if (node.fle?.notTimeout !== before.notTimeout) this.lastNews = this.#clock.now;
   }
 
-  /** Hands servers what they told themselves. */
+  /** Delivers the notifications that servers sent to themselves. */
   loop(): void {
     const due = this.#loopback;
     if (due.length === 0) return;
@@ -248,14 +249,14 @@ export class Processes {
     for (const notification of due) this.#deliver(this.#named(notification.from), notification);
   }
 
-  /** When the next wait is over; Infinity when nobody waits. */
+  /** Returns the time of the next election timeout, or Infinity if no server is waiting. */
   nextTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
     for (const node of this.#nodes) if (!node.paused && node.pollUntil < next) next = node.pollUntil;
     return next;
   }
 
-  /** Whether nothing is left but doubling waits, when nothing is in flight. */
+  /** Checks whether only vote resend timeouts remain. Assumes that no notification is in flight. */
   settled(): boolean {
     return isSettled(
       this.#nodes,

@@ -7,17 +7,17 @@ import { lastZxidOf } from "../zab/log.ts";
 import type { Packet } from "../zab/packets.ts";
 import type { Node } from "./node.ts";
 
-/** One direction of a connection; what travels in it arrives in order. */
+/** One direction of a connection. Packets arrive in order. */
 interface Stream {
   readonly to: Node;
   readonly channel: Channel;
-  /** What has come so far that its receiver, paused or out of reach, has not read. */
+  /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /** Transactions from that zxid on do not arrive before the next step, nor does what is behind them. */
+  /** Packets about this zxid or a later one, and all packets after them, are held back until the next step. */
   heldFrom: bigint | null;
 }
 
-/** A connection between a leader and one who follows it: both ways, in order, nothing lost while it stands. */
+/** A two-way connection between a leader and a learner. It keeps the order and loses no packets while it is open. */
 export interface Link {
   readonly leader: Node;
   readonly learner: Node;
@@ -33,10 +33,10 @@ interface Transit {
   readonly packet: Packet;
 }
 
-/** Sets what links draw apart from what notifications draw: elections are the same with and without what follows. */
+/** Gives these links their own random sequence, so that simulating Zab does not change the election's randomness. */
 const seedOfQuorumNetwork = 0x5ab;
 
-/** The connections of leaders with those who follow them, and what is on its way in them. */
+/** Simulates the connections between leaders and learners, and the packets in flight on them. */
 export class QuorumNetwork {
   readonly #channels: Channels<Node>;
   readonly #cut: (from: Node, to: Node) => boolean;
@@ -44,8 +44,8 @@ export class QuorumNetwork {
   readonly #waiting = new Map<Stream, Link>();
 
   /**
-   * @param cut whether nothing gets from one server to the other now: one is paused, or they are apart
-   * @param conditionsOf what single links are like; absent: all are alike
+   * @param cut checks whether packets are currently blocked by a pause or a partition
+   * @param conditionsOf per-link conditions; if omitted, all links are the same
    */
   constructor(
     conditions: Conditions,
@@ -64,7 +64,7 @@ export class QuorumNetwork {
     return { leader, learner, toLeader: stream(learner, leader), toLearner: stream(leader, learner), open: true };
   }
 
-  /** Either side closes it: what is on its way is lost. */
+  /** Closes the link. Packets in flight are lost. */
   close(link: Link): void {
     link.open = false;
     for (const stream of [link.toLeader, link.toLearner]) this.#waiting.delete(stream);
@@ -77,12 +77,12 @@ export class QuorumNetwork {
     if (due !== undefined) this.#inFlight.add(due, { link, stream, packet });
   }
 
-  /** When the next packet arrives; Infinity when none is on its way. */
+  /** Returns the arrival time of the next packet, or Infinity if none is in flight. */
   nextArrival(): number {
     return this.#inFlight.next();
   }
 
-  /** Takes what arrives next; what its receiver cannot read yet waits. */
+  /** Removes and returns the packets that arrive next. Packets that the receiver cannot read yet are buffered. */
   arrivals(): { readonly link: Link; readonly to: Node; readonly packet: Packet }[] {
     const readable: { link: Link; to: Node; packet: Packet }[] = [];
     for (const { link, stream, packet } of this.#inFlight.take()) {
@@ -95,7 +95,7 @@ export class QuorumNetwork {
     return readable;
   }
 
-  /** What has waited and can be read now arrives at once. */
+  /** Schedules buffered packets that are no longer blocked for immediate delivery. */
   unblock(now: number): void {
     for (const [stream, link] of this.#waiting) {
       const [first] = stream.waiting;
@@ -110,18 +110,18 @@ export class QuorumNetwork {
     return this.#cut(from, to) || (heldFrom !== null && isFrom(heldFrom, lastZxid(packet)));
   }
 
-  /** Holds back, in that direction, all that is about transactions from that zxid on; null: nothing any more. */
+  /** Holds back packets to `to` that concern zxid `from` or later. Pass null to stop holding them back. */
   hold(link: Link, to: Node, from: bigint | null): void {
     (to === link.leader ? link.toLeader : link.toLearner).heldFrom = from;
   }
 }
 
-/** Whether a transaction is of the same epoch, and so of the same leader, and not before the first. */
+/** Checks whether `zxid` is at or after `first` and in the same epoch, which means from the same leader. */
 function isFrom(first: bigint, zxid: bigint): boolean {
   return zxid >= first && epochOf(zxid) === epochOf(first);
 }
 
-/** The last transaction that a packet is about; -1 when it is about none. */
+/** Returns the last zxid that a packet refers to, or -1 if it is not about a transaction. */
 function lastZxid(packet: Packet): bigint {
   switch (packet.kind) {
     case "PROPOSAL":

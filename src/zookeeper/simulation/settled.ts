@@ -5,9 +5,9 @@ import type { Network } from "./network.ts";
 import type { Node } from "./node.ts";
 
 /**
- * Whether only doubling waits are left when nothing is in flight: no decision is pending, and every LOOKING server
- * has sent its vote again since anything last changed. A vote that the network lost has not been sent: where that
- * can happen, every server must also have heard the newest word of those it can hear.
+ * Checks whether the election can make no more progress, assuming that nothing is in flight. This holds if no decision
+ * is pending and every LOOKING server has resent its vote since the last change. On a lossy network, each LOOKING
+ * server must also have exchanged its latest notification with every server it can reach.
  */
 export function isSettled(
   nodes: readonly Node[],
@@ -29,7 +29,7 @@ export function isSettled(
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !network.carries(sender.index, node.index)) return true;
-    // Who has decided only answers.
+    // A server that has decided only sends replies, so it must be reachable too.
     if (sender.fle?.peerState !== "LOOKING" && !network.carries(node.index, sender.index)) return true;
     const last = heard(node, sender);
     return (
@@ -38,10 +38,10 @@ export function isSettled(
   }
 }
 
-/** What the sender would tell that server now; undefined when it would tell nothing. */
+/** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
   if (!sender.fle) return undefined;
-  // Nobody writes to an observer but in answer to its own notifications.
+  // An observer receives notifications only as replies to its own.
   if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
   if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
   if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);

@@ -3,14 +3,14 @@ import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { Simulation } from "./simulation.ts";
 
 /**
- * Runs a cluster's steps, and tells what happened.
+ * Runs a cluster's steps with ZooKeeper's protocol.
  *
- * The same cluster gives the same events and the same result, on any machine: time is virtual and chance comes from
- * the cluster's seed.
+ * The same cluster produces the same events and result on any machine, because time is virtual and all randomness comes
+ * from the cluster's seed.
  *
- * @param emit given each event as it happens; without it the run is faster by what telling costs
- * @returns the last line of a trace: who leads, and what every server came to
- * @throws InputError when the cluster does not settle within the limit on events
+ * @param emit called with each event as it happens; omit it for a faster run
+ * @returns the last line of the trace, with the leader and each server's final state
+ * @throws InputError if the cluster does not settle within the event limit
  */
 export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void): ResultEvent {
   const simulation = new Simulation(cluster, emit);

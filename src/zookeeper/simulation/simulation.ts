@@ -18,10 +18,10 @@ import { type Node, newNode, reportedVote, startProcess } from "./node.ts";
 import { type Clock, Processes } from "./processes.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 
-/** A step is looked at for what comes again once servers have given up so often, on average. */
+/** Livelock detection starts once servers have abandoned a leader more often than this, on average, in one step. */
 const patience = 1;
 
-/** A cluster under a virtual clock: its servers, the network between them, and what the steps do to both. */
+/** Simulates a ZooKeeper cluster in virtual time: its servers, its network and the scenario steps that affect them. */
 export class Simulation {
   readonly #cluster: Cluster;
   readonly #nodes: readonly Node[];
@@ -32,11 +32,11 @@ export class Simulation {
   readonly #clock: Clock = { now: 0 };
   readonly #processes: Processes;
   #ensembleStirred = false;
-  /** Whether the server that the next step fails in the middle of this one has come that far. */
+  /** True once a server has reached the crash point named by the next step, which ends the current step early. */
   #isOver = false;
-  /** How often in this step somebody has given up whom it had chosen. */
+  /** How many times servers have abandoned their chosen leader in this step. */
   #givenUp = 0;
-  /** Servers that have been turned away by a leader which serves in too low an epoch. */
+  /** Servers that are suspended because the serving leader's epoch is lower than their acceptedEpoch. */
   readonly #resting = new Set<Node>();
 
   constructor(cluster: Cluster, emit?: (event: TraceEvent) => void) {
@@ -70,7 +70,7 @@ export class Simulation {
     if (cluster.leader !== null) this.#putInOffice(cluster.leader);
   }
 
-  /** Runs one step: what it does, then until the cluster settles or for the time the step allows. */
+  /** Performs a step's action, then runs until the cluster settles or the step's time limit is reached. */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#asItIs(step)) });
@@ -90,20 +90,20 @@ export class Simulation {
     this.#doom(next, undefined);
   }
 
-  /** A failure in the middle of the step before, if that has come so far. */
+  /** Returns the step as it really happens: a `fail` step loses its crash point if the server never reached it. */
   #asItIs(step: Step): Step {
     const { action } = step;
     if (action.kind !== "fail" || this.#isOver) return step;
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /** Whom the next step fails comes only so far in this one. */
+  /** If the next step crashes servers, sets the point at which they stop during the current step. */
   #doom(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
   }
 
-  /** What everything came to. */
+  /** Builds the final result of the simulation. */
   result(): ResultEvent {
     const leader = this.#ensemble.leader()?.sid ?? null;
     const { expect } = this.#cluster;
@@ -138,7 +138,7 @@ export class Simulation {
       const current = { vote, electionEpoch: node.startClock, round: 1 };
       node.fle = initialServer(node.self, current);
       node.decided = current;
-      // It has been running for some time: it goes on in the file that it logs to, if that is not full.
+      // The server is already running, so it appends to its current log file unless a snapshot has ended that file.
       const { log, snapshot } = node.history;
       node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
@@ -156,7 +156,10 @@ export class Simulation {
     return node;
   }
 
-  /** What the step before held back goes on, but for what this step takes away. */
+  /**
+   * Performs the action and releases the packets held back by the previous step. A fault is applied before the release,
+   * so that it can drop those packets.
+   */
   #begin(action: Action): void {
     if (action.kind !== "write") {
       this.#act(action);
@@ -166,7 +169,7 @@ export class Simulation {
     this.#ensemble.release();
     this.#instant();
     this.#act(action);
-    // A leader whose epoch is full gives up.
+    // A leader that has used up its epoch's zxids steps down.
     this.#ensembleStirred = true;
   }
 
@@ -202,23 +205,24 @@ export class Simulation {
         this.#ensemble.write(action.count, action.reach);
         break;
       case "wait":
-      // No command is ZooKeeper's.
+      // ZooKeeper has no protocol-specific commands.
       case "command":
         break;
     }
   }
 
-  /** A server that was to start may not have been able to. */
+  /** Returns those of the servers that are running. An earlier start may have failed. */
   #running(sids: readonly number[]): Node[] {
     return sids.map((sid) => this.#node(sid)).filter(({ fle }) => fle !== null);
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // A command that ZooKeeper does not know was to take it down.
+    // The server is still up if a command for another protocol was meant to stop it.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
-      // QuorumPeer.loadDataBase: "The current epoch, 1, is older than the last zxid, …", and the process ends.
+      // QuorumPeer.loadDataBase fails with "The current epoch, 1, is older than the last zxid, …" and the process
+      // exits.
       this.#report?.state(this.#clock.now, node, node.startClock, "DOWN", "epoch-behind", zxid);
       return;
     }
@@ -234,7 +238,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // A command that ZooKeeper does not know was to take it down.
+    // The server is still up if a command for another protocol was meant to stop it.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -256,8 +260,8 @@ export class Simulation {
   }
 
   /**
-   * A server that has accepted a higher epoch than that of the leader finds it, and leaves it, for ever. When
-   * that is all that happens nothing happens any more: it rests until the next step, or until somebody else looks.
+   * Suspends a server whose acceptedEpoch is higher than the leader's epoch. It would otherwise join and leave that
+   * leader forever. It resumes at the next step, or when another server starts an election.
    */
   #rest(node: Node): void {
     this.#resting.add(node);
@@ -271,7 +275,7 @@ export class Simulation {
     this.#resting.clear();
   }
 
-  /** Handles all that is due now and all that follows from it without time passing; then tells the tallies. */
+  /** Handles every event that is due now, including those it causes at the same time. Then reports the tallies. */
   #instant(): void {
     const onSend =
       this.#report &&
@@ -332,7 +336,7 @@ export class Simulation {
     this.#clock.now = Math.max(this.#clock.now, until);
   }
 
-  /** Lets virtual time pass until nothing but doubling waits is left, or the same comes again and again. */
+  /** Advances virtual time until only vote resend timeouts remain or a livelock is detected. */
   #settle(): void {
     let recurrence: LivelockDetector | undefined;
     let repeats: number | undefined;
@@ -342,7 +346,7 @@ export class Simulation {
       this.#instant();
       if (this.#givenUp === givenUp) continue;
       givenUp = this.#givenUp;
-      // Who is short of a leader looks for one once, or a few times: of that nothing is kept.
+      // A few elections per server are normal, so do not sample the state for those.
       if (givenUp <= patience * this.#nodes.length) continue;
       recurrence ??= this.#recurrence();
       repeats = recurrence.look(this.#clock.now);

@@ -2,15 +2,17 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { isEstablished, type LeaderSide, type Leadership } from "./leadership.ts";
 import type { Node } from "./node.ts";
 
-/** How often and how far apart a follower tries to connect to its leader (Learner.LeaderConnector.connectToLeader). */
+/**
+ * A follower's connection attempts to its leader, and the pause between them (Learner.LeaderConnector.connectToLeader).
+ */
 const connectTries = 5;
 const connectPauseMs = 100;
 
 const never = Number.POSITIVE_INFINITY;
 
 /**
- * How long those who have decided wait for each other: initLimit ticks until they serve, syncLimit ticks from then on.
- * Where elections are followed to the decisions only, nobody waits before it serves.
+ * Computes the timeouts between a leader and its learners: initLimit ticks until they serve, and syncLimit ticks
+ * afterwards. If Zab is not simulated, the initLimit timeouts do not apply.
  */
 export class TickLimits {
   readonly #tickMs: number;
@@ -19,7 +21,7 @@ export class TickLimits {
   readonly #establishes: boolean;
   readonly #isRefused: (node: Node) => boolean;
 
-  /** @param isRefused whether the server that this one has decided on is there, but does not listen as its leader */
+  /** @param isRefused checks whether a server's chosen leader is reachable but does not accept the connection */
   constructor({ timing, until }: Cluster, isRefused: (node: Node) => boolean) {
     this.#tickMs = timing.tickTime;
     this.#syncMs = timing.syncLimit * timing.tickTime;
@@ -28,55 +30,57 @@ export class TickLimits {
     this.#isRefused = isRefused;
   }
 
-  /** For how many ms a leader bears to hear nothing of a learner. */
+  /** Returns how long the leader tolerates silence from a learner, in ms. */
   silenceOf(learner: Node, { leader }: Node): number {
     const ready = !this.#establishes || leader?.learners.get(learner.sid)?.stage === "ready";
     return ready ? this.#syncMs : this.#initMs;
   }
 
-  /** For how many ms a learner bears to hear nothing of its leader; one that does not serve yet has `syncUntil`. */
+  /** Returns how long a serving learner tolerates silence from its leader, in ms. Before it serves, see `syncUntil`. */
   silenceOfLeader(learner: Node): number {
     return servesAlready(learner) ? this.#syncMs : never;
   }
 
-  /** Until when a learner that does not serve yet waits for the next word of its leader (Learner's socket timeouts). */
+  /**
+   * Returns the deadline for the leader's next packet to a learner that is not serving yet (Learner's socket timeouts).
+   */
   syncUntil(node: Node, { heardAt }: LeaderSide): number {
     if (servesAlready(node)) return never;
     return heardAt + (node.learner?.stage === "newleader" ? this.#syncMs : this.#initMs);
   }
 
-  /** Until when a learner tries to connect to the leader that it has decided on. */
+  /** Returns the time at which a learner stops trying to connect to its chosen leader. */
   connectUntil(node: Node, { since }: Leadership): number {
     if (!this.#establishes) return never;
     const triesMs = this.#isRefused(node) ? Math.min((connectTries - 1) * connectPauseMs, this.#initMs) : this.#initMs;
     return since + triesMs;
   }
 
-  /** Until when a leader waits for a quorum to take it a step further. */
+  /** Returns the deadline for a quorum to complete the leader's current stage. */
   quorumUntil({ since }: Leadership): number {
     return this.#establishes ? since + this.#initMs : never;
   }
 
   /**
-   * When a leader that serves next looks at its followers, in virtual ms: every second half tick from when it began
-   * (Leader.lead).
+   * Returns the virtual time in ms of a serving leader's next quorum check. It checks once per tick, counted from when
+   * it began serving (Leader.lead).
    *
-   * @param from the first moment that counts
+   * @param from the earliest time to return
    */
   nextLook({ since }: Leadership, from: number): number {
     return since + Math.max(1, Math.ceil((from - since) / this.#tickMs)) * this.#tickMs;
   }
 
   /**
-   * When a leader drops a learner that does not acknowledge what it is sent now, in virtual ms: with the first ping after
-   * syncLimit ticks, of which it sends two a tick (LearnerHandler.ping, SyncLimitCheck).
+   * Returns the virtual time in ms at which the leader drops a learner that does not acknowledge a proposal sent now.
+   * That is the first ping after syncLimit ticks. There are two pings per tick (LearnerHandler.ping, SyncLimitCheck).
    */
   ackUntil({ since }: Leadership, now: number): number {
     const pingMs = this.#tickMs / 2;
     return since + Math.ceil((now + this.#syncMs - since) / pingMs) * pingMs;
   }
 
-  /** When the first of these makes a server act, unless something happens before; Infinity when none does. */
+  /** Returns the time of the server's earliest timeout, or Infinity if none is pending. */
   next(node: Node, leadership: Leadership): number {
     let next = leadership.givesUpAt;
     for (const [learner, { silentSince }] of leadership.learners) {
@@ -92,7 +96,7 @@ export class TickLimits {
   }
 }
 
-/** Whether a learner is up to date; where elections are followed to the decisions only, it has nothing to learn. */
+/** Checks whether a learner is up to date. Always true if Zab is not simulated. */
 function servesAlready({ learner }: Node): boolean {
   return !learner || learner.stage === "broadcast";
 }

@@ -7,15 +7,15 @@ import type { VoteSet } from "../election/vote-set.ts";
 
 type Decided = Extract<ElectionEffect, { kind: "decided" }>;
 
-/** A server whose election is told. */
+/** The parts of a server that are needed to report its election events. */
 export interface ReportedServer {
   readonly sid: number;
   readonly self: ServerConfig;
-  /** Null while its process is down. */
+  /** The election state, or null while the process is down. */
   readonly fle: Election | null;
 }
 
-/** What a tally was when it was last told, so that only changes are. */
+/** The last tally reported for a server, kept so that only changes are reported. */
 interface LastTally {
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -23,7 +23,7 @@ interface LastTally {
   readonly supporters: readonly number[];
 }
 
-/** Turns what happens to servers into trace events. */
+/** Converts election effects and server state changes into trace events. */
 export class TraceReporter {
   readonly #emit: (event: TraceEvent) => void;
   readonly #told = new Map<ReportedServer, LastTally>();
@@ -32,12 +32,16 @@ export class TraceReporter {
     this.#emit = emit;
   }
 
-  /** Anything that needs no translation. */
+  /** Emits a ready-made trace event. */
   event(event: TraceEvent): void {
     this.#emit(event);
   }
 
-  /** @param zxid the last on its disk, where it crashes while it is brought up to date */
+  /**
+   * Emits a state change.
+   *
+   * @param zxid the last zxid on disk, if the server crashed during synchronization
+   */
   state(
     t: number,
     node: ReportedServer,
@@ -57,10 +61,10 @@ export class TraceReporter {
   }
 
   /**
-   * What one step of a server came to.
+   * Emits the trace events for the effects of one election step.
    *
-   * @param before its state before the step
-   * @param notification what it was given, if that was its input
+   * @param before the server's state before the step
+   * @param notification the step's input, if it was a notification
    */
   effects(
     t: number,
@@ -107,7 +111,7 @@ export class TraceReporter {
     this.#emit({ type: "decide", t, sid: node.sid, electionEpoch, leader, via, vote, round, supporters });
   }
 
-  /** Tells how far the vote of a LOOKING server is supported, if that is news. Called when an instant is over. */
+  /** Emits the supporters of a LOOKING server's vote if they have changed. Called before virtual time advances. */
   tally(t: number, node: ReportedServer): void {
     const { fle } = node;
     if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;
@@ -122,7 +126,7 @@ export class TraceReporter {
     this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });
   }
 
-  /** A server that looks for a leader anew has no tally yet. */
+  /** Clears the last reported tally when a server starts a new election. */
   forget(node: ReportedServer): void {
     this.#told.delete(node);
   }

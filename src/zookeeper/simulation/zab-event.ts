@@ -4,10 +4,10 @@ import type { ZabEffect } from "../zab/packets.ts";
 import type { Node } from "./node.ts";
 
 /**
- * What there is to tell about something that a leader or a learner wants done; undefined when that is told otherwise.
+ * Converts a Zab effect into a trace event. Returns undefined for effects that are not reported here.
  *
- * @param leader the sid of its leader, its own when it leads
- * @param reach who gets what is proposed before the next step, where the step says so
+ * @param leader the sid of the server's leader, or its own sid if it is the leader
+ * @param reach the servers that receive a proposal before the next step, if the step restricts them
  */
 export function toZabEvent(
   t: number,

@@ -22,30 +22,30 @@ import type { Link, QuorumNetwork } from "./quorum-network.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { toZabEvent } from "./zab-event.ts";
 
-/** What learners do differently, by release. */
+/** How a learner handles NEWLEADER in each release. */
 const orders: Readonly<Record<Release, SyncOrder>> = {
   "3.8.0": { epochFirst: true, logsOpen: true },
   "3.8.5": { epochFirst: false, logsOpen: true },
   "3.9.3": { epochFirst: false, logsOpen: false },
 };
 
-/** What leaders and learners want of the ensemble around them. */
+/** Callbacks through which leaders and learners use the ensemble's connections and report changes. */
 export interface ZabCallbacks {
-  /** The leader's link to that learner; undefined when there is none any more. */
+  /** Returns the leader's link to this learner, or undefined if it has been dropped. */
   linkTo(leader: Node, learner: number): Link | undefined;
-  /** The learner's link to its leader. */
+  /** Returns the learner's link to its leader. */
   linkFrom(learner: Node): Link | undefined;
-  /** The leader closes that connection, since the learner is ahead of it. */
+  /** Closes the connection to a learner that is ahead of the leader. */
   refuse(leader: Node, learner: number): void;
-  /** The server gives up, as soon as it has done what it is doing. */
+  /** Makes the server start a new election after the current input has been handled. */
   leave(node: Node, reason: StateReason): void;
-  /** The server has come to where it is to crash: nothing more happens in it. */
+  /** Stops a server that has reached the point where the scenario crashes it. */
   stops(node: Node): void;
-  /** The server serves in that epoch: what it votes takes it on. */
+  /** Called when the server starts serving in `epoch`, which becomes its vote's peerEpoch. */
   serves(node: Node, epoch: number): void;
 }
 
-/** Runs Zab on servers that have decided: gives leaders and learners what happens, and does what they want done. */
+/** Runs Zab after an election: feeds inputs to the leader and learner state machines and performs their effects. */
 export class ZabRunner {
   readonly #verifier: QuorumVerifier;
   readonly #commitLogCount: number;
@@ -54,7 +54,7 @@ export class ZabRunner {
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
   readonly #wishes: ZabCallbacks;
-  /** What leaders have committed and not told yet: they tell it when all has been heard that comes at that moment. */
+  /** Commits not yet reported, by leader. They are reported after all acknowledgements of the same ms have arrived. */
   readonly #untold = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
@@ -74,7 +74,7 @@ export class ZabRunner {
     this.#wishes = wishes;
   }
 
-  /** The server has decided on a leader: discovery begins. */
+  /** Starts the discovery phase on a server that has decided on a leader. */
   begin(node: Node, leader: number): void {
     const { history } = node;
     const detail = { leader, zxid: history.zxid };
@@ -85,7 +85,7 @@ export class ZabRunner {
     } else node.learner = startFollowing(leader, node.self.votes, history, this.#commitLogCount, this.#order);
   }
 
-  /** Makes a server the leader, with its followers, before anything has happened. */
+  /** Sets up the initial leader and its learners before the simulation begins. */
   install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
     const followers = new Map(learners.map((node) => [node.sid, { zxid: node.history.zxid, votes: node.self.votes }]));
     const { sid, history } = leader;
@@ -97,7 +97,7 @@ export class ZabRunner {
     }
   }
 
-  /** The server leaves its leader, or stops leading; what it has logged stays. */
+  /** Ends a server's role as leader or learner. It keeps the transactions that it has logged. */
   end(node: Node): void {
     this.tell();
     const history = node.learner ? historyAfterShutdown(node.learner) : node.history;
@@ -106,13 +106,13 @@ export class ZabRunner {
     node.learner = null;
   }
 
-  /** The learner has connected, and says who it is. */
+  /** Sends FOLLOWERINFO from a learner that has just connected. */
   introduce(link: Link): void {
     const { learner } = link.learner;
     if (learner) this.#links.send(this.#clock.now, link, link.leader, registrationPacket(learner));
   }
 
-  /** The leader hears that a learner's connection is gone. */
+  /** Notifies the leader that a learner's connection has closed. */
   gone(leader: Node, learner: number): void {
     if (leader.leader) this.#lead(leader, leader.leader, { kind: "gone", from: learner });
   }
@@ -127,15 +127,15 @@ export class ZabRunner {
   }
 
   /**
-   * Clients want so many transactions of a leader that serves.
+   * Sends `count` client writes to a serving leader.
    *
-   * @param reach who gets them before the next step, where the step says so: told with them
+   * @param reach the servers that receive them before the next step, if restricted; used only for the trace
    */
   write(leader: Node, count: number, reach: readonly number[] | undefined): void {
     if (leader.leader) this.#lead(leader, leader.leader, { kind: "write", count }, reach);
   }
 
-  /** Tells what has been committed since it was last told. */
+  /** Emits a `commit` event for each leader that has committed transactions since the last call. */
   tell(): void {
     for (const [node, { count, zxid, servers: first }] of this.#untold) {
       const now = node.leader ? ackersOf(node.leader, zxid) : [];
@@ -193,7 +193,7 @@ export class ZabRunner {
     }
   }
 
-  /** What was to follow does not happen: the server has what is on its disk. */
+  /** Stops the server at its crash point, leaving it with the data that it had written by then. */
   #stop(node: Node, history: History): void {
     node.history = history;
     if (node.learner) node.learner = { ...node.learner, history, snapshot: null };

@@ -4,10 +4,10 @@ import { type LeaderState, learnerViewOf, type LeaderResult as Result, withLearn
 import { logAfter, logUpTo, transactionCountOf } from "./log.ts";
 import type { ZabEffect } from "./packets.ts";
 
-/** The last counter of an epoch that a transaction can have (Leader.propose). */
+/** The highest zxid counter that a transaction can have within an epoch (Leader.propose). */
 const maxCounter = 0xffff_fffe;
 
-/** Logs transactions and sends them to all who follow (Leader.propose). */
+/** Logs `count` new transactions and proposes them to the followers (Leader.propose). */
 export function propose(state: LeaderState, count: number): Result {
   if (state.stage !== "broadcast") throw new Error(`leader ${state.sid} does not serve yet`);
   const room = Math.max(0, maxCounter - counterOf(state.proposed));
@@ -36,7 +36,7 @@ export function handleProposalAck(state: LeaderState, from: number, zxid: bigint
   return tryToCommit(withLearnerView(state, from, { ...view, acked: zxid }));
 }
 
-/** The last zxid that a quorum has acknowledged, the leader itself among them. */
+/** Returns the highest zxid that a quorum has acknowledged, counting the leader itself. */
 export function lastQuorumAckedZxid({ sid, verifier, learners, proposed }: LeaderState): bigint {
   const acks = [...learners].map(([learner, { acked }]) => ({ learner, acked }));
   acks.push({ learner: sid, acked: proposed });
@@ -51,14 +51,14 @@ export function lastQuorumAckedZxid({ sid, verifier, learners, proposed }: Leade
   return 0n;
 }
 
-/** The voters that have acknowledged all up to that zxid, the leader first. */
+/** Returns the voters that have acknowledged every proposal up to `zxid`, starting with the leader. */
 export function ackersOf({ sid, learners }: LeaderState, zxid: bigint): number[] {
   const servers = [sid];
   for (const [learner, { votes, acked }] of learners) if (votes && acked >= zxid) servers.push(learner);
   return servers;
 }
 
-/** Commits, in order, what a quorum has logged (Leader.tryToCommit). */
+/** Commits the transactions that a quorum has logged, in order (Leader.tryToCommit). */
 function tryToCommit(state: LeaderState): Result {
   const zxid = lastQuorumAckedZxid(state);
   if (zxid <= state.committed) return { state, effects: [] };

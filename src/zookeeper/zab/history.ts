@@ -9,38 +9,39 @@ import {
   takeNewest,
 } from "./log.ts";
 
-/** What a server has on disk and in memory of the ensemble's history. Immutable. */
+/** One server's copy of the transaction history, on disk and in memory. Immutable. */
 export interface History {
-  /** The epochs in its files: the one it has accepted last, and the one it has served in last. */
+  /** The epoch files: the last epoch that the server accepted, and the last epoch in which it served. */
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
-  /** The transactions that it has logged, and those that came with a snapshot of its leader's. */
+  /** The transactions that the server has logged or received in a snapshot from its leader. */
   readonly log: TransactionLog;
   /**
-   * In its tree for good, and in no log: a TRUNC cuts the log alone, and reads the last snapshot again, which may have
-   * more (ZOOKEEPER-1549). Who takes a snapshot of such a server has it too.
+   * Transactions that remain in the data tree but are not in the log. A TRUNC truncates only the log and then reloads
+   * the last snapshot, which may still contain them (ZOOKEEPER-1549). A server that receives a snapshot from such a
+   * server gets them too.
    */
   readonly treeOnly: TransactionLog;
-  /** On disk: the zxid of its last snapshot; when it starts it replays only what it logged after that. */
+  /** On disk: the zxid of the last snapshot. At startup, the server replays only the transactions after it. */
   readonly snapshot: bigint;
   /**
-   * On disk: with which zxids the files of its log begin, in order; of what came with a snapshot no file is left that
-   * could be read on from there. A process that has started begins a new file with what it logs first.
+   * On disk: the first zxid of each log file, in order. Receiving a snapshot clears the list, because the old files
+   * cannot be continued from there. After a restart, the first logged transaction begins a new file.
    */
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid that it votes with: that of its last transaction, or where an epoch begins, when it has led in that epoch
-   * (in memory only) or has taken a snapshot from its leader.
+   * The zxid that the server votes with. This is normally its last transaction. It is the start of an epoch if the
+   * server has led in that epoch (kept in memory only) or received such a snapshot from its leader.
    */
   readonly zxid: bigint;
-  /** In memory: up to where it has applied what it logged (DataTree.lastProcessedZxid). */
+  /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */
   readonly processed: bigint;
-  /** In memory: the newest of what it has applied, as it could send it to others (ZKDatabase.committedLog). */
+  /** In memory: the most recently applied transactions, kept for synchronizing learners (ZKDatabase.committedLog). */
   readonly committedLog: TransactionLog;
 }
 
-/** The process starts: it reads its snapshot, and applies all that it logged since (ZKDatabase.loadDataBase). */
+/** Simulates startup: loads the snapshot and replays the transactions logged after it (ZKDatabase.loadDataBase). */
 export function loadDatabase(history: History, commitLogCount: number): History {
   const { log, snapshot } = history;
   const last = lastZxidOf(log);
@@ -49,17 +50,17 @@ export function loadDatabase(history: History, commitLogCount: number): History 
   return { ...history, zxid, processed: zxid, committedLog, beginsFile: true };
 }
 
-/** It leaves its leader, or stops leading: all that it logged now counts (ZKDatabase.fastForwardDataBase). */
+/** Applies all logged transactions when a server stops following or leading (ZKDatabase.fastForwardDataBase). */
 export function fastForward(history: History, commitLogCount: number): History {
   return commit(history, history.zxid, commitLogCount);
 }
 
-/** It applies what it has logged, up to that zxid. */
+/** Applies the logged transactions up to and including `zxid`. */
 export function commit(history: History, zxid: bigint, commitLogCount: number): History {
   if (zxid <= history.processed) return history;
   const applied = logAfter(logUpTo(history.log, zxid), history.processed);
   const committedLog = remembered(appendToLog(history.committedLog, applied), commitLogCount);
-  // Once for every write and server: V8 makes an object of named fields faster than it spreads one.
+  // This runs once per write and server, and listing the fields is faster in V8 than an object spread.
   const { acceptedEpoch, currentEpoch, log, treeOnly, snapshot, files, beginsFile, zxid: last } = history;
   return {
     acceptedEpoch,
@@ -75,7 +76,7 @@ export function commit(history: History, zxid: bigint, commitLogCount: number): 
   };
 }
 
-/** It logs transactions. */
+/** Appends transactions to the server's log. */
 export function logTransactions(history: History, log: TransactionLog): History {
   const [run] = log;
   if (!run) return history;
@@ -95,20 +96,21 @@ export function logTransactions(history: History, log: TransactionLog): History 
   };
 }
 
-/** What a snapshot is made of, and the last zxid of that. */
+/** The contents of a snapshot and its last zxid. */
 export interface Snapshot extends Pick<History, "log" | "treeOnly"> {
   readonly zxid: bigint;
 }
 
-/** It takes in a snapshot of its leader's, in the place of all that it had. */
+/** Replaces all of a server's data with a snapshot from its leader. */
 export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snapshot): History {
   const memory = { zxid, processed: zxid, committedLog: emptyLog, beginsFile: true };
   return { ...history, log, treeOnly, files: [], ...memory };
 }
 
 /**
- * It cuts off all that it logged after that zxid, and reads its last snapshot again (ZKDatabase.truncateLog). What that
- * has of what was cut off stays in its tree, which then counts as one of that zxid (Learner.syncWithLeader).
+ * Removes the logged transactions after `zxid` and reloads the last snapshot (ZKDatabase.truncateLog). Removed
+ * transactions that the snapshot contains stay in the data tree, although the tree's zxid is set to `zxid`
+ * (Learner.syncWithLeader).
  */
 export function truncateHistory(history: History, zxid: bigint, commitLogCount: number): History {
   const { log, treeOnly, snapshot } = history;
@@ -120,7 +122,10 @@ export function truncateHistory(history: History, zxid: bigint, commitLogCount: 
   return { ...loadDatabase({ ...history, ...disk }, commitLogCount), zxid, processed: zxid };
 }
 
-/** What fits in memory. One more than the setting says: the oldest goes before the newest comes (addCommittedProposal). */
+/**
+ * Keeps the newest commitLogCount + 1 transactions. There is one extra because ZooKeeper checks the size before it adds
+ * the next one (addCommittedProposal).
+ */
 function remembered(log: TransactionLog, commitLogCount: number): TransactionLog {
   return takeNewest(log, commitLogCount + 1);
 }

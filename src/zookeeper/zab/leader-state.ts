@@ -2,46 +2,49 @@ import type { QuorumVerifier } from "../election/quorum.ts";
 import type { History } from "./history.ts";
 import type { Packet, StepResult } from "./packets.ts";
 
-/** What a leader knows of one who has connected to it (LearnerHandler). */
+/** The leader's state for one connected learner (LearnerHandler). */
 export interface LearnerView {
   readonly votes: boolean;
-  /** `connected`; `acked`: it has accepted the epoch, or had before; `syncing`; `ready`: it has acknowledged NEWLEADER. */
+  /** The handshake stage. `acked`: the learner has sent ACKEPOCH. `ready`: it has acknowledged NEWLEADER. */
   readonly stage: "connected" | "acked" | "syncing" | "ready";
-  /** Its last zxid, as it said. */
+  /** The last zxid that the learner reported. */
   readonly zxid: bigint;
-  /** Up to where it has been sent proposals; an observer: committed transactions. */
+  /** The last zxid sent to the learner: a proposal for a follower, a committed transaction for an observer. */
   readonly sent: bigint;
-  /** Up to where it has acknowledged proposals. */
+  /** The last proposal that the learner has acknowledged. */
   readonly acked: bigint;
 }
 
-/** One leader, from the election on. Immutable. */
+/** The state of a leader after its election. Immutable. */
 export interface LeaderState {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
   readonly commitLogCount: number;
   readonly history: History;
-  /** What it waits for a quorum of: their acceptedEpoch, their ACKEPOCH, their ACK of NEWLEADER; then nothing. */
+  /**
+   * The packet that the leader needs from a quorum next: FOLLOWERINFO (`epoch`), ACKEPOCH (`ackepoch`) or the ACK of
+   * NEWLEADER (`newleader`). In `broadcast`, it is serving.
+   */
   readonly stage: "epoch" | "ackepoch" | "newleader" | "broadcast";
-  /** The epoch that it proposes, once it has heard a quorum. */
+  /** The new epoch, which the leader chooses once a quorum has connected. */
   readonly epoch: number;
-  /** Currently connected, by sid. */
+  /** The currently connected learners, by sid. */
   readonly learners: ReadonlyMap<number, LearnerView>;
-  /** By sid: acceptedEpoch of the participants heard so far, its own among them (connectingFollowers). */
+  /** The acceptedEpoch of the leader and of each server that has connected, by sid (connectingFollowers). */
   readonly heard: ReadonlyMap<number, number>;
-  /** Who has acknowledged the epoch (electingFollowers), and who NEWLEADER. */
+  /** The voters that have acknowledged the epoch (electingFollowers), and those that have acknowledged NEWLEADER. */
   readonly electing: ReadonlySet<number>;
   readonly newLeader: ReadonlySet<number>;
-  /** The last zxid that it proposed, and the last that it committed. */
+  /** The last proposed zxid and the last committed zxid. */
   readonly proposed: bigint;
   readonly committed: bigint;
 }
 
 export type LeaderInput =
   | { readonly kind: "packet"; readonly from: number; readonly packet: Packet }
-  /** The connection of a learner is gone. */
+  /** A learner's connection was closed. */
   | { readonly kind: "gone"; readonly from: number }
-  /** Clients want so many transactions. */
+  /** Clients request `count` transactions. */
   | { readonly kind: "write"; readonly count: number };
 
 export type LeaderResult = StepResult<LeaderState>;

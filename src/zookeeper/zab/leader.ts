@@ -8,7 +8,7 @@ import { emptyLog, logAfter, logUpTo } from "./log.ts";
 import type { Packet, ZabEffect } from "./packets.ts";
 import { planSync } from "./sync.ts";
 
-/** Begins to lead: it takes a snapshot and waits for a quorum to connect (Leader.lead). */
+/** Starts leading: takes a snapshot and waits for a quorum to connect (Leader.lead). */
 export function startLeading(sid: number, verifier: QuorumVerifier, history: History, commitLogCount: number): Result {
   const state: LeaderState = {
     sid,
@@ -28,11 +28,11 @@ export function startLeading(sid: number, verifier: QuorumVerifier, history: His
 }
 
 /**
- * One that leads already, with those who follow it. What not every one of them has got so far it sends
- * them with its next proposal.
+ * Creates a leader that is already serving when the simulation begins. Followers that are behind receive the missing
+ * transactions with the next proposal.
  *
- * @param followers the last zxid of each, and whether it may vote
- * @param committed the last zxid that is committed; without it, the last one that a quorum has
+ * @param followers each learner's last zxid and whether it can vote
+ * @param committed the last committed zxid; defaults to the highest zxid that a quorum has
  */
 export function initialLeader(
   sid: number,
@@ -46,7 +46,8 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // One that has more than its leader is sent nothing that would take its place, until it is brought up to date.
+    // A follower that is ahead of the leader gets no proposals until it is synchronized, as they would overwrite its
+    // own.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }
@@ -66,16 +67,16 @@ export function initialLeader(
   };
   const known = committed ?? lastQuorumAckedZxid(state);
   const processed = known < zxid ? known : zxid;
-  // What no quorum has it has logged, and nothing more.
+  // Transactions without a quorum are logged but not applied.
   const memory = { processed, committedLog: logUpTo(history.committedLog, processed) };
   return { ...state, history: { ...history, ...memory }, committed: processed };
 }
 
 /**
- * What a leader becomes and what it wants done when something happens to it. Pure. The source is Leader.java and
- * LearnerHandler.java of ZooKeeper 3.8.
+ * Applies one input to a leader and returns the new state and the effects to perform. Pure.
+ * Follows Leader.java and LearnerHandler.java of ZooKeeper 3.8.
  *
- * @throws Error when the input does not fit the leader's state, which is a bug of the caller
+ * @throws Error if the input is invalid in the leader's state, which is a bug in the caller
  */
 export function stepLeader(state: LeaderState, input: LeaderInput): Result {
   switch (input.kind) {
@@ -104,7 +105,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
   }
 }
 
-/** One step after another: the effects of all, the state of the last. */
+/** Chains two steps: returns the final state and the effects of both. */
 function then(first: Result, next: (state: LeaderState) => Result): Result {
   const { state, effects } = next(first.state);
   return { state, effects: [...first.effects, ...effects] };
@@ -113,7 +114,7 @@ function then(first: Result, next: (state: LeaderState) => Result): Result {
 function connected(before: LeaderState, from: number, acceptedEpoch: number, votes: boolean): Result {
   const state = withLearnerView(before, from, { votes, stage: "connected", zxid: 0n, sent: 0n, acked: 0n });
   if (state.stage !== "epoch") return { state, effects: [leaderInfo(from, state.epoch)] };
-  // An observer is no part of the quorum, but its epoch counts (Leader.getEpochToPropose).
+  // An observer does not count towards the quorum, but its epoch is considered (Leader.getEpochToPropose).
   return chooseEpoch({ ...state, heard: new Map(state.heard).set(from, acceptedEpoch) });
 }
 
@@ -121,7 +122,7 @@ function leaderInfo(to: number, epoch: number): ZabEffect {
   return { kind: "send", to, packet: { kind: "LEADERINFO", epoch } };
 }
 
-/** A quorum is there: the highest epoch that any of them has accepted, plus one (Leader.getEpochToPropose). */
+/** Once a quorum has connected, proposes their highest acceptedEpoch plus one (Leader.getEpochToPropose). */
 function chooseEpoch(state: LeaderState): Result {
   const { sid, verifier, history, heard } = state;
   if (!verifier.containsQuorum(heard.keys())) return { state, effects: [] };
@@ -162,7 +163,7 @@ function epochAcked(before: LeaderState, from: number, currentEpoch: number | nu
   return finishElection({ ...state, electing });
 }
 
-/** A quorum has accepted the epoch (Leader.waitForEpochAck): the leader serves in it, and brings them up to date. */
+/** Once a quorum has accepted the epoch, writes currentEpoch and synchronizes the learners (Leader.waitForEpochAck). */
 function finishElection(state: LeaderState): Result {
   const { sid, verifier, history, epoch, electing } = state;
   if (!verifier.containsQuorum(electing)) return { state, effects: [] };
@@ -186,7 +187,7 @@ function finishElection(state: LeaderState): Result {
   return then(result, serve);
 }
 
-/** DIFF, TRUNC or SNAP, what has been committed or proposed since, and NEWLEADER. */
+/** Sends a learner DIFF, TRUNC or SNAP, then any later commits and proposals, and finally NEWLEADER. */
 function synchronize(state: LeaderState, to: number): Result {
   const view = learnerViewOf(state, to);
   const { history, epoch, committed } = state;
@@ -196,7 +197,7 @@ function synchronize(state: LeaderState, to: number): Result {
   const sync: Packet =
     mode === "SNAP" ? { kind: mode, zxid, ...snapshot, why } : { kind: mode, zxid, log: proposals, why };
   const effects: ZabEffect[] = [send(sync)];
-  // What is proposed and not committed yet (Leader.startForwarding); an observer gets it when it is committed.
+  // Uncommitted proposals (Leader.startForwarding). An observer receives them only after they are committed.
   const open = view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
   if (open.length > 0) effects.push(send({ kind: "PROPOSAL", log: open }));
   effects.push(send({ kind: "NEWLEADER", epoch }));
@@ -206,7 +207,7 @@ function synchronize(state: LeaderState, to: number): Result {
 
 function newLeaderAcked(state: LeaderState, from: number): Result {
   const view = learnerViewOf(state, from);
-  // UPTODATE is acknowledged as well, to no effect (Leader.processAck).
+  // Learners also acknowledge UPTODATE, and the leader ignores that (Leader.processAck).
   if (view.stage !== "syncing") return { state, effects: [] };
   const next = withLearnerView(state, from, { ...view, stage: "ready" });
   if (state.stage === "broadcast") return { state: next, effects: [upToDate(from)] };
@@ -218,7 +219,9 @@ function upToDate(to: number): ZabEffect {
   return { kind: "send", to, packet: { kind: "UPTODATE" } };
 }
 
-/** A quorum has the leader's history and serves in its epoch: that history is committed (Leader.startZkServer). */
+/**
+ * Starts serving once a quorum has acknowledged NEWLEADER, which commits the leader's history (Leader.startZkServer).
+ */
 function serve(state: LeaderState): Result {
   const { verifier, newLeader, epoch, history, learners } = state;
   if (state.stage !== "newleader" || !verifier.containsQuorum(newLeader)) return { state, effects: [] };

@@ -21,44 +21,47 @@ import {
 } from "./log.ts";
 import type { Packet, StepResult, SyncMilestone, ZabEffect } from "./packets.ts";
 
-/** A follower or an observer, from the election on. Immutable. */
+/** The state of a follower or an observer after the election. Immutable. */
 export interface LearnerState {
   readonly leader: number;
-  /** Whether it may vote: false for an observer. */
+  /** False for an observer, which cannot vote. */
   readonly votes: boolean;
   readonly commitLogCount: number;
   readonly order: SyncOrder;
   readonly history: History;
-  /** `newleader`: it has acknowledged NEWLEADER, and waits for UPTODATE. */
+  /** In `newleader`, the learner has acknowledged NEWLEADER and is waiting for UPTODATE. */
   readonly stage: "discovery" | "synchronization" | "newleader" | "broadcast";
-  /** The epoch of its leader, once it knows. */
+  /** The leader's epoch, or 0 until LEADERINFO arrives. */
   readonly epoch: number;
   readonly mode: "DIFF" | "TRUNC" | "SNAP" | null;
-  /** A snapshot that it has taken in, and not written yet. */
+  /** A snapshot that the learner has received but not yet written to disk. */
   readonly snapshot: Snapshot | null;
-  /** What it has been sent and not logged yet, and up to where that is committed. */
+  /** Transactions received but not yet logged, and the zxid up to which they are committed. */
   readonly queued: TransactionLog;
   readonly queuedCommit: bigint;
-  /** Up to where the synchronization itself brings it. */
+  /** The last zxid that the DIFF, TRUNC or SNAP packet itself delivered. */
   readonly synced: bigint;
-  /** Up to where it has logged proposals that it acknowledges once it serves; 0 when there are none. */
+  /** The last logged proposal that the learner will acknowledge when it starts serving, or 0 if there is none. */
   readonly owed: bigint;
 }
 
-/** What releases do differently when NEWLEADER comes (Learner.syncWithLeader). */
+/** The differences between ZooKeeper releases in how a learner handles NEWLEADER (Learner.syncWithLeader). */
 export interface SyncOrder {
   /**
-   * Up to 3.8.4 and 3.9.1 it writes its currentEpoch, and acknowledges, before the transactions are on its disk
-   * (ZOOKEEPER-4643, 4646, 4785): a crash in between leaves a server that claims to be newer than it is.
+   * Up to 3.8.4 and 3.9.1, the learner writes currentEpoch and acknowledges before the transactions are on disk
+   * (ZOOKEEPER-4643, 4646, 4785). After a crash in between, the server claims to have newer data than it has.
    */
   readonly epochFirst: boolean;
-  /** Up to 3.8.6 and 3.9.2 it logs what is not committed, too; later ones log that when they serve (ZOOKEEPER-4394). */
+  /**
+   * Up to 3.8.6 and 3.9.2, the learner also logs uncommitted proposals at NEWLEADER. Later releases log them when they
+   * start serving (ZOOKEEPER-4394).
+   */
   readonly logsOpen: boolean;
 }
 
 type Result = StepResult<LearnerState>;
 
-/** Begins to follow that leader. */
+/** Creates the state of a learner that has just chosen `leader`. */
 export function startFollowing(
   leader: number,
   votes: boolean,
@@ -66,7 +69,7 @@ export function startFollowing(
   commitLogCount: number,
   order: SyncOrder,
 ): LearnerState {
-  // Here and elsewhere fields behind a spread would cost more than all the rest.
+  // The fields are listed because adding fields after an object spread is very slow in V8.
   return {
     leader,
     votes,
@@ -84,27 +87,27 @@ export function startFollowing(
   };
 }
 
-/** One that serves already under a leader. */
+/** Creates a learner that is already serving when the simulation begins. */
 export function initialLearner(...given: Parameters<typeof startFollowing>): LearnerState {
   const [, , history] = given;
   return { ...startFollowing(...given), stage: "broadcast", epoch: history.currentEpoch };
 }
 
-/** What it says first when it has connected (Learner.registerWithLeader). */
+/** Builds the first packet that a learner sends after connecting (Learner.registerWithLeader). */
 export function registrationPacket({ history, votes }: LearnerState): Packet {
   return { kind: "FOLLOWERINFO", acceptedEpoch: history.acceptedEpoch, votes };
 }
 
-/** What the server has when it gives its leader up: a snapshot that it has not written is lost (Learner.shutdown). */
+/** Returns the history after a learner leaves its leader. An unwritten snapshot is lost (Learner.shutdown). */
 export function historyAfterShutdown({ history, snapshot, commitLogCount }: LearnerState): History {
   return snapshot ? loadDatabase(history, commitLogCount) : history;
 }
 
 /**
- * What a learner becomes and what it wants done when a packet of its leader comes. Pure. The source is Learner.java,
- * Follower.java and Observer.java of ZooKeeper 3.8 and 3.9.
+ * Applies one packet from the leader to a learner and returns the new state and the effects to perform. Pure.
+ * Follows Learner.java, Follower.java and Observer.java of ZooKeeper 3.8 and 3.9.
  *
- * @throws Error when the packet does not fit the learner's state, which is a bug of the caller
+ * @throws Error if the packet is invalid in the learner's state, which is a bug in the caller
  */
 export function stepLearner(state: LearnerState, packet: Packet): Result {
   switch (packet.kind) {
@@ -154,7 +157,10 @@ function acceptEpoch(state: LearnerState, epoch: number): Result {
   };
 }
 
-/** The first packets of Learner.syncWithLeader. A DIFF and a SNAP are written with NEWLEADER, a TRUNC at once. */
+/**
+ * Handles the first packet of Learner.syncWithLeader. TRUNC takes effect at once; DIFF and SNAP are written to disk
+ * when NEWLEADER arrives.
+ */
 function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" | "TRUNC" | "SNAP" }>): Result {
   const { history, commitLogCount, epoch } = before;
   const { kind: mode, zxid, log: sent, why } = packet;
@@ -180,13 +186,13 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   return { state, effects: [synchronized] };
 }
 
-/** What leaves it when a snapshot takes the place of its tree, and what comes that is in that alone. */
+/** Returns the transactions that a snapshot discards, and those that it adds only to the data tree. */
 function replaced(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
   return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
-/** What leaves it when its log is cut, if it is, and what stays in its tree. */
+/** Returns the transactions that a truncation discards, and those that it leaves in the data tree. */
 function cut(before: History, left: History) {
   const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
   return { discarded: subtractLog(subtractLog(before.log, left.log), inTree), inTree };
@@ -196,12 +202,12 @@ function queue(state: LearnerState, more: TransactionLog): LearnerState {
   return { ...state, queued: appendToLog(state.queued, more) };
 }
 
-/** It writes what it got, and the epoch, and says so; in which order, and what else, its release says. */
+/** Handles NEWLEADER: writes the received data and the epoch, and acknowledges. The order depends on the release. */
 function newLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const open = order.logsOpen && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // The transactions of a DIFF go to the log; all that came with a TRUNC or SNAP is in the snapshot that it takes.
+  // A DIFF's transactions go to the log. After TRUNC or SNAP, the learner saves everything in a snapshot.
   const base = brought(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(brought(state, ready), open);
   const history = { ...complete, currentEpoch: epoch };
@@ -226,16 +232,16 @@ function newLeader(state: LearnerState, epoch: number): Result {
   return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, owed }, effects };
 }
 
-/** What it has with that much of what is committed. */
+/** Returns the learner's history after writing any pending snapshot and the committed transactions in `ready`. */
 function brought({ history: before, snapshot, mode, commitLogCount }: LearnerState, ready: TransactionLog): History {
   const base = snapshot ? restoreSnapshot(before, snapshot) : before;
   const written = commit(logTransactions(base, ready), lastZxidOf(ready), commitLogCount);
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // After a TRUNC an older snapshot may have a higher zxid, and is still the last.
+    // After a TRUNC, an older snapshot may have a higher zxid, so it still counts as the latest.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
-    // What came with a snapshot is applied without passing through the committed log.
+    // Transactions that come with a snapshot are applied without being added to committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),
   };
 }
@@ -248,7 +254,7 @@ function loggedEffects(log: TransactionLog): ZabEffect[] {
   return log.length === 0 ? [] : [{ kind: "logged", count: transactionCountOf(log), zxid: lastZxidOf(log) }];
 }
 
-/** It serves. What came meanwhile it logs and acknowledges now. */
+/** Handles UPTODATE: logs and acknowledges the queued proposals, and starts serving. */
 function upToDate(before: LearnerState): Result {
   const { queued, queuedCommit, epoch, owed } = before;
   const state: LearnerState = { ...before, stage: "broadcast", queued: emptyLog, owed: 0n };
@@ -257,7 +263,7 @@ function upToDate(before: LearnerState): Result {
   return { state: applied(caughtUp, queuedCommit), effects: [...acks, ...effects, { kind: "serves", epoch }] };
 }
 
-/** It logs proposals and acknowledges them; an observer has nothing to acknowledge. */
+/** Logs proposals and acknowledges them. An observer does not acknowledge. */
 function log(state: LearnerState, more: TransactionLog): Result {
   if (more.length === 0) return quietly(state);
   const history = logTransactions(state.history, more);
@@ -271,7 +277,7 @@ function applied(state: LearnerState, zxid: bigint): LearnerState {
   return { ...state, history: commit(history, known, commitLogCount) };
 }
 
-/** An observer hears of transactions when they are committed. */
+/** Handles INFORM, which delivers committed transactions to an observer. */
 function inform(state: LearnerState, more: TransactionLog): Result {
   if (state.stage !== "broadcast") return quietly({ ...queue(state, more), queuedCommit: lastZxidOf(more) });
   const { state: next, effects } = log(state, more);

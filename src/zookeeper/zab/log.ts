@@ -1,15 +1,15 @@
-/** Transactions with consecutive zxids of one epoch, both ends included. */
+/** An inclusive range of consecutive zxids within one epoch. */
 export interface ZxidRun {
   readonly first: bigint;
   readonly last: bigint;
 }
 
-/** Transactions in the order of their zxids, as few runs as possible. Immutable. */
+/** Transactions in zxid order, stored as the fewest possible ranges. Immutable. */
 export type TransactionLog = readonly ZxidRun[];
 
 export const emptyLog: TransactionLog = [];
 
-/** The log with more behind it; what stood there from the first new zxid on gives way. */
+/** Appends `more` to the log, replacing any existing transactions from its first zxid onwards. */
 export function appendToLog(log: TransactionLog, more: TransactionLog): TransactionLog {
   const [first, ...rest] = more;
   if (!first) return log;
@@ -19,26 +19,26 @@ export function appendToLog(log: TransactionLog, more: TransactionLog): Transact
   return [...kept.slice(0, -1), { first: last.first, last: first.last }, ...rest];
 }
 
-/** What is in either of them. */
+/** Returns the union of two logs. */
 export function mergeLogs(log: TransactionLog, other: TransactionLog): TransactionLog {
   if (other.length === 0) return log;
   const runs = [...log, ...subtractLog(other, log)].sort((a, b) => (a.first < b.first ? -1 : 1));
   return runs.reduce((all: TransactionLog, run) => appendToLog(all, [run]), emptyLog);
 }
 
-/** What has a zxid of at most that. */
+/** Returns the transactions up to and including `zxid`. */
 export function logUpTo(log: TransactionLog, zxid: bigint): TransactionLog {
   if (lastZxidOf(log) <= zxid) return log;
   return log.filter((run) => run.first <= zxid).map((run) => (run.last <= zxid ? run : { ...run, last: zxid }));
 }
 
-/** What has a higher zxid than that. */
+/** Returns the transactions after `zxid`. */
 export function logAfter(log: TransactionLog, zxid: bigint): TransactionLog {
   if (lastZxidOf(log) <= zxid) return emptyLog;
   return log.filter((run) => run.last > zxid).map((run) => (run.first > zxid ? run : { ...run, first: zxid + 1n }));
 }
 
-/** The last zxid; 0 when there is none. */
+/** Returns the last zxid, or 0 if the log is empty. */
 export function lastZxidOf(log: TransactionLog): bigint {
   return log.at(-1)?.last ?? 0n;
 }
@@ -49,7 +49,7 @@ export function transactionCountOf(log: TransactionLog): number {
   return Number(count);
 }
 
-/** The newest `count` of them. */
+/** Returns the newest `count` transactions. */
 export function takeNewest(log: TransactionLog, count: number): TransactionLog {
   let left = BigInt(count);
   const kept: ZxidRun[] = [];
@@ -66,7 +66,7 @@ export function containsZxid(log: TransactionLog, zxid: bigint): boolean {
   return log.some(({ first, last }) => first <= zxid && zxid <= last);
 }
 
-/** What is in `log` and not in `other`. */
+/** Returns the transactions that are in `log` but not in `other`. */
 export function subtractLog(log: TransactionLog, other: TransactionLog): TransactionLog {
   let left: ZxidRun[] = [...log];
   for (const { first, last } of other) {

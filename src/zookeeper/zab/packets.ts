@@ -2,44 +2,44 @@ import type { History, Snapshot } from "./history.ts";
 import type { TransactionLog } from "./log.ts";
 
 /**
- * Why a leader brings a learner up to date in that way: `same`, `behind`, `new-epoch` (DIFF); `ahead`, `diverged`
- * (TRUNC); `other-epoch`, `too-far`, `unknown` (SNAP). See `planSync`.
+ * Why the leader chose a synchronization mode. DIFF: `same`, `behind` or `new-epoch`. TRUNC: `ahead` or `diverged`.
+ * SNAP: `other-epoch`, `too-far` or `unknown`.
  */
 export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" | "other-epoch" | "too-far" | "unknown";
 
-/** What a leader and a learner send each other (Leader.java names the types). */
+/** A packet between a leader and a learner. The names are those in Leader.java. */
 export type Packet =
-  /** The learner comes (OBSERVERINFO, when it may not vote). */
+  /** The learner registers with the leader. With `votes` false, this represents OBSERVERINFO. */
   | { readonly kind: "FOLLOWERINFO"; readonly acceptedEpoch: number; readonly votes: boolean }
   | { readonly kind: "LEADERINFO"; readonly epoch: number }
-  /** `currentEpoch` is null when it accepted that epoch before, and so cannot accept it once more. */
+  /** `currentEpoch` is null if the learner had already accepted this epoch and so cannot accept it again. */
   | { readonly kind: "ACKEPOCH"; readonly currentEpoch: number | null; readonly zxid: bigint }
-  /** `log`: the committed proposals that follow; a TRUNC first drops what has a higher zxid than its own. */
+  /** `log` holds the committed proposals that follow. On TRUNC, the learner first drops everything after `zxid`. */
   | { readonly kind: "DIFF" | "TRUNC"; readonly zxid: bigint; readonly log: TransactionLog; readonly why: SyncReason }
   | ({ readonly kind: "SNAP"; readonly why: SyncReason } & Snapshot)
-  /** Those proposed at one moment travel together. */
+  /** Transactions proposed at the same time share one packet. */
   | { readonly kind: "PROPOSAL" | "INFORM"; readonly log: TransactionLog }
-  /** All up to that zxid. */
+  /** Commits all proposals up to `zxid`. */
   | { readonly kind: "COMMIT"; readonly zxid: bigint }
   | { readonly kind: "NEWLEADER"; readonly epoch: number }
-  /** All up to that zxid is on disk; with counter 0 it acknowledges NEWLEADER. */
+  /** Confirms that all proposals up to `zxid` are on disk. With counter 0, it acknowledges NEWLEADER. */
   | { readonly kind: "ACK"; readonly zxid: bigint }
   | { readonly kind: "UPTODATE" };
 
 /**
- * What a server has just done on its way to serve under a leader: written the epoch that it accepts, the transactions that it
- * got, or its currentEpoch, or acknowledged NEWLEADER.
+ * A step that a server completes between the election and serving: writing acceptedEpoch, writing the received
+ * transactions, writing currentEpoch, or acknowledging NEWLEADER.
  */
 export type SyncMilestone = "epoch-accepted" | "transactions-written" | "epoch-written" | "acknowledged";
 
-/** What a server wants done, and what there is to tell about a step. */
+/** An action that the caller must perform after a leader or learner step, or an event to report. */
 export type ZabEffect =
   | { readonly kind: "send"; readonly to: number; readonly packet: Packet }
   /** The leader closes the connection of a learner that is ahead of it. */
   | { readonly kind: "refuse"; readonly from: number; readonly currentEpoch: number; readonly zxid: bigint }
-  /** It looks for a leader again. */
+  /** The server must start a new election. */
   | { readonly kind: "leave"; readonly reason: "leader-behind" | "zxid-rollover" }
-  /** It writes one of its epoch files. `heard`: the acceptedEpoch of those from whom a leader's new epoch comes. */
+  /** The server writes an epoch file. `heard` lists the acceptedEpoch values that a leader based its new epoch on. */
   | {
       readonly kind: "epoch";
       readonly file: "acceptedEpoch" | "currentEpoch";
@@ -47,11 +47,11 @@ export type ZabEffect =
       readonly was: number;
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
-  /** It has come so far: that is on its disk. */
+  /** The server reached a point where a scenario can crash it. `history` is its data at that point. */
   | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
-  /** A leader: a quorum has accepted its epoch. */
+  /** A quorum has accepted the leader's epoch, so the leader starts synchronizing. */
   | { readonly kind: "synchronizes"; readonly epoch: number }
-  /** A learner: it is told how it is brought up to date; what it drops, and what it gets. */
+  /** A learner received DIFF, TRUNC or SNAP. The fields list the transactions that it drops and receives. */
   | {
       readonly kind: "synchronized";
       readonly epoch: number;
@@ -60,15 +60,15 @@ export type ZabEffect =
       readonly from: bigint;
       readonly zxid: bigint;
       readonly discarded: TransactionLog;
-      /** What a TRUNC cuts off its log, and not out of its tree; what it gets of that kind with a snapshot. */
+      /** Transactions that end up in the data tree but not in the log, after a TRUNC or from a snapshot. */
       readonly inTree: TransactionLog;
       readonly received: TransactionLog;
     }
-  /** It serves in that epoch; its vote takes it on (QuorumPeer.updateElectionVote). */
+  /** The server starts serving in `epoch`, which becomes its vote's peerEpoch (QuorumPeer.updateElectionVote). */
   | { readonly kind: "serves"; readonly epoch: number }
   | { readonly kind: "proposed"; readonly count: number; readonly zxid: bigint }
   | { readonly kind: "logged"; readonly count: number; readonly zxid: bigint }
-  /** `servers`: who has acknowledged them by then. */
+  /** `servers` lists the voters that had acknowledged the transactions when they were committed. */
   | { readonly kind: "committed"; readonly count: number; readonly zxid: bigint; readonly servers: readonly number[] };
 
 export interface StepResult<S> {

@@ -7,26 +7,26 @@ import type { SyncReason } from "./packets.ts";
 export interface SyncPlan {
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason;
-  /** What the packet says: where a DIFF or a snapshot ends, or up to where the learner keeps its log. */
+  /** The zxid in the packet: the end of the DIFF or snapshot, or the last zxid that a TRUNC keeps. */
   readonly zxid: bigint;
   /** Committed proposals that follow the packet. */
   readonly proposals: TransactionLog;
-  /** The last zxid that the learner has with that. */
+  /** The learner's last zxid after it has applied the packet and the proposals. */
   readonly last: bigint;
 }
 
 /**
- * How a leader brings a learner up to date whose last zxid is that (LearnerHandler.syncFollower and
- * queueCommittedProposals): from what it keeps in memory, or else from its newest log file on; from older files never,
- * which count for their 64 MiB each, more than a third of any but a very large snapshot (snapshotSizeFactor).
+ * Chooses DIFF, TRUNC or SNAP for a learner whose last zxid is `zxid` (LearnerHandler.syncFollower and
+ * queueCommittedProposals). The leader takes transactions from memory or from its newest log file. It never reads older
+ * files: each counts as 64 MiB, which exceeds a third of any but a very large snapshot (snapshotSizeFactor).
  *
- * @param leader the leader's history; only what it has applied is looked at
+ * @param leader the leader's history; only applied transactions are considered
  */
 export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const least = committedLog[0]?.first ?? processed;
   const most = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
-  // The beginning of an epoch is in nobody's log: such a learner has taken a snapshot, and has logged nothing since.
+  // No log contains the start of an epoch. A learner with such a zxid has logged nothing since its last snapshot.
   const isBegin = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
@@ -38,7 +38,7 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, least)), zxid, most, processed);
 }
 
-/** What can be read from the newest log file, up to where memory begins; nothing where that begins after the zxid. */
+/** Returns the transactions in the newest log file up to `least`, or none if the file starts too late for `zxid`. */
 function fromDisk(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));
@@ -49,7 +49,10 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
   return { mode: "SNAP", why, zxid, proposals: emptyLog, last: zxid };
 }
 
-/** A DIFF of what stands behind the zxid; a TRUNC before that where the log goes on without it, in the same epoch. */
+/**
+ * Plans a DIFF of the transactions after `zxid`. If the leader's log lacks `zxid`, plans a TRUNC if the log continues
+ * in the same epoch, and a SNAP otherwise.
+ */
 function proposalsFrom(log: TransactionLog, zxid: bigint, most: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);
   const last = proposals.length > 0 ? lastZxidOf(proposals) : zxid;

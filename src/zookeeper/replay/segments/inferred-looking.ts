@@ -1,30 +1,30 @@
 import type { TimedRecord } from "../../../logs/timeline/timed.ts";
 
-/** The votes of an election may be heard for so long after a server has decided, in ms. */
+/** How long an election's votes may keep arriving after a server has decided, in ms. */
 const lateMs = 1000;
-/** Who looks for a leader in vain sends its vote again within so many ms (maxNotificationInterval, and some time to arrive). */
+/** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const againMs = 65_000;
 
-/** A server without a log is heard to look for a leader that others have, for the first time or again. */
+/** Whether a notification is the first or a repeated attempt by a server without a log to find the existing leader. */
 export type InferredLooking = "first" | "again";
 
 /**
- * Finds out when servers without a log look for a leader that others have already: they were started again, or have lost sight of
- * it. What they say then is no vote in the election before.
+ * Detects servers without a log that are LOOKING while the others already have a leader. Such a server has restarted or
+ * lost contact with the leader, so its votes do not belong to the previous election.
  */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
-  /** By sid: when it found a leader, by its own log; Infinity while it has none. */
+  /** The time at which each server logged finding a leader, by sid. Infinity while it has none. */
   readonly #decided = new Map<number, number>();
-  /** By sid: when it was last heard to look for one that others have. */
+  /** The time of each server's last attempt to find the existing leader, by sid. */
   readonly #looked = new Map<number, number>();
 
-  /** @param logged sids of the servers whose own logs are read */
+  /** @param logged the sids of the servers whose logs are available */
   constructor(logged: ReadonlySet<number>) {
     this.#logged = logged;
   }
 
-  /** Whether the next record shows that. */
+  /** Processes the next record. Returns undefined unless it shows a server without a log looking for the leader. */
   take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#looked.delete(gone);
     if (claimant > 0) return undefined;
@@ -45,7 +45,7 @@ export class InferredLookingTracker {
     if (!hasLeader) this.#decided.set(sid, Number.POSITIVE_INFINITY);
     else if (since === Number.POSITIVE_INFINITY) {
       this.#decided.set(sid, ms);
-      // Who was heard to look before was so in an election that is over.
+      // Earlier attempts belong to the election that has just ended.
       if (this.#looked.size > 0) this.#looked.clear();
     }
   }

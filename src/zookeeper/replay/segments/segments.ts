@@ -1,44 +1,44 @@
 import type { TimedRecord } from "../../../logs/timeline/timed.ts";
 import { type InferredLooking, InferredLookingTracker } from "./inferred-looking.ts";
 
-/** Longer stretches are handed on in pieces. */
+/** The maximum number of records per batch: `idlePiece` between elections, and `longestPiece` during one. */
 const idlePiece = 1000;
 const longestPiece = 50_000;
 
-/** Servers that lose one leader notice it within so many ms. */
+/** Servers that lose the same leader notice it within this time of each other, in ms. */
 const togetherMs = 1000;
 
-/** A record, and whether it shows that a server without a log looks for a leader that others have. */
+/** A log record. `heard` is set if it shows a server without a log looking for the existing leader. */
 export interface AnnotatedRecord extends TimedRecord {
   readonly heard?: InferredLooking;
 }
 
-/** Takes the stretches that logs are cut into. */
+/** Receives log records, split into segments of one election each. */
 export interface SegmentSink {
-  /** Records in the order of time: a stretch, or a piece of a long one. */
+  /** Receives a segment, or part of a long one, in chronological order. */
   piece(records: readonly AnnotatedRecord[]): void;
-  /** What comes now is another stretch. */
+  /** Ends the current segment. */
   cut(): void;
 }
 
 /**
- * Cuts the records of all servers into stretches of one election each: from when a server looks for a leader, or loses
- * the one it had, while all others have theirs, to when that happens again.
+ * Splits the merged records of all servers into segments of one election each. A segment begins when a server starts an
+ * election or loses its leader while no other server is LOOKING.
  */
 export class Segmenter {
   readonly #to: SegmentSink;
   #records: AnnotatedRecord[] = [];
   readonly #looking = new Set<number>();
-  /** Whose log has told since its last start what it is. */
+  /** The servers that have logged their state since they last started. */
   readonly #known = new Set<number>();
   readonly #heard: InferredLookingTracker;
-  /** When the stretch began, if it did with a server that was heard to look for a leader. */
+  /** The start time of the segment, if it began with a LOOKING notification from a server without a log. */
   #heardMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
-  /** Whether an election is coming or going on. */
+  /** True if an election is about to start or in progress. */
   #isOpen = false;
 
-  /** @param logged sids of the servers whose own logs are read */
+  /** @param logged the sids of the servers whose logs are available */
   constructor(to: SegmentSink, logged: ReadonlySet<number>) {
     this.#to = to;
     this.#heard = new InferredLookingTracker(logged);
@@ -48,14 +48,14 @@ export class Segmenter {
     const heard = this.#heard.take(timed);
     const opens = this.#opens(timed);
     if (!this.#isOpen && (opens || heard === "first")) {
-      // Who is heard to look just before others do has lost the same leader.
+      // A server that is seen LOOKING just before the others has lost the same leader.
       const isSame = timed.ms - this.#heardMs <= togetherMs;
       if (!isSame) {
         this.#hand();
         this.#to.cut();
       }
       this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // Who is heard to look for a leader that others have finds it: nobody waits for that.
+      // A server without a log is assumed to find the existing leader, so it does not keep the segment open.
       this.#isOpen = opens;
     }
     this.#follow(timed);
@@ -63,7 +63,7 @@ export class Segmenter {
     if (this.#records.length >= (this.#isOpen ? longestPiece : idlePiece)) this.#hand();
   }
 
-  /** Hands over what there is, unless an election goes on; tells whether it did. */
+  /** Flushes the buffered records unless an election is in progress. Returns true if it flushed. */
   pause(): boolean {
     if (!this.#isOpen) this.#hand();
     return !this.#isOpen;
@@ -73,12 +73,12 @@ export class Segmenter {
     this.#hand();
   }
 
-  /** Whether it begins an election, or leads to one. */
+  /** Checks whether a record starts an election or will cause one. */
   #opens({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
     if (claimant > 0) return false;
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
-    // Where all were stopped, the next election begins when one of them looks for a leader.
+    // If all servers were stopped, the next election begins when one of them starts LOOKING.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -87,14 +87,14 @@ export class Segmenter {
     this.#records = [];
   }
 
-  /** Keeps account of who is LOOKING; a process that only claims a sid is no part of it. */
+  /** Tracks which servers are LOOKING. Ignores a second process that claims the same sid. */
   #follow({ record: { sid, entry }, claimant, died }: TimedRecord): void {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
     if (claimant === 0) {
       if (entry.kind === "start") this.#known.delete(sid);
       else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#known.add(sid);
-      // A server that starts hears the others a moment before it says that it looks for a leader.
+      // A starting server receives notifications shortly before it logs that it is LOOKING.
       const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
       if (entry.kind === "look" || (isFirst && this.#isOpen && !this.#known.has(sid))) this.#looking.add(sid);
       else if (entry.kind === "start" || entry.kind === "exit") this.#looking.delete(sid);
@@ -107,7 +107,7 @@ export class Segmenter {
   }
 }
 
-/** Whether a replay makes anything of the record. */
+/** Checks whether the replay uses this record. */
 function matters({ record: { entry }, died }: TimedRecord): boolean {
   switch (entry.kind) {
     case "broken":

@@ -7,10 +7,12 @@ import { ballotOf } from "./lookahead.ts";
 type Heard = Extract<Entry, { kind: "notification" }>;
 
 const mostKept = 8;
-/** How long a server takes at most from one line of its log to the next when nothing holds it up, in ms. */
+/** The maximum time between two consecutive log lines of a server that is not blocked, in ms. */
 const soonMs = 1000;
 
-/** The votes that a server answered last, because by its log it was not LOOKING. */
+/**
+ * The recent votes that a server appears to have answered without counting, because its log says it was not LOOKING.
+ */
 export class AnsweredVotes {
   #kept: readonly { readonly heard: Heard; readonly ms: number }[] = [];
 
@@ -18,7 +20,7 @@ export class AnsweredVotes {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - mostKept), { heard, ms }];
   }
 
-  /** The one that the server must have counted after all, for it casts the same vote; once. */
+  /** Removes and returns a recent vote that equals the server's own new vote, so the server must have counted it. */
   take(own: Ballot, ms: number): Heard | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

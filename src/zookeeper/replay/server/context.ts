@@ -5,40 +5,40 @@ import type { ServerConfig } from "../../election/server-state.ts";
 import { sameVote } from "../../election/vote.ts";
 import type { Divergence } from "./divergence.ts";
 
-/** What the processes that are replayed have in common. */
+/** The state and callbacks shared by all replayed servers. */
 export interface ReplayContext {
-  /** Of those who are members now. */
+  /** The quorum verifier for the current membership. */
   verifier: QuorumVerifier;
-  /** Whose votes a server counts, and whether it has one: who is no member yet, or no more, takes itself for one. */
+  /** Returns a server's view of the voters, and whether it votes. A past or future member considers itself a voter. */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes">;
   readonly timing: ElectionTimeouts;
-  /** State of every server, as the trace has it so far. */
+  /** The state of every server according to the trace so far. */
   readonly states: Map<number, ServerState>;
   readonly casts: CastVoteRegistry;
-  /** By leader: the epoch that it has established. */
+  /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
-  /** A server has decided. */
+  /** Called when a server has decided on a leader. */
   decided(ballot: Ballot, t: number, record: LogRecord): void;
   /**
-   * Who leads, other than that server; undefined where nobody does.
+   * Returns a leader other than `sid`, or undefined if there is none.
    *
-   * @param ms when it is asked: who says a moment later that it leads was elected then, too
+   * @param ms the time of the query; a server that logs LEADING shortly afterwards also counts
    */
   leaderBesides(sid: number, ms: number): number | undefined;
-  /** A server leads to whom the leadership was handed without an election. */
+  /** Called when a server becomes the leader through a reconfiguration, without an election. */
   handedOver(sid: number, t: number, record: LogRecord): void;
   emit(event: TraceEvent, record: LogRecord): void;
   diverge(divergence: Divergence): void;
 }
 
-/** Waits in ms, as FastLeaderElection names them. */
+/** Timeouts in ms, named as in FastLeaderElection. */
 export interface ElectionTimeouts {
   readonly minNotificationInterval: number;
   readonly maxNotificationInterval: number;
   readonly finalizeWait: number;
 }
 
-/** A ballot: what a notification carries beside its sender's state. */
+/** A vote and the election that it belongs to. */
 export interface Ballot {
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -46,17 +46,19 @@ export interface Ballot {
 
 const maxKept = 64;
 
-/** In which round of its election a vote was cast, and when first, in ms since 1970. */
+/** A cast vote, with its exchange round and the time it was first cast, in ms since 1970. */
 interface Cast extends Ballot {
   readonly round: number;
   readonly t: number;
 }
 
-/** The last ballots of each server. */
+/** The most recent ballots of each server. */
 class Ballots {
-  /** By sid, the newest last. */
+  /** The ballots by sid, oldest first. */
   readonly bySid = new Map<number, Cast[]>();
-  /** Whether two are the same where they are for the same leader: a decided vote has its peerEpoch raised. */
+  /**
+   * If true, ballots match on leader and electionEpoch only. Needed for decided votes, whose peerEpoch is raised later.
+   */
   readonly #isByLeader: boolean;
 
   constructor(isByLeader: boolean) {
@@ -69,7 +71,7 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#placeIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // One that is sent again could have been heard the first time.
+    // Keep the original time of a resent vote, because a receiver may have got the first copy.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 
@@ -89,7 +91,7 @@ class Ballots {
   }
 }
 
-/** Which votes were cast by whom, when, and in which round of their election: the wire does not carry it. */
+/** Records which server cast each vote, when, and in which round. Real notifications do not include the round. */
 export class CastVoteRegistry {
   readonly #cast = new Ballots(false);
   readonly #decided = new Ballots(true);
@@ -102,7 +104,7 @@ export class CastVoteRegistry {
     this.#decided.put(sid, ballot, round, t);
   }
 
-  /** Before when nobody can have heard that ballot from `from`; undefined where its log does not show it. */
+  /** Returns the earliest time at which `from` can have sent this ballot, or undefined if its log does not show it. */
   timeOf(from: number, ballot: Ballot, state: PeerState): number | undefined {
     return (state === "LOOKING" ? this.#cast : this.#decided).get(from, ballot)?.t;
   }
@@ -111,22 +113,24 @@ export class CastVoteRegistry {
     return this.#cast.get(sid, ballot) !== undefined;
   }
 
-  /** Whether it decided on that leader in that election. */
+  /** Checks whether the server decided on the ballot's leader in the ballot's election. */
   hasDecided(sid: number, ballot: Ballot): boolean {
     return this.#decided.get(sid, ballot) !== undefined;
   }
 
-  /** Whether it decided on that leader in any election. */
+  /** Checks whether the server decided on this leader in any election. */
   hasDecidedOn(sid: number, leader: number | null): boolean {
     return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
   }
 
-  /** Causal depth of a vote that `from` has cast; where its log does not show it, the least that it can be. */
+  /**
+   * Returns the round of a vote cast by `from`. If its log does not show the vote, returns the lowest possible round.
+   */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }
 
-  /** The same of a vote that it has decided on, whose peerEpoch has been raised since. */
+  /** Like {@link roundOf}, but for a decided vote, whose peerEpoch may have been raised since. */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }

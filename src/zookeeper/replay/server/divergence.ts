@@ -1,19 +1,19 @@
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { PeerState, Vote } from "../../../trace/format/events.ts";
 
-/** What a server did or was to do, as far as others can see it. */
+/** An observable action of a server, either logged or expected. */
 export type Act =
   | { readonly kind: "vote"; readonly vote: Vote; readonly electionEpoch: number }
   | { readonly kind: "decide"; readonly state: PeerState; readonly leader: number | null }
   | { readonly kind: "none" };
 
-/** A place where a server's log says something else than the protocol. */
+/** A point where a server's log disagrees with the election algorithm. */
 export interface Divergence {
   readonly sid: number;
-  /** The line that shows it. */
+  /** The log record that disagrees. */
   readonly record: LogRecord;
   readonly expected: Act;
   readonly found: Act;
-  /** Whether the server may be right: the log has none of the votes that it heard, or not the members that it knew. */
+  /** True if the action cannot be checked, because the log lacks the received votes or the server's membership list. */
   readonly unknown: boolean;
 }

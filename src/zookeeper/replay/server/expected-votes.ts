@@ -2,19 +2,19 @@ import { sameVote } from "../../election/vote.ts";
 import type { Ballot } from "./context.ts";
 
 /**
- * The votes that a server must have sent, itself included, until its log shows them: a server notes in its log what
- * it hears from itself.
+ * The votes that a server should have sent but that have not appeared in its log yet. A server also sends each vote to
+ * itself, and logs receiving it.
  */
 export class ExpectedVotes {
   #due: { readonly ballot: Ballot; optional: boolean }[] = [];
   #last: Ballot | undefined;
 
-  /** @param optional whether it may not have been sent: after a wait in vain, a server may only connect anew */
+  /** @param optional true if the vote may not have been sent: after a timeout, a server may only reconnect */
   add(ballot: Ballot, optional: boolean): void {
     this.#due.push({ ballot, optional });
   }
 
-  /** A new election begins: what was not logged by now may never be. */
+  /** Makes all pending votes optional. Called when a new election begins, because they may never be logged. */
   loosen(): void {
     for (const each of this.#due) each.optional = true;
   }
@@ -25,9 +25,9 @@ export class ExpectedVotes {
   }
 
   /**
-   * Takes a vote that the log shows.
+   * Matches a logged vote against the expected ones.
    *
-   * @returns undefined when it is one that was to come; else the vote that was to come, null when none was
+   * @returns undefined if it matches; otherwise the vote that was expected, or null if none was
    */
   found(ballot: Ballot): Ballot | null | undefined {
     const at = this.#due.findIndex((each) => same(each.ballot, ballot));
@@ -40,7 +40,7 @@ export class ExpectedVotes {
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#due.findIndex(({ optional }) => !optional);
-    // It came in the place of that one, for which nobody need wait any more.
+    // The logged vote replaces the expected one, so stop expecting that.
     return due < 0 ? null : (this.#due.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }

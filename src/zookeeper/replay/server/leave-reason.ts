@@ -4,11 +4,11 @@ import type { StateReason } from "../../../trace/format/events.ts";
 type Left = Extract<Entry, { kind: "left" }>;
 
 /**
- * Why a server gave up its leader, or stopped leading, from what its log says (Follower.followLeader, Observer.observeLeader,
+ * Determines from a log entry why a server stopped following or leading (Follower.followLeader, Observer.observeLeader,
  * Leader.lead and Leader.shutdown).
  *
- * @param cause the exception under the line
- * @param served whether a quorum followed it: a leader that gives up before says no more than that it is forced to
+ * @param cause the exception logged with the entry
+ * @param served true if the leader ever had a quorum; "Forcing shutdown" is logged in both cases
  */
 export function findLeaveReason({ role, reason }: Left, cause: string, served: boolean): StateReason {
   if (role === "LEADING") {

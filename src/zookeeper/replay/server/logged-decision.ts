@@ -8,12 +8,12 @@ import type { Ballot } from "./context.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * What a server decided by its log, where by the protocol it would not have decided, or otherwise: its own last vote, or,
- * where it cannot follow that, the leader that it was last told of, or else the one that says that it leads.
+ * Reconstructs a logged decision that the replayed algorithm did not reach. It uses the server's own last vote. If the
+ * server cannot be following that vote, it uses the last leader reported to it, or else the server that logged LEADING.
  *
- * @param told the last report of a leader that it heard while it was looking
- * @param leading who leads by its own log; undefined where nobody does
- * @param hasVotes whether its log has any vote of this election: else whom it counted is not known
+ * @param told the last vote received from a FOLLOWING or LEADING server during the election
+ * @param leading the server whose own log says that it leads, if any
+ * @param hasVotes false if the log has no votes for this election, so the supporters are unknown
  */
 export function inferLoggedDecision(
   sid: number,
@@ -42,7 +42,7 @@ export function inferLoggedDecision(
   };
 }
 
-/** The votes that it counted, its own among them: it sends that to itself, though the line may be missing. */
+/** Returns recvset with the server's own vote added. A server always counts it, even if that log line is missing. */
 function withOwn(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
   const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
   if (own === undefined || leader === undefined) return recvset;

@@ -4,7 +4,7 @@ import type { Ballot } from "./context.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
-/** What a server's own log says next, as far as the logs have been read. */
+/** A cursor over one server's log records that can look ahead within the current batch. */
 export class Lookahead {
   readonly #records: readonly AnnotatedRecord[];
   #at = 0;
@@ -21,7 +21,7 @@ export class Lookahead {
     this.#at++;
   }
 
-  /** The first vote of the election that begins here, for itself, as the server hears it from itself. */
+  /** Returns the server's initial vote for itself in the election that begins at the cursor, if it is logged. */
   initialVote(sid: number): Ballot | undefined {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -31,7 +31,7 @@ export class Lookahead {
     return undefined;
   }
 
-  /** Whether it takes a state other than LOOKING before it casts this vote. */
+  /** Checks whether the server leaves LOOKING before it next votes for `leader`. */
   decidesBefore(sid: number, leader: number | null): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -42,7 +42,7 @@ export class Lookahead {
     return false;
   }
 
-  /** Whether it is still LOOKING, in the same election, by the next line that tells its state. */
+  /** Checks whether the next record that reveals the server's state shows it still LOOKING in the same election. */
   looksStill(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -53,7 +53,7 @@ export class Lookahead {
     return false;
   }
 
-  /** Whether it looks for a leader before it takes any other state. */
+  /** Checks whether the server starts an election before it enters any other state. */
   looksNext(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -75,7 +75,7 @@ function isOwn(entry: Notification, sid: number): boolean {
   return entry.from === sid && entry.state === "LOOKING";
 }
 
-/** What a notification in a log carries, in the terms of the protocol. */
+/** Extracts the ballot from a logged notification. */
 export function ballotOf({ vote: logged }: Pick<Notification, "vote">): Ballot {
   const { leader, zxid, peerEpoch, electionEpoch } = logged;
   return { vote: { leader, zxid, peerEpoch }, electionEpoch };

@@ -4,7 +4,7 @@ import { firstOfEpoch } from "../../../zxid.ts";
 type Phase = PhaseEvent["phase"];
 type Mode = PhaseEvent["detail"]["mode"];
 
-/** Tells each phase after an election once, with what the log says of it: some lines come before, some after it. */
+/** Emits one event per Zab phase of a server, with details collected from the surrounding log lines. */
 export class PhaseReporter {
   readonly #sid: number;
   readonly #emit: (event: TraceEvent) => void;
@@ -17,28 +17,28 @@ export class PhaseReporter {
     this.#emit = emit;
   }
 
-  /** Whether it has come to broadcast. */
+  /** True once the server has reached the broadcast phase. */
   get isServing(): boolean {
     return this.#told.has("broadcast");
   }
 
-  /** It has a leader anew. */
+  /** Resets the phases when the server gets a new leader. */
   begin(): void {
     this.#told.clear();
     this.#zxid = undefined;
     this.#inTree = undefined;
   }
 
-  /** @param zxid up to which its leader brings it */
+  /** @param zxid the zxid to which the leader synchronizes the server */
   sync(zxid: bigint | null): void {
     this.#zxid = zxid ?? undefined;
   }
 
   /**
-   * It has read its last snapshot again, as it does after cutting its log: what that has beyond where the log now ends
-   * stays in its tree (ZKDatabase.truncateLog, ZOOKEEPER-1549).
+   * Records that the server reloaded its snapshot, as it does after truncating its log. Transactions in the snapshot
+   * beyond the end of the log stay in the data tree (ZKDatabase.truncateLog, ZOOKEEPER-1549).
    *
-   * @param zxid the last that its tree has then
+   * @param zxid the last zxid in the reloaded tree
    */
   loaded(zxid: bigint): void {
     if (this.#zxid === undefined || zxid <= this.#zxid) return;
@@ -48,7 +48,7 @@ export class PhaseReporter {
 
   enter(phase: Phase, mode: Mode, leader: number, epoch: number | undefined, t: number): void {
     if (this.#told.has(phase)) return;
-    // A learner enters synchronization before it knows how, and says so again when it does.
+    // A learner logs this phase twice. Wait for the second line, which includes the mode.
     if (phase === "synchronization" && mode === undefined && leader !== this.#sid) return;
     this.#told.add(phase);
     const detail = {

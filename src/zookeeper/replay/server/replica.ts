@@ -22,54 +22,54 @@ import { ServerReporter } from "./server-reporter.ts";
 type Heard = Extract<Entry, { kind: "notification" }>;
 
 /**
- * One server's process as its log tells of it: the protocol's own state machine is given what the log says the server
- * was given, tells what the server made of it, and is held against what the log says it did then.
+ * Replays one server's log. It feeds the logged inputs to the election state machine, emits the resulting events, and
+ * checks them against the votes and decisions in the log.
  */
 export class Replica {
   readonly sid: number;
   self: ServerConfig;
-  /** Its election; null while nothing is known of the process. */
+  /** The FastLeaderElection state, or null while nothing is known about the process. */
   fle: ServerState | null = null;
-  /** The vote it decided on last, as it decided. */
+  /** The vote that the server last decided on, with the values it had at the decision. */
   decided: Ballot | null = null;
   currentEpoch: number | undefined;
-  /** Last logged zxid, as it began to look. */
+  /** The server's last logged zxid at the start of its latest election. */
   zxid: bigint | undefined;
   readonly #world: ReplayContext;
   readonly #reporter: ServerReporter;
   readonly #votes = new ExpectedVotes();
   readonly #phases: PhaseReporter;
-  /** Whether its logical clock is known: it was seen to start, or to vote. */
+  /** True if the logical clock is known, because the log shows the server starting or voting. */
   #clockKnown = false;
-  /** It is in lookForLeader. */
+  /** True while the server is in lookForLeader. */
   #looking = false;
-  /** By its own rules it has joined a leader; its log is yet to say so. */
+  /** Set if the state machine has joined a leader but the log has not confirmed it yet. */
   #joined: DecidedEffect | null = null;
-  /** Why it is on its way to a new election. */
+  /** The reason for the next election, if the server has just stopped leading or following. */
   #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
-  /** The last report of a leader that it heard while it was looking. */
+  /** The last vote received from a FOLLOWING or LEADING server in this election. */
   #toldLeader: Ballot | null = null;
-  /** Heard before it began to look, and kept until then (FastLeaderElection.recvqueue). */
+  /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #early: TimedRecord[] = [];
   readonly #answered = new AnsweredVotes();
-  /** When it was last given a notification, in ms since 1970. */
+  /** The time of the last notification passed to the state machine, in ms since 1970. */
   #heardMs = Number.NEGATIVE_INFINITY;
-  /** Whether its log has any vote, its own too, since it began to look. */
+  /** True if the log has any vote in the current election, including the server's own. */
   #hasVotes = false;
-  /** Whether its log has only its states, and nobody knows what it votes. */
+  /** True if the log has only state changes, so the server's votes are unknown. */
   #isMute = false;
-  /** Whether the members that it knows have changed; what they are is not known from then on. */
+  /** True after a reconfiguration. From then on, the server's membership list is unknown. */
   #reconfigured = false;
-  /** By what its log says of notifications. */
+  /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: Heard["release"] = "3.6.0";
-  /** Whether reports of this election had versions: true, false or both. */
+  /** Whether this election's FOLLOWING and LEADING notifications had a version. Has both values if they were mixed. */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
   #tellsPhases = false;
-  /** Where it does not tell phases: whether its leader has brought it up to date. */
+  /** For logs without phase lines: true once the leader has synchronized this server. */
   #isSynchronized = false;
 
-  /** @param silent whether it only claims the sid of another server: then nothing but what it hears is told */
+  /** @param silent true for a second process that claims another server's sid; only its `receive` events are emitted */
   constructor(sid: number, world: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#world = world;
@@ -119,7 +119,7 @@ export class Replica {
         if (this.#isSilentOnPhases) this.#enterPhase("broadcast", null, ms);
         break;
       case "left":
-        // Of several lines about it the first that says why counts.
+        // If several lines report this, use the first one that gives a reason.
         if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
           const { cause = "" } = record;
           this.#leaving = {
@@ -138,19 +138,19 @@ export class Replica {
     if (this.#looking && !this.#isMute) this.#reporter.tally(ms, this);
   }
 
-  /** The members have changed; who looks for a leader counts by those of before until it begins anew. */
+  /** Applies a membership change. A LOOKING server keeps the old membership until its next election. */
   learnMembers(): void {
     if (this.#looking) return;
     this.self = { ...this.self, ...this.#world.electorateOf(this.sid) };
     if (this.fle) this.fle = { ...this.fle, self: this.self };
   }
 
-  /** Whether its log has no line for each phase that follows an election, as before 3.6. */
+  /** True if the log has no lines for the Zab phases, as in releases before 3.6. */
   get #isSilentOnPhases(): boolean {
     return this.#release !== "3.6.0" && !this.#tellsPhases;
   }
 
-  /** The process is gone, as that record shows. */
+  /** Marks the process as DOWN, citing `record` as the evidence. */
   die(ms: number, record: LogRecord, reason: StateReason): void {
     this.#tellEarly();
     this.#reporter.at = record;
@@ -193,7 +193,7 @@ export class Replica {
     this.#looking = true;
     this.#joined = null;
     this.#toldLeader = null;
-    // Its process was seen to start or to end, or is in its first election.
+    // It is a start if the log shows the process starting or exiting, or if this is its first election.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaving = null;
@@ -220,7 +220,7 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.looksStill()) {
-        // Heard before it began to look; another thread wrote its line later.
+        // The notification arrived before the election began, but the receiver thread logged it later.
         this.#answered.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -235,7 +235,7 @@ export class Replica {
     else this.#feed(timed, entry);
   }
 
-  /** Whether its last wait was over before it could read this one, which would have changed its vote. */
+  /** Checks whether finalizeWait ended before the server read this notification, which would have changed its vote. */
   #hasDecided({ vote, state }: Heard, ahead: Lookahead): boolean {
     if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
     const index = this.self.verifier.indexOf(vote.leader);
@@ -244,8 +244,9 @@ export class Replica {
   }
 
   /**
-   * How it counts reports depends on its release, which the text of its notifications tells. Reports with and without a version
-   * are equal if they are for the same leader (Vote.equals): so it joins in the middle of an upgrade.
+   * Selects the counting rules for the release that the notification's format reveals. If notifications with and
+   * without a version are mixed, only the leader is compared (Vote.equals). That lets a server join during a rolling
+   * upgrade.
    */
   #learnRules({ release, state, unversioned }: Heard): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
@@ -258,7 +259,7 @@ export class Replica {
     if (this.fle) this.fle = { ...this.fle, self: this.self };
   }
 
-  /** Gives the notification to the protocol. */
+  /** Passes the notification to the election state machine. */
   #feed({ ms }: TimedRecord, entry: Heard): void {
     const notification = this.#notificationOf(entry);
     const before = this.fle;
@@ -275,7 +276,9 @@ export class Replica {
     this.#perform(ms, before, others, notification);
   }
 
-  /** What a server does with it that is not LOOKING. */
+  /**
+   * Emits the `receive` event for a server that is not LOOKING: it replies to a LOOKING sender and ignores the rest.
+   */
   #answer(ms: number, entry: Heard): void {
     const replied = entry.state === "LOOKING";
     const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
@@ -297,8 +300,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
-        // It may answer itself, about its vote of the earlier election, before it has made up its mind in the newer one
-        // (WorkerReceiver.run, while lookForLeader has set the clock and not yet the proposal).
+        // The server may reply to itself with its old proposal and the new clock, because lookForLeader updates the
+        // clock before the proposal (WorkerReceiver.run).
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.silent) this.#world.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -307,8 +310,8 @@ export class Replica {
   }
 
   /**
-   * Its own vote may show that it counted one though its log says that it was not LOOKING: it began to look between
-   * writing that line and asking for its state once more (FastLeaderElection.WorkerReceiver.run).
+   * Counts a vote that was logged while the server was not LOOKING, if the server's own vote shows that it was counted.
+   * The election can begin between the log line and the next state check (FastLeaderElection.WorkerReceiver.run).
    */
   #hearLate(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -318,7 +321,7 @@ export class Replica {
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
-    // That it was heard is told already.
+    // The `receive` event has already been emitted.
     this.#perform(
       ms,
       before,
@@ -326,12 +329,12 @@ export class Replica {
     );
   }
 
-  /** It has decided, and has no use for it. */
+  /** Reports a notification as ignored because the server has already decided. */
   #ignore({ ms }: TimedRecord, entry: Heard): void {
     this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
   }
 
-  /** Holds the vote that the log shows against the one that the protocol has it cast. */
+  /** Checks the server's logged vote against the vote that the state machine expects. */
   #checkVote({ record, ms }: TimedRecord, entry: Heard): void {
     const ballot = ballotOf(entry);
     if (!this.fle || this.fle.round === 0) return;
@@ -344,7 +347,7 @@ export class Replica {
     if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
   }
 
-  /** From here on it holds what its log says. */
+  /** Replaces the state machine's proposal with the logged vote, so that the replay can continue. */
   #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
     const before = this.fle;
     if (!before) return;
@@ -357,7 +360,7 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#joined) return;
-    // The wait in vain was over before it read what gave it a quorum; another thread wrote those lines first.
+    // The timeout fired before the server read the votes that gave it a quorum, but another thread logged them first.
     const isLate = this.fle.finalizing && ms - this.#heardMs < this.self.finalizeWait;
     if (this.fle.finalizing && !isLate) {
       const { proposal } = this.fle;
@@ -389,8 +392,8 @@ export class Replica {
   }
 
   /**
-   * It leads or follows anew, and has not looked for a leader: the one it had was removed from the members, and named another
-   * (QuorumPeer.updateServerState).
+   * Handles a new LEADING or FOLLOWING state without an election. This happens when a reconfiguration removes the
+   * leader, which then names its successor (QuorumPeer.updateServerState).
    */
   #handOver(ms: number, state: PeerState): void {
     const before = this.fle;
@@ -407,7 +410,7 @@ export class Replica {
     if (state === "LEADING" && this.#reporter.at) this.#world.handedOver(this.sid, ms, this.#reporter.at);
   }
 
-  /** The leadership was handed to another, which it follows if it follows. */
+  /** Points a follower's vote at the new leader after a change of leader without an election. */
   follow(leader: number): void {
     if (!this.decided || this.#looking || this.#reporter.state === "LEADING" || !this.fle) return;
     const vote = { ...this.decided.vote, leader };
@@ -415,12 +418,12 @@ export class Replica {
     this.fle = { ...this.fle, current: { ...this.fle.current, vote } };
   }
 
-  /** The log has come to its end. */
+  /** Emits the remaining events at the end of the log. */
   finish(): void {
     this.#tellEarly();
   }
 
-  /** What it heard in an election whose beginning its log does not have: the next one has nothing to do with it. */
+  /** Reports the queued notifications as ignored. They belong to an election whose start is missing from the log. */
   #tellEarly(): void {
     const [now, early] = [this.#reporter.at, this.#early];
     this.#early = [];
@@ -431,13 +434,13 @@ export class Replica {
     this.#reporter.at = now;
   }
 
-  /** The log begins when it already follows or leads. */
+  /** Sets the state of a server whose log begins when it is already following or leading. */
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
   }
 
-  /** Its log says that it has decided. */
+  /** Handles a logged decision, and reports a divergence if the state machine did not reach the same state. */
   #decide(ms: number, state: PeerState): void {
     const before = this.fle;
     if (!before) return;
@@ -475,13 +478,13 @@ export class Replica {
     if (silent) return;
     this.#world.casts.decide(this.sid, this.decided, round, ms);
     if (at) this.#world.decided(this.decided, ms, at);
-    // Whom an observer follows that has heard of nobody is not known.
+    // The leader is unknown for an observer that logged no notifications.
     if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
   }
 
-  /** Its leader tells it how it is brought up to date; it serves as soon as the leader does, or at once. */
+  /** Handles a DIFF, TRUNC or SNAP line. The server is assumed to serve as soon as its leader is established. */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
@@ -489,7 +492,9 @@ export class Replica {
     if (leader != null && this.#world.established.has(leader)) this.#enterPhase("broadcast", null, ms);
   }
 
-  /** A quorum follows its leader, by that leader's log. */
+  /**
+   * Called when `leader` logs that it has a quorum. A synchronized follower without phase lines starts serving then.
+   */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
     if (!follows || !this.#isSilentOnPhases) return;
@@ -497,7 +502,7 @@ export class Replica {
     this.#enterPhase("broadcast", null, ms);
   }
 
-  /** Phases of Zab, of which only the last makes a difference to the election: it raises the vote's peerEpoch. */
+  /** Enters a Zab phase. Only broadcast affects later elections, because it raises the vote's peerEpoch. */
   #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
     const leader = this.fle?.current.vote.leader;
     if (!this.fle || leader == null || this.#looking) return;
@@ -505,12 +510,12 @@ export class Replica {
     if (!this.#reporter.silent) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;
-    // QuorumPeer.updateElectionVote came with 3.4.6.
+    // QuorumPeer.updateElectionVote was added in 3.4.6.
     if (this.#release !== "3.4.0") this.fle = stepElection(this.fle, { kind: "established", epoch }).state;
   }
 }
 
-/** Nothing else that the ballot may have with it. */
+/** Converts a ballot into an `Act`, dropping any extra fields. */
 function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
   return { kind: "vote", vote, electionEpoch };
 }

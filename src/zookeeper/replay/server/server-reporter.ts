@@ -7,11 +7,11 @@ import { type ReportedServer, TraceReporter } from "../../simulation/trace-repor
 import type { ReplayContext } from "./context.ts";
 import type { Divergence } from "./divergence.ts";
 
-/** Tells what one server's log shows, each event with the record that shows it. */
+/** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {
   /** The record that is being replayed; null before the first. */
   at: LogRecord | null = null;
-  /** Whether it only claims the sid of another server: then nothing but what it hears is told. */
+  /** True for a second process that claims another server's sid. Only its `receive` events are emitted. */
   readonly silent: boolean;
   readonly #sid: number;
   readonly #world: ReplayContext;
@@ -24,7 +24,7 @@ export class ServerReporter {
     this.#reporter = new TraceReporter((event) => this.event(event));
   }
 
-  /** What the trace says the server is. */
+  /** The server's state according to the trace so far. */
   get state(): ServerState {
     return this.#world.states.get(this.#sid) ?? "DOWN";
   }
@@ -35,7 +35,7 @@ export class ServerReporter {
     else if (event.type === "receive") this.#world.emit({ ...event, claimed: true }, this.at);
   }
 
-  /** What one step of its election came to. */
+  /** Emits the trace events for the effects of one election step. */
   effects(
     t: number,
     node: ReportedServer,
@@ -50,12 +50,12 @@ export class ServerReporter {
     if (!this.silent) this.#reporter.tally(t, node);
   }
 
-  /** A server that looks for a leader anew has no tally yet. */
+  /** Clears the last reported tally when a server starts a new election. */
   forget(node: ReportedServer): void {
     this.#reporter.forget(node);
   }
 
-  /** A notification that the protocol was not given. */
+  /** Emits a `receive` event for a notification that was not passed to the state machine. */
   receive(
     t: number,
     { from, electionEpoch, round, vote, state }: Notification,
@@ -84,7 +84,7 @@ export class ServerReporter {
     this.event({ type: "state", t, sid: this.#sid, electionEpoch, from, to, reason, ...(detail && { detail }) });
   }
 
-  /** Names where the log says otherwise than the protocol. */
+  /** Reports that the current log record disagrees with the election algorithm. */
   diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {
     if (this.at) this.#world.diverge({ sid: this.#sid, record: this.at, expected, found, unknown });
   }
