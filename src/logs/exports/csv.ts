@@ -1,18 +1,18 @@
-/** Logs that a console exported as a table (CSV, or cells with tabs between them): each row becomes an object in a line of its own. */
+/** Converts logs exported as CSV or TSV into one line of JSON per row. */
 import { parseShallowJson } from "../../text/json-depth.ts";
 
-/** Names of the columns that have the line and its time, in the exports of Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
+/** The message and time column names in exports from Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
 const textNames =
   /^(?:@?message|_raw|line|log|msg|text|content|body|logmessage|logentry|textpayload|event\.original)$/i;
 const timeNames = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
 
 interface Row {
   readonly cells: readonly string[];
-  /** 1-based, where it begins. */
+  /** The 1-based line on which the row begins. */
   readonly line: number;
 }
 
-/** What stands between the cells of a table whose first row names a time and a text; undefined for anything else. */
+/** Returns the separator of a table whose header has a time column and a message column. Otherwise undefined. */
 export function detectSeparator(head: string): string | undefined {
   const [first = ""] = head.replace(/^(?:\xef\xbb\xbf|\ufeff)/, "").split("\n", 1);
   if (first.length > 2000) return undefined;
@@ -27,7 +27,7 @@ function cellsOf(line: string, separator: string): readonly string[] {
   return row?.cells.map((cell) => cell.trim()) ?? [];
 }
 
-/** The rows as lines of JSON, and the numbers of the lines where they stand. */
+/** Converts each row into a line of JSON, and returns those lines with their original line numbers. */
 export function csvToJsonLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
   const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
   const names = (head?.cells ?? []).map((cell) => cell.trim());
@@ -43,7 +43,7 @@ export function csvToJsonLines(text: string, separator: string): { lines: string
   return { lines, numbers: rows.map(({ line }) => line) };
 }
 
-/** Labels are an object within a cell. */
+/** Parses a cell that holds a JSON object, such as labels. Other cells are returned unchanged. */
 function labelsOr(cell: string): unknown {
   return (cell.startsWith("{") ? parseShallowJson(cell) : undefined) ?? cell;
 }
@@ -58,7 +58,7 @@ function rowsIn(text: string, separator: string): Row[] {
       cell = text.slice(at + 1, end).replaceAll('""', '"');
       at = end + 1;
     }
-    // What stands behind a quote belongs to the cell, too.
+    // Text after the closing quote also belongs to the cell.
     let end = at;
     while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
     cell += text.slice(at, end).replace(/\r$/, "");
@@ -73,7 +73,7 @@ function rowsIn(text: string, separator: string): Row[] {
   return rows;
 }
 
-/** Where a quoted cell ends: at a quote that is not doubled. */
+/** Returns the offset of the closing quote: the first quote that is not doubled. */
 function endOfQuote(text: string, from: number): number {
   for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 2)) if (text[at + 1] !== '"') return at;
   return text.length;

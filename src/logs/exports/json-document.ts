@@ -1,25 +1,25 @@
-/** Logs that a console or an API gave as JSON documents: each record becomes a line of its own. */
+/** Converts logs exported as JSON documents into one line per record. */
 import { parseShallowJson } from "../../text/json-depth.ts";
 import { jsonMessageOf, jsonTimeOf } from "../layout/json-line.ts";
 
-/** Larger ones are read line by line, as they are. */
+/** The maximum size of a document in bytes. Larger input is read line by line without conversion. */
 export const maxLength = 64 << 20;
 const deepest = 12;
 
-/** Whether a text begins as a document does, and not with one object a line. */
+/** Checks whether the input starts like a JSON document rather than with one object per line. */
 export function isJsonDocument(head: string): boolean {
   const [first = "", second = ""] = head.split("\n", 40).filter((line) => /\S/.test(line));
   if (!/^(?:\xef\xbb\xbf)?\s*[{[]\s*(?:["[{]|$)/.test(first)) return false;
   return second === "" || !/^\s*\{.*\}\s*$/.test(first);
 }
 
-/** The records as lines, and for each the number of the line in the text where it stands; undefined where there are none. */
+/** The records of an export as lines, each with its line number in the original file. */
 export interface ExportedRecords {
   readonly lines: readonly string[];
   readonly numbers: readonly number[];
 }
 
-/** All pieces as one text; undefined where that is too long, with what has been taken. */
+/** Buffers a stream up to `maxLength`. If it is longer, `isWhole` is false and `rest` yields the remaining chunks. */
 export async function readWholeText(
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly held: Buffer; readonly isWhole: boolean; readonly rest: AsyncIterator<Uint8Array> }> {
@@ -52,13 +52,13 @@ export function parseJsonDocument(text: string): ExportedRecords | undefined {
   return { lines: found.map(({ record }) => recordToLine(record)), numbers };
 }
 
-/** A record as a line: the time first, where lines are put in order by it. */
+/** Formats a record as a line of JSON, prefixed with its time so that the lines can be ordered. */
 export function recordToLine(record: Fields): string {
   const time = jsonTimeOf(record);
   return `${time === undefined ? "" : `${time} `}${JSON.stringify(record)}`;
 }
 
-/** One, or several that follow each other, as `jq` writes them. */
+/** Parses one JSON document, or several consecutive ones as `jq` prints them. */
 function documentsIn(text: string): unknown[] {
   const whole = parseShallowJson(text);
   if (whole !== undefined) return [whole];
@@ -72,7 +72,11 @@ interface Found {
   readonly text: string;
 }
 
-/** @param around what is said of all records within, such as the labels of a stream */
+/**
+ * Yields the log records in a JSON value.
+ *
+ * @param around fields inherited from enclosing objects, such as a stream's labels
+ */
 function* walk(value: unknown, around: Fields, depth: number): Generator<Found> {
   if (typeof value !== "object" || value === null || depth > deepest) return;
   if (Array.isArray(value)) {
@@ -89,7 +93,7 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   const fields = value as Fields;
   const table = rowsOf(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
-  // What holds several records may have a text of its own, such as "success".
+  // A wrapper around records may have its own message, such as "success", so look for nested records first.
   const labels = Object.fromEntries(entries.filter(([, each]) => !holdsMany(each)));
   const within = entries
     .filter(([, each]) => holdsMany(each))
@@ -101,13 +105,13 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   }
 }
 
-/** Whether a value is, or has in it, a list of objects or lists. */
+/** Checks whether a value is, or contains, a list of objects or lists. */
 function holdsMany(value: unknown): boolean {
   if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);
   return typeof value === "object" && value !== null && Object.values(value).some(holdsMany);
 }
 
-/** `["1795341210612000000", "the line"]`, as Loki has them. */
+/** Parses a Loki entry: `["1795341210612000000", "the line"]`. */
 function pairOf(value: readonly unknown[]): Fields | undefined {
   const [time, line, ...more] = value;
   const isTime = /^(?:\d{10,19}|\d{4}-\d\d-\d\dT.*)$/.test(String(time));
@@ -116,14 +120,14 @@ function pairOf(value: readonly unknown[]): Fields | undefined {
     : undefined;
 }
 
-/** `[{ field: "@message", value: "…" }, …]`, as CloudWatch answers a query. */
+/** Parses a row of a CloudWatch query result: `[{ field: "@message", value: "…" }, …]`. */
 function fieldsOf(value: readonly unknown[]): Fields | undefined {
   const all = value as readonly { readonly field?: unknown; readonly value?: unknown }[];
   const isRow = all.length > 0 && all.every((one) => typeof one?.field === "string" && "value" in one);
   return isRow ? Object.fromEntries(all.map((one) => [String(one.field), one.value])) : undefined;
 }
 
-/** `{ columns: [{ name: "LogMessage" }, …], rows: [[…], …] }`, as Azure answers one. */
+/** Parses an Azure query result: `{ columns: [{ name: "LogMessage" }, …], rows: [[…], …] }`. */
 function rowsOf({ columns, rows }: Fields): Fields[] | undefined {
   if (!Array.isArray(columns) || !Array.isArray(rows)) return undefined;
   const names = columns.map((column) => String((column as Fields)?.["name"] ?? column));

@@ -1,4 +1,6 @@
-/** Logs that a console exported as YAML, as `gcloud logging read` and `aws logs --output yaml` do: each record becomes a line of JSON. */
+/**
+ * Converts logs exported as YAML (`gcloud logging read`, `aws logs --output yaml`) into one line of JSON per record.
+ */
 
 import { jsonMessageOf } from "../layout/json-line.ts";
 import { type ExportedRecords, recordToLine } from "./json-document.ts";
@@ -7,13 +9,13 @@ const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(
 const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;
 const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
 
-/** Whether a text begins as such an export does: with a field, or a list of them, and not with a line of a log. */
+/** Checks whether the input starts with a YAML field or list, and has message and time fields. */
 export function isYamlExport(head: string): boolean {
   const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
   return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
 }
 
-/** The records, where there are any. */
+/** Parses the records of a YAML export. Returns undefined if there are none. */
 export function parseYamlExport(text: string): ExportedRecords | undefined {
   const lines = text.replace(/^\ufeff/, "").split(/\r?\n/);
   const records: Record<string, string>[] = [];
@@ -27,7 +29,7 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     }
     fields = {};
   };
-  // Names that lead to a field, each with its indentation; and that of the items that are records.
+  // `path` holds the enclosing keys with their indentation. `item` is the indentation of the list of records.
   const path: { readonly indent: number; readonly name: string }[] = [];
   let item = Number.POSITIVE_INFINITY;
   for (let at = 0; at < lines.length; ) {
@@ -51,7 +53,7 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     if (value === "" && key.test(lines[at] ?? "")) continue;
     const from = at;
     const more: string[] = [];
-    // What is further in than the field goes on with its value, and so do empty lines between.
+    // The value continues on lines that are indented further than its key, and on empty lines between them.
     while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
       more.push(lines[at++] ?? "");
     }
@@ -67,7 +69,7 @@ function indentOf(line: string): number {
   return line.search(/\S|$/);
 }
 
-/** A value with the lines in which it goes on. */
+/** Parses a YAML scalar from its first line and its continuation lines. */
 function scalar(begin: string, more: readonly string[]): string {
   if (/^[|>][-+\d]*$/.test(begin)) {
     const indent = Math.min(...more.filter((line) => /\S/.test(line)).map(indentOf));
@@ -84,7 +86,9 @@ function scalar(begin: string, more: readonly string[]): string {
   }
 }
 
-/** Lines that are one: an empty one stands for a line break, and a backslash at the end for no blank. */
+/**
+ * Joins folded lines with spaces. An empty line becomes a line break, and a trailing backslash joins without a space.
+ */
 function folded(lines: readonly string[]): string {
   let text = lines[0] ?? "";
   for (const line of lines.slice(1)) {

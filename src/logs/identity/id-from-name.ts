@@ -1,23 +1,23 @@
-/** Ids of servers in the names of files, hosts, containers and pods. */
+/** Derives server ids from the names of files, hosts, containers and pods. */
 
-/** Whether names of files count servers from 0: one of them is called so, as logs that are saved pod by pod. */
+/** Checks whether the file names number servers from 0, as logs saved from Kubernetes pods do. */
 export function areNamesZeroBased(files: readonly string[]): boolean {
   return files.some((file) => sidFromName(file, false) === 0);
 }
 
 /**
- * `zk1`, `prodzk1`, `pzoo-0`, `node-2`. Not a version (zookeeper-3.8.0), not a date (zookeeper-2026-11-22), not the pod of a
- * Deployment (zookeeper-6c7d9b8f5d-2kx8p).
+ * Matches the server number in `zk1`, `prodzk1`, `pzoo-0` or `node-2`. It does not match a version (zookeeper-3.8.0), a
+ * date (zookeeper-2026-11-22) or a Deployment's pod (zookeeper-6c7d9b8f5d-2kx8p).
  */
 const named =
   /(?:(?:^|[^a-z])(?:server|node|myid)|zookeeper|zoo|zk)[-_.]?(\d{1,3})(?![\d]|\.\d|[\da-z]{5,9}-[\da-z]{5}(?![\da-z]))/i;
 
 /**
- * The id in a name, such as zookeeper-3.log, zk1/zookeeper.log, zoo3_1; that of a pod, whose names count from 0, is by
- * custom one more.
+ * Returns the sid in a name such as zookeeper-3.log, zk1/zookeeper.log or zoo3_1. Pods are numbered from 0, so by
+ * convention a pod's sid is its number plus one.
  */
 export function sidFromName(name: string, pod: boolean): number | undefined {
-  // A task of a swarm: the service, its number among those of that service, and an id.
+  // A Docker Swarm task is named SERVICE.SLOT.ID.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
@@ -27,12 +27,12 @@ export function sidFromName(name: string, pod: boolean): number | undefined {
   return undefined;
 }
 
-/** What a collector of logs calls a file of a pod: "kafka_zk-0_5f0c…" */
+/** Matches the uid in a log collector's name for a pod's file, such as "kafka_zk-0_5f0c…". */
 const collected = /_[\da-f]{8}-?[\da-f]{4,}/;
 
 /**
- * What people call the server whose number `sidOfName` finds in a name: the file, folder, host, container or pod; undefined where
- * it is no name by itself.
+ * Returns the file, folder, host, container or pod name in which {@link sidFromName} finds the sid, for display.
+ * Returns undefined if there is no usable name.
  */
 export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];

@@ -1,4 +1,4 @@
-/** Which server wrote a line. */
+/** Determines which server wrote each line of a log. */
 
 import { parseSid } from "../layout/layouts.ts";
 import type { Line } from "../model/line.ts";
@@ -6,59 +6,63 @@ import { YearAndZoneResolver } from "../time/year-and-zone.ts";
 import type { Zone } from "../time/zone.ts";
 import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
 
-/** More streams in one log are not told apart: so many names are junk. */
+/** The maximum number of writers in one log. More than this means that the names are not real server names. */
 export const maxWriters = 1000;
 
-/** When a line was written: as it shows it, and as in `LogRecord`. */
+/** A line's timestamp. The fields have the same meaning as in `LogRecord`. */
 export interface LineTime {
   readonly at: string;
   readonly ms: number;
   readonly tickMs: number;
 }
 
-/** One server that writes into a log; a server that starts again in the same log is the same one. */
+/** One server that writes to a log. It remains the same writer after a restart. */
 export interface Writer {
-  /** As `LogRecord.stream`; undefined while it may be the one before. */
+  /** See `LogRecord.stream`. Undefined while this may still turn out to be the previous writer. */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
-  /** Undefined until a line tells it. */
+  /** The server's id, or undefined until a line reveals it. */
   sid: number | undefined;
-  /** The time of its last line that showed one. */
+  /** The time of the writer's last line that had a timestamp. */
   last: LineTime | undefined;
-  /** Whether its lines have a layout, so that one without is a part of the line before. */
+  /** True if the writer's lines have a layout header, so a line without one continues the previous entry. */
   headed: boolean;
   /** The latest time so far, in ms. */
   latestMs: number;
-  /** Whom it could not call, as long as its own id is not known: it is none of them. */
+  /** The sids that it failed to connect to while its own id was unknown. It cannot be one of those servers. */
   readonly called: Set<number>;
-  /** Its first lines: where one of them comes again, a copy of the log begins. */
+  /** The writer's first lines. If one of them appears again, a duplicate of the log begins there. */
   readonly early: Set<string>;
-  /** Up to this time, in ms, a copy says again what was said. */
+  /** Lines up to this time, in ms, are duplicates. */
   repeatedMs: number;
-  /** Who wrote before it, where a process begins, or another log that was joined to the first. */
+  /** The previous writer, if this one began at a process start or at the start of a concatenated log. */
   readonly before: Writer | undefined;
-  /** Whether it is surely not that one: it began before that ended. */
+  /** True if this cannot be the previous writer, because it started before that one's last line. */
   readonly isOther: boolean;
-  /** The one that it turned out to be. */
+  /** The known writer that this one turned out to be. */
   same: Writer | undefined;
 }
 
-/** The lines of one log with one prefix: the servers in it, and whose the last line was. */
+/** The writers that share one line prefix in a log. `current` wrote the most recent line. */
 interface Group {
   readonly prefix: string;
   readonly pod: boolean;
   readonly writers: Writer[];
   current: Writer;
-  /** Those that have told no id so far, but for the first. */
+  /** The writers after the first whose id is still unknown. */
   nameless: Writer[];
 }
 
-/** Where it says its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)", "myid=1", "3 (myid)", "Zookeeper ID 3", "EXISTING_ID=3". */
+/**
+ * Matches a server stating its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)", "myid=1", "3 (myid)",
+ * "Zookeeper ID 3" or "EXISTING_ID=3".
+ */
 const told =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Texts of which no pattern need know, longer than the shortest of theirs: with an id, or above an exception that is sought, whose
- * server and time they tell.
+ * Extra keywords for lines that match no pattern but help to identify the writer. They reveal its id, or give the
+ * server and time for the exception below them. None is shorter than the shortest pattern keyword, which would slow the
+ * search.
  */
 export const idKeywords: readonly string[] = [
   "my id = ",
@@ -70,21 +74,21 @@ export const idKeywords: readonly string[] = [
   "Writing myid: ",
   "Reading configuration from: ",
 ];
-/** The first that a server says (QuorumPeerConfig.parse), before it knows its id. */
+/** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
 const beginning = "Reading configuration from: ";
-/** Threads of a server log some ms out of order, so that only more than this is a clock that went backwards. */
+/** Threads log slightly out of order, so only a larger step backwards than this counts as a clock change. */
 export const maxClockJitterMs = 1000;
-/** What `head` and `tail` write before the lines of each of several files: "==> zk1/zookeeper.log <==". */
+/** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
 const fileHeading = /^==> (\S.*) <==$/;
-/** Parts of it that are long enough to be sought. */
+/** The parts of a file heading that are long enough to be search keywords. */
 export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
-/** The servers that write into one log. */
+/** Tracks the servers that write to one log, and attributes each line to one of them. */
 export class Writers {
   private readonly groups = new Map<string, Group>();
   private count = 0;
   private loose: Writer | undefined;
-  /** The file whose lines follow, where several are in one. */
+  /** The name in the last file heading, if several files were concatenated. */
   private heading = "";
   private readonly nextStream: () => number;
   private readonly zone: Zone;
@@ -97,8 +101,8 @@ export class Writers {
   }
 
   /**
-   * Who wrote a line: the server with the id that it shows, else the one that last wrote with the same prefix. Until
-   * an id is seen the lines of a prefix are one server's; the first id is then theirs.
+   * Returns the writer of a line: the server whose id it shows, or else the last writer with the same prefix. Lines
+   * before the first id belong to the server with that id.
    */
   of(line: Line): Writer {
     const group = this.groupOf(line);
@@ -117,11 +121,11 @@ export class Writers {
   }
 
   /**
-   * Who wrote a line after all, where it may be another server than the one above it: a process begins, or times go back, as
-   * where logs were joined. The next id tells.
+   * Starts a provisional new writer if a process starts or the time goes backwards, as in concatenated logs. The next
+   * id shows whether it is really another server. Otherwise returns `writer`.
    *
-   * @param writer as `of` has it
-   * @param ms when it was written; undefined where it shows no time
+   * @param writer the result of `of` for this line
+   * @param ms the line's time, if it has one
    */
   next(writer: Writer, line: Line, ms: number | undefined): Writer {
     if (line.myid !== undefined) return writer;
@@ -138,7 +142,7 @@ export class Writers {
     return group.current;
   }
 
-  /** One that has no id, and nothing to do with the others. */
+  /** Returns the placeholder writer for lines that cannot be attributed to any server. */
   nobody(): Writer {
     if (!this.loose) {
       this.loose = this.add(undefined);
@@ -147,7 +151,7 @@ export class Writers {
     return this.loose;
   }
 
-  /** Gives the one that writes the id that it has told: it may be one that is known. */
+  /** Assigns an id to the current writer, merging it with a known writer that has the same id. */
   private name(group: Group, sid: number): void {
     const { current } = group;
     const known = group.writers.find((writer) => writer.sid === sid);
@@ -169,17 +173,17 @@ export class Writers {
   private unite(group: Group, writer: Writer, known: Writer): void {
     writer.same = known;
     known.last = writer.last;
-    // Where its clock was put back, it goes on from there.
+    // If the server's clock was set back, continue from the new time.
     known.latestMs = known === writer.before ? writer.latestMs : Math.max(known.latestMs, writer.latestMs);
     known.repeatedMs = Math.max(known.repeatedMs, writer.repeatedMs);
     if (group.current === writer) group.current = known;
   }
 
-  /** Takes those that have told no id for the ones before them, unless that cannot be. */
+  /** Merges each writer without an id into the previous one, unless they must be different servers. */
   settle(): void {
     for (const group of this.groups.values()) this.settleIn(group);
     const all = [...this.groups.values()].flatMap(({ writers }) => writers).filter((writer) => writer !== this.loose);
-    // Of a log of one server all is its own.
+    // If the log has only one server, the unattributed lines belong to it.
     if (this.loose && all.length === 1) this.loose.same = all[0];
   }
 
@@ -194,14 +198,14 @@ export class Writers {
   }
 
   /**
-   * Gives those whose lines never showed an id the one of their name, as a last resort.
+   * As a last resort, derives the ids that are still unknown from file names and line prefixes.
    *
    * @param file the name of the log
-   * @param isFromZero whether the names of all logs count from 0, as those of pods do
-   * @param pods what is known to be one, by its name
-   * @param unnamed the id of those whose names have none either, if they are to have one
-   * @param said those who said anything; the others are left alone
-   * @returns each with the name it was taken from; `sid` is undefined where the name has none either
+   * @param isFromZero true if the logs' names number servers from 0, as pod names do
+   * @param pods the names that are known to be pods
+   * @param unnamed the fallback id if the name has no number
+   * @param said the writers that have records; the others are skipped
+   * @returns each name tried and the sid derived from it, which is undefined if there is none
    */
   resolve(
     file: string,
@@ -211,7 +215,7 @@ export class Writers {
     said: ReadonlySet<Writer>,
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
-    // Where one is called 0, they are counted from there, as pods are.
+    // If one prefix has the number 0, all are numbered from 0, like pods.
     const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0);
     const all = [...this.groups.values()].flatMap((group) => group.writers.map((writer) => ({ ...group, writer })));
     for (const { prefix, pod, writers, writer: current } of all) {
@@ -219,11 +223,11 @@ export class Writers {
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || isZero));
-      // A pod whose log stands alone does not show that pods count from 0, unless it calls the one of that number.
+      // A server never connects to itself. If it dials the number in its own name, the names must be numbered from 0.
       const isNext = shown !== undefined && current.called.has(shown) && !current.called.has(shown + 1);
       const isCalled = shown !== undefined && current.called.has(shown);
       const sid = isNext ? shown + 1 : isCalled ? undefined : shown;
-      // The name of a log is that of one of those in it.
+      // A file's name identifies only one of the servers in it.
       const isFree = !writers.some((writer) => writer.sid === sid);
       current.sid = isFree ? (sid ?? unnamed) : unnamed;
       resolved.push({ name, sid: isFree ? sid : undefined });
@@ -264,7 +268,7 @@ export class Writers {
   }
 }
 
-/** An ensemble has no more servers than that. */
+/** The maximum number of dialled sids to record. No real ensemble is larger. */
 const maxCalled = 100;
 
 function noteCalled({ called }: Writer, message: string): void {
@@ -274,7 +278,7 @@ function noteCalled({ called }: Writer, message: string): void {
   if (to && called.size < maxCalled) called.add(Number(to));
 }
 
-/** The thread that writes to the disk has the id of its server behind it; a stand-alone server's has 0. */
+/** Returns the sid in the name of the SyncThread. A standalone server's "SyncThread:0" is ignored. */
 function idOfThread(text: string): number | undefined {
   const digits = /\bSyncThread:([1-9]\d{0,15})\b/.exec(text)?.[1];
   return digits ? parseSid(digits) : undefined;

@@ -2,27 +2,27 @@ import type { Line } from "../model/line.ts";
 import { memoize } from "../model/memoize.ts";
 import { daysFromCivil } from "../time/zone.ts";
 
-/** What docker compose puts before a line. */
+/** Matches the container name that docker compose puts before "|" on each line. */
 const composeName = /^([\w.@-]+) +$/;
-/** What stands behind the time in the layout that ZooKeeper has without a configuration of its own, from 3.5 on. */
+/** The text after the timestamp in ZooKeeper's default layout, since 3.5. */
 const idBefore = " [myid:";
-/** What stands before the thread, as it is written for most lines, and any. */
+/** The text before the thread name: `usual` lists the common cases, and `level` matches any level. */
 const usual = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
 const classAtEnd = /:[\w.$]+@[\d?]+$/y;
 const threadId = /\[myid=(\d{1,15})\]/;
-/** Of `2026-11-22 09:54:13,058`. */
+/** The length of a timestamp such as `2026-11-22 09:54:13,058`. */
 const timeLength = 23;
 
-/** Of longer lines nothing is kept. */
+/** The maximum line length for this fast path. */
 const longest = 2000;
 const knownName = memoize((text) => composeName.exec(text)?.[1]);
 
-/** The last day that was asked for, as it stands before a time: lines of one day stand together. */
+/** The last date parsed, cached because consecutive lines usually have the same one. */
 let day = { date: "", ms: 0 };
 
 /**
- * Takes a line of the most common layout apart, in a fraction of the time that it takes to try all layouts.
+ * Parses a line in ZooKeeper's default layout. This is a fast path that avoids trying every layout.
  *
  * @returns undefined for any other line
  */
@@ -46,7 +46,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
   const place = text.slice(from, to);
-  // Another thing in brackets may stand behind the thread.
+  // A second bracketed field follows the thread, so leave the line to the general parser.
   if (place.includes("][")) return undefined;
   const colon = place.lastIndexOf(":");
   classAtEnd.lastIndex = colon;
@@ -64,7 +64,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   };
 }
 
-/** The digits there as a number; undefined where there is anything else, or more than an id has. */
+/** Parses the digits in a range as an id. Returns undefined if there are other characters or too many digits. */
 function idAt(text: string, from: number, to: number): number | undefined {
   if (to - from > 15) return undefined;
   let id = 0;
@@ -75,14 +75,14 @@ function idAt(text: string, from: number, to: number): number | undefined {
   return id;
 }
 
-/** Where the thread begins behind a level; -1 where no level stands there. */
+/** Returns the offset of the thread name after the level at `at`, or -1 if there is no level there. */
 function placeFrom(text: string, at: number): number {
   for (const each of usual) if (text.startsWith(each, at)) return at + each.length;
   level.lastIndex = at;
   return level.test(text) ? level.lastIndex : -1;
 }
 
-/** The id in the name of a thread. */
+/** Returns the sid in a thread name, if any. */
 function idIn(thread: string): number | undefined {
   const myid = threadId.exec(thread)?.[1];
   return myid === undefined ? undefined : Number(myid);
@@ -93,7 +93,7 @@ function isDigit(text: string, at: number): boolean {
   return code >= 48 && code <= 57;
 }
 
-/** Whether a time such as `2026-11-22 09:54:13,058` stands there. */
+/** Checks for a timestamp such as `2026-11-22 09:54:13,058` at this offset. */
 function isTime(text: string, from: number): boolean {
   for (let at = 0; at < timeLength; at++) {
     const sign = signs[at] as number;
@@ -102,7 +102,7 @@ function isTime(text: string, from: number): boolean {
   return true;
 }
 
-/** The characters of a time that are no digits. */
+/** The character code at each position of a timestamp, or 0 for a digit. */
 const signs = Array.from("0000-00-00 00:00:00,000", (sign) => (sign === "0" ? 0 : sign.charCodeAt(0)));
 
 function stampAt(text: string, from: number): Line["stamp"] {
@@ -114,7 +114,7 @@ function stampAt(text: string, from: number): Line["stamp"] {
   const two = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (two(11) * 60 + two(14)) * 60 + two(17);
   const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + two(21);
-  // A part of a text that is longer than 12 characters keeps the whole text alive, and times are held for long.
+  // In V8, a slice of more than 12 characters keeps the whole line in memory, and timestamps are kept for a long time.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
 }

@@ -1,29 +1,29 @@
-/** Lines that are JSON: of docker's own files, journald, ECS, logstash, log4j2, Loki, filebeat and cloud consoles. */
+/** Parses JSON log lines from Docker, journald, ECS, logstash, log4j2, Loki, filebeat and cloud consoles. */
 import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs } from "../time/timestamp.ts";
 
-/** What an object on a line says of what a server logged. */
+/** The fields extracted from a JSON log line. */
 export interface JsonLine {
-  /** What the server wrote, as a rule with a layout of its own; the first line, and those below it. */
+  /** The first line that the server wrote, usually in its own layout. `below` has the remaining lines. */
   readonly text: string;
   readonly below: readonly string[];
   readonly stamp: Timestamp | undefined;
   readonly thread: string;
   readonly myid: string | undefined;
-  /** Of the pod, container or host that it is from. */
+  /** The name of the pod, container or host. */
   readonly name: string;
   readonly pod: boolean;
 }
 
 type Leaf = readonly [path: string, value: string | number];
 
-/** Fields by the ends of their paths, the more telling ones first. */
+/** Patterns that identify fields by the end of their path. */
 const fields = {
   text: /(?:^|\.)(?:log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
   time: /(?:^|\.)(?:@timestamp|timestamp|time|ts|asctime|datetime|date|timeMillis|__REALTIME_TIMESTAMP|_SOURCE_REALTIME_TIMESTAMP|eventTime|receiveTimestamp|timeUnixNano|t)$/i,
   thread: /(?:^|\.)(?:thread|thread[._]?name)$/i,
   logger: /(?:^|\.)(?:logger|logger_?name|log\.logger|class|category)$/i,
   myid: /(?:^|\.)myid$/i,
-  /** Of an exception, as ECS has it beside the message: its class, and its own message. */
+  /** The class and the message of an exception, which ECS stores separately from the log message. */
   errorType: /(?:^|\.)(?:error|err|exception)\.(?:type|class|class_?name)$/i,
   errorText: /(?:^|\.)(?:error|err|exception|thrown|cause)\.(?:localized)?(?:message|msg)$/i,
   stack: /(?:stack_?trace|extendedStackTrace|\bexception|thrown\.\w+|throwable)$/i,
@@ -31,15 +31,15 @@ const fields = {
   name: /(?:^|[._])(?:container[._]?name|hostname|host|host\.name|_HOSTNAME|instance|node|source_host|tag|@?log_?stream(?:_?name)?)$/i,
 };
 
-/** As OpenTelemetry wraps a value. */
+/** Matches the keys with which OpenTelemetry wraps a value. */
 const typedValue = /^(?:string|int)Value$/;
 
 const deepest = 6;
 
 /**
- * Takes an object apart that stands in a line, with what stands before it left out.
+ * Parses the JSON object in a line, which may have other text before it.
  *
- * @returns undefined where there is none, or none that has a message
+ * @returns undefined if there is no object, or it has no message
  */
 export function parseJsonLine(text: string): JsonLine | undefined {
   const from = text.search(/\{\s*"/);
@@ -47,7 +47,7 @@ export function parseJsonLine(text: string): JsonLine | undefined {
   const leaves = leavesOf(parsed(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
   const said = textOf(leaves);
   if (said === undefined) return undefined;
-  // A log shipper may have wrapped what was JSON already.
+  // A log shipper may have wrapped a line that was already JSON.
   const within = said.startsWith("{") ? parseJsonLine(said) : undefined;
   const outer = findTimestamps(text.slice(0, from)).at(-1)?.stamp;
   const stamp = completedBy(within?.stamp, completedBy(timeOf(leaves), outer));
@@ -67,12 +67,12 @@ export function parseJsonLine(text: string): JsonLine | undefined {
   };
 }
 
-/** The text of an object that is a record of a log; undefined where it is none. */
+/** Returns the message of a log record, or undefined if the object has none. */
 export function jsonMessageOf(record: object): string | undefined {
   return textOf(leavesOf(record, "", 0));
 }
 
-/** When a record was written, as it says. */
+/** Returns the timestamp of a log record as text, if it has one. */
 export function jsonTimeOf(record: object): string | undefined {
   return timeOf(leavesOf(record, "", 0))?.at;
 }
@@ -89,11 +89,11 @@ function parsed(text: string): unknown {
   }
 }
 
-/** The strings and numbers in a value, each with the names that lead to it. */
+/** Flattens a value into its strings and numbers, each with its dotted path. */
 function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof value === "string" || typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null || depth > deepest) return [];
-  // journald writes text as bytes where it has control characters.
+  // journald writes text as a byte array if it contains control characters.
   if (
     Array.isArray(value) &&
     value.length > 0 &&
@@ -118,7 +118,7 @@ function textOf(leaves: readonly Leaf[]): string | undefined {
     ([path, value]) =>
       fields.text.test(path) && !fields.errorText.test(path) && typeof value === "string" && value.trim() !== "",
   );
-  // Of several the longest is the whole one.
+  // If several fields match, the longest has the complete message.
   return named.map(([, value]) => String(value)).sort((one, other) => other.length - one.length)[0];
 }
 

@@ -1,4 +1,4 @@
-/** Where in a line what stands, in all the layouts in which servers' logs are found. */
+/** Splits a log line into prefix, timestamp, thread and message, for every known layout. */
 
 import type { Line } from "../model/line.ts";
 import { translateOsMessages } from "../os-messages/chinese.ts";
@@ -11,8 +11,8 @@ const escapes =
   /\x1b\[[0-?]*[ -/]*[@-~]|\x9b[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?|\x1b[ -/]*[0-~]/g;
 
 /**
- * The text without escape sequences, control characters, and those that are invisible or reorder text; what the system
- * says in it is in English.
+ * Removes escape sequences, control characters and invisible or direction-changing characters from a line. Also
+ * translates operating system messages into English.
  */
 export function sanitizeLine(text: string): string {
   if (isPrintableAscii(text)) return text;
@@ -23,13 +23,13 @@ export function sanitizeLine(text: string): string {
   return /[^\0-\x7f]/.test(shown) ? translateOsMessages(shown) : shown;
 }
 
-/** What docker compose put before a line that is no JSON; undefined where it put nothing. */
+/** Returns the docker compose prefix of a line. Returns undefined if it has none or contains JSON. */
 export function composePrefixOf(text: string): string | undefined {
   const name = matchAt(compose, text, 0)?.[1];
   return name === undefined || text.includes('{"') ? undefined : name;
 }
 
-/** Whether all of it is printable ASCII; quicker than a regular expression, and asked for every line. */
+/** Checks for printable ASCII. This runs for every line, and a loop is faster than a regular expression. */
 function isPrintableAscii(text: string): boolean {
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
@@ -38,7 +38,7 @@ function isPrintableAscii(text: string): boolean {
   return true;
 }
 
-/** Of docker compose, and of swarm, whose names have an @. */
+/** Matches the line prefix of docker compose, and of Swarm, whose names contain "@". */
 const compose = /([\w.@-]+) +\| ?/y;
 const pod = /\[pod\/([\w.-]+)\/[\w.-]+\] ?/y;
 const syslog =
@@ -46,36 +46,38 @@ const syslog =
 const syslogTag = / (\S+) [\w./-]+\[\d+\]: ?/y;
 const date =
   /\[?((\d{4})[-/](\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?![\w-]))?)\]? ?/y;
-/** What Kubernetes' containerd and CRI-O put behind the time: the stream, and whether the line is a whole one. */
+/** Matches the stream name and the full/partial flag that containerd and CRI-O write after the timestamp. */
 const cri = /(?:stdout|stderr) [FP](?::\S*)? /y;
-/** The same without the year. */
+/** Matches a timestamp without a year. */
 const monthDay = /\[?((\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?)\]? /y;
 
-/** What logback writes without a configuration: the time of day, and then the thread. */
+/** Matches the start of logback's default layout: the time of day, followed by the thread. */
 const timeOnly = /((\d\d):(\d\d):(\d\d)\.(\d{3})) (?=\[)/y;
 
 const levels = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)";
-/** "[myid:1] - INFO  [thread:Class@line] - message", Apache's; Debian's has no id. */
+/** Matches Apache's layout, "[myid:1] - INFO  [thread:Class@line] - message", and Debian's, which has no id. */
 const apache = new RegExp(
   ` *(?:\\[myid[:=](\\d*)\\] )?- ${levels} +\\[(.*?)(?::[\\w.$]+@[\\d?]+)?\\](?:\\[[^\\]]*\\])? - `,
   "y",
 );
-/** "INFO message (class) [thread]", Confluent's and Strimzi's; "[thread] INFO class - message", logback's own. */
+/** Matches "INFO message (class) [thread]" (Confluent, Strimzi) and "[thread] INFO class - message" (logback). */
 const other = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
-/** A class as layouts shorten it, told from the beginning of a message ("Notification: ") by its dots or capitals. */
+/**
+ * Matches a possibly abbreviated class name. Its dots or capitals distinguish it from a message like "Notification: ".
+ */
 const classFirst =
   /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
 const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
-/** Class and thread together are no longer; so that hostile lines cost no more than others. */
+/** The maximum length of a trailing class and thread. It bounds the matching time on hostile input. */
 const maxPlace = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
 /**
- * Takes a line apart. What no layout is known for is a message all of it: lines of an exception, of a configuration
- * that a start script prints.
+ * Parses a log line. If it has no known layout, the whole line is the message. That applies to stack traces and to
+ * configuration printed by a start script.
  *
- * @param text fit for a terminal
+ * @param text a line that has been passed through {@link sanitizeLine}
  */
 export function parseLine(text: string): Line {
   return parseDefaultLayout(text) ?? takeAnyApart(text);
@@ -98,19 +100,19 @@ function takeAnyApart(text: string): Line {
   };
 }
 
-/** The id in the name of a thread, such as "QuorumPeer[myid=1]". */
+/** Returns the sid in a thread name such as "QuorumPeer[myid=1]". */
 export function sidOfThread(thread: string): number | undefined {
   const id = threadId.exec(thread)?.[1];
   return id === undefined ? undefined : parseSid(id);
 }
 
-/** A sid as a log writes it, undefined when it is none. */
+/** Parses a logged sid. Returns undefined unless it is a safe integer. */
 export function parseSid(digits: string): number | undefined {
   const sid = Number(digits);
   return Number.isSafeInteger(sid) ? sid : undefined;
 }
 
-/** What stands before the message's own layout, and the time: ZooKeeper's own goes before that of who forwarded it. */
+/** Parses the prefixes and timestamps at the start of a line. ZooKeeper's own timestamp overrides a forwarder's. */
 function takeFront(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
   let [at, prefix, isPod] = [0, "", false];
   let stamp: Timestamp | undefined;
@@ -152,7 +154,7 @@ function takeFront(text: string): { at: number; prefix: string; isPod: boolean; 
   }
 }
 
-/** Level, thread and class, wherever they stand; undefined where there are none. */
+/** Parses the level, thread and class, before or after the message. Returns undefined if no layout matches. */
 function takeHead(
   text: string,
   from: number,
@@ -211,7 +213,7 @@ function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Timestamp 
   return withoutYear(at as string, Number(month), Number(day), time);
 }
 
-/** @param time hour, minute, second, and fraction of a second */
+/** @param time the hour, minute, second and fraction of a second */
 function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Timestamp {
   const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
   return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };

@@ -1,6 +1,6 @@
 /**
- * Lines whose layout is not known. The texts of ZooKeeper's messages are the same in all of them: so the message is found
- * by its own text, and time, server and thread are taken from what stands around it.
+ * Parses lines in an unknown layout. ZooKeeper's messages are the same in every layout, so the message is found by its
+ * text. The time, server and thread are then taken from the text around it.
  */
 
 import type { Line } from "../model/line.ts";
@@ -9,22 +9,22 @@ import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { completeTimestamp, findTimestamps } from "../time/timestamp.ts";
 import { parseSid } from "./layouts.ts";
 
-/** What stands before a message, and behind it, is looked at no further. */
+/** The maximum number of characters examined before and after a message. */
 const maxAround = 2000;
-/** No name of a class or thread is longer. */
+/** The maximum length of a class or thread name. */
 const maxName = 200;
-/** So many places before a text that is sought, and behind the message, are tried for its ends. */
+/** The maximum numbers of start and end positions tried for a message. */
 const maxStarts = 16;
 const maxEnds = 48;
 
-/** A command that searches a log for a text, copied with what it found. */
+/** Matches a search command such as grep that was copied along with its output. */
 const sought = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
-/** A message in a line, and what it says; `entry` is undefined where only the id in it matters. */
+/** A message found in a line. `entry` is undefined if the line only reveals its writer's id. */
 export interface FoundMessage {
   readonly line: Line;
   readonly entry: Entry | undefined;
-  /** The exception that stands behind it in the same line. */
+  /** The exception that follows the message on the same line. */
   readonly cause: string | undefined;
 }
 
@@ -33,26 +33,26 @@ interface Hit {
   readonly pattern: Pattern | undefined;
 }
 
-/** Finds messages in lines by their texts. */
+/** Finds known messages anywhere in a line by their keywords. */
 export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #others: readonly string[];
 
-  /** @param others texts with which messages begin that no pattern knows, and that show an id */
+  /** @param others the keywords of messages that match no pattern but reveal an id */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.#others = others;
   }
 
   /**
-   * The message in a line, undefined where there is none that is known.
+   * Returns the known message in a line, or undefined if there is none.
    *
-   * @param text fit for a terminal
-   * @param patterns those that can know it
-   * @param thread where the text is known to begin with the message: the thread that wrote it; an id alone is then of no use
+   * @param text a sanitized line
+   * @param patterns the patterns to try
+   * @param thread pass the thread name if `text` is known to start with the message; id-only messages are then ignored
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
-    // An id alone is no message.
+    // Skip copied search commands. If the layout is known, a line with only an id needs no search either.
     if (thread === undefined ? sought.test(text) : patterns.length === 0) return undefined;
     let first = Number.POSITIVE_INFINITY;
     let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
@@ -60,9 +60,10 @@ export class MessageFinder {
       if (!pattern) return thread === undefined ? onlyId(text, at) : undefined;
       for (const from of thread === undefined ? startsBefore(text, at) : [0]) {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
-        // A message may begin as another does; what says more of the line is right.
+        // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= reach) continue;
-        // A state is one word, which may stand in any sentence, and a member is one of a list (ZOO_SERVERS).
+        // A state is one word that any sentence may contain, and a member may be part of a list (ZOO_SERVERS). Both
+        // must directly follow a layout header.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !isFront(text.slice(0, from)))) continue;
         [longest, reach] = [found, end];
@@ -74,13 +75,13 @@ export class MessageFinder {
     return longest;
   }
 
-  /** Whether a message that a pattern knows may begin in the text. */
+  /** Checks whether the text contains the keyword of any pattern. */
   knows(text: string): boolean {
     for (const { pattern } of this.#hits(text, this.#patterns)) return pattern !== undefined;
     return false;
   }
 
-  /** Where the texts stand that are sought, in the order of the patterns. */
+  /** Yields the position of each keyword in the text, in pattern order. */
   *#hits(text: string, patterns: readonly Pattern[]): Generator<Hit> {
     let isKnown = false;
     for (const pattern of patterns) {
@@ -88,7 +89,7 @@ export class MessageFinder {
         const at = placeOf(word, text);
         if (at < 0 || at >= maxAround) continue;
         isKnown = true;
-        // What a word begins with that is no letter only stands before the message.
+        // Leading non-word characters of a keyword are not part of the message.
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
       }
     }
@@ -99,7 +100,9 @@ export class MessageFinder {
   }
 }
 
-/** Where a word stands in a line; one that ends with a line break ends the line. */
+/**
+ * Returns the position of a keyword, or -1. A keyword that ends in a line break matches only at the end of the line.
+ */
 function placeOf(word: string, text: string): number {
   if (word.charCodeAt(word.length - 1) >= 0x20) return text.indexOf(word);
   return text.endsWith(word.slice(0, -1)) ? text.length - word.length + 1 : -1;
@@ -109,13 +112,13 @@ function onlyId(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
-/** Where a message may begin that has a known text at `at`: there, or some words before. */
+/** Yields the possible starts of a message with a keyword at `at`: that position, then each earlier word. */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
   let count = 1;
   for (let from = at - 1; from >= 0 && count < maxStarts && at - from < maxAround; from--) {
     const next = text[from + 1] as string;
-    // A name such as docker-entrypoint.sh is one word.
+    // A name such as docker-entrypoint.sh counts as one word.
     const isParted =
       /[\s"'`|>:\])]/.test(text[from] as string) ||
       (text[from] === "-" && !/[a-z]/.test(text[from - 1] ?? "")) ||
@@ -129,11 +132,13 @@ function* startsBefore(text: string, at: number): Generator<number> {
   }
 }
 
-/** What may stand behind a message: a class, a thread, a time, a quote, a line end that was written out, an exception. */
+/**
+ * Matches the start of text that may follow a message: a class, thread, time, quote, escaped line break or exception.
+ */
 const behind =
   /\s+(?=\d{4}-\d\d-\d\d[T ]\d\d:)|\s+[([{]|\s{2,}|["'`<|,;)\]}]|\\[nrtu]|\s*(?=(?:javax?|org|com|io|sun|jdk)\.[\w.$]*(?:Exception|Error)\b)|\s+(?=[\w.-]+=)/g;
 
-/** Class and thread as some layouts have them at the end. */
+/** Matches the class and thread that some layouts put at the end of a line. */
 const place = /(?<! ) +\((?:[\w$]+\.)*[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?$/;
 
 function messageFrom(
@@ -151,7 +156,9 @@ function messageFrom(
   return undefined;
 }
 
-/** Where a message may end that a text begins with: before class and thread, and else as late as may be. */
+/**
+ * Yields the possible ends of a message at the start of `text`: before a trailing class, then from longest to shortest.
+ */
 function* endsOf(text: string): Generator<number> {
   yield text.length - (place.exec(text.slice(-maxAround))?.[0].length ?? 0);
   const ends = [...text.slice(0, maxAround).matchAll(behind)].map(({ index }) => index).filter((end) => end > 0);
@@ -161,12 +168,12 @@ function* endsOf(text: string): Generator<number> {
 const level = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|NOTICE)";
 const levels = new RegExp(`\\b${level}\\b`, "i");
 const onlyLevel = new RegExp(`^\\W*${level}\\W*$`, "i");
-/** A class, as layouts shorten it or not: with a package, or with capitals within; the line of the source may follow. */
+/** Matches a class name, which has a package or inner capitals, and an optional source line number. */
 const classes =
   /(?:\b(?:[a-z][\w-]*\.)+[A-Z][\w$]*|\b(?=\w*[a-z])[A-Z]\w*[A-Z][\w$]*|\b(?:Leader|Learner|Listener|Follower|Observer|Login)\b)(?:\.java)?(?:[@:]\d+)?/;
 const onlyClass = new RegExp(`^${classes.source}:?$`);
 
-/** Whether a text ends as that does which layouts put before a message, and not as a sentence. */
+/** Checks whether `before` ends like a layout header rather than like part of a sentence. */
 function isFront(before: string): boolean {
   const [said = "", last = ""] = before.slice(-maxName).trimEnd().split(/\s+/).slice(-2);
   if (
@@ -175,14 +182,14 @@ function isFront(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // With colons between, the last of several; or a field, "pod=zk-0".
+  // Accept a level or class as the last of several colon-separated parts, or a field such as "pod=zk-0".
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
-  // Some name the method after the class.
+  // Some layouts put the method name after the class.
   return onlyClass.test(said) && /^[a-z]\w*$/.test(last);
 }
 
-/** What a line says beside its message. */
+/** Builds a `Line` for the message between `from` and `to`, taking the other fields from the text around it. */
 function lineAround(text: string, from: number, to: number): Line {
   const before = text.slice(Math.max(0, from - maxAround), from);
   const after = text.slice(to, to + maxAround);
@@ -211,7 +218,7 @@ function blanked(text: string, stamps: readonly { readonly from: number; readonl
   return rest;
 }
 
-/** The name of the thread that a text has in brackets, which may have brackets within; or else a class. */
+/** Returns the bracketed thread name in the text, which may contain nested brackets, or else a class name. */
 function threadIn(text: string): string | undefined {
   const bracketed = [...groupsIn(text)].filter((group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group));
   const thread = bracketed.find((group) => /myid=/.test(group)) ?? bracketed.at(-1);
@@ -220,12 +227,12 @@ function threadIn(text: string): string | undefined {
   return found?.trim().replace(/:[\w.$]+[@:][\d?]+$/, "");
 }
 
-/** Whether what stands in brackets is a level, an id or the name of a pod. */
+/** Checks whether bracketed text is a level, an id or a pod name. */
 function isLabel(group: string): boolean {
   return /^\s*(?:myid[:=]\d*|pod\/.*)\s*$/i.test(group) || onlyLevel.test(group);
 }
 
-/** What stands in brackets, those that are within others left in. */
+/** Yields the contents of each top-level pair of square brackets. */
 function* groupsIn(text: string): Generator<string> {
   let [depth, start] = [0, 0];
   for (let at = 0; at < text.length; at++) {
@@ -234,22 +241,22 @@ function* groupsIn(text: string): Generator<string> {
   }
 }
 
-/** So many words tell whose a line is, at most. */
+/** The maximum number of words in a line's server name. */
 const maxNames = 4;
 
-/** Words that stand before lines without telling whose they are. */
+/** Words that often precede a message but do not identify a server. */
 const commonWords =
   /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
 
 /**
- * The name of the server, container or file that stands before a line: what is left when times, level, thread, class and
- * numbers are taken away.
+ * Returns the server, container or file name before a message. It is the text that remains after removing times, level,
+ * thread, class and numbers.
  *
- * @param text without its times
- * @param time where the first of them stood; a name in brackets stands before it, and a thread behind
+ * @param text the text before the message, with its timestamps blanked out
+ * @param time the offset of the first timestamp; brackets before it hold a name, and brackets after it a thread
  */
 function nameIn(text: string, time: number): string {
-  // A line of an exception has no time, and a thread there no number at its end.
+  // Stack trace lines have no timestamp. There, only bracketed text that ends in a digit counts as a name.
   const inBrackets = time > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named = /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(time > 0 ? text.slice(0, time) : text);
   if (named?.[1] && !onlyLevel.test(named[1]) && !onlyClass.test(named[1])) return named[1];
@@ -264,7 +271,7 @@ function nameIn(text: string, time: number): string {
   return names.slice(0, maxNames).join(" ");
 }
 
-/** Where level, id or thread begin, which are no names. */
+/** Returns the offset of the first level, bracket or class, where the name must end. */
 function endOfName(text: string): number {
   const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);
   const named = text.search(classes);
@@ -274,7 +281,7 @@ function endOfName(text: string): number {
 const exceptions =
   /(?:^|[\s|:,=+>"\])])(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*?)?(?:Exception|Error)\b(?:: [^"\\]*)?)/;
 
-/** The exception that a text has in it, with its message: of a line below a message, or of what stands behind one. */
+/** Returns the exception in the text with its message, or undefined if there is none. */
 export function findException(text: string): string | undefined {
   const said = exceptions
     .exec(text.slice(0, maxAround))?.[1]

@@ -1,15 +1,15 @@
 /**
- * Servers that end after a reconfiguration. It ends all connections for elections, and until the next one nobody makes them anew: the
- * leader alone misses a server then.
+ * Detects servers that stop after a reconfiguration. A reconfiguration closes all election connections until the next
+ * election, so only the leader notices when a server stops.
  */
 
 import type { LogRecord } from "../model/record.ts";
 import type { OrderedRecord } from "../timeline/in-order.ts";
 
-/** For how long others must go on, in ms: sooner than that all may be on their way down. */
+/** How long the logs must continue after a departure, in ms. Otherwise, all servers may just be shutting down. */
 export const minSurvivalMs = 3000;
 
-/** The records of a log, without those that say of which server a leader closes the connection, up to its first reconfiguration. */
+/** Drops a log's "closing socket to learner" records up to its first reconfiguration. */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let isChanged = false;
   for await (const records of batches) {
@@ -20,11 +20,11 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
   }
 }
 
-/** Who ended, by the line on which its leader lost it: nothing more is heard of that process. */
+/** Maps each record in which the leader lost a learner to that learner's sid, if the process is never seen again. */
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
-  /** Whether the next that is heard of a server is from the same process. */
+  /** By sid: true if the server's next sign of activity comes from the same process. */
   const goesOn = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;

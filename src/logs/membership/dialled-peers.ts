@@ -1,18 +1,17 @@
-/** Whom a server calls for elections after its members have changed. */
 import type { Entry } from "../model/record.ts";
 
-/** Who looks for a leader has called everybody by then, in ms, though each may take 5 s to answer. */
+/** A LOOKING server has tried all its peers within this time, in ms, although each attempt may take 5 s. */
 const callsMs = 10_000;
 
-/** A broken log may name any number of servers; more than this are not kept. */
+/** The maximum number of sids to keep, because a corrupt log can name any number. */
 const maxSids = 1000;
 
-/** A change of members ends all connections for elections, so that a server must call each of the others anew. */
+/** Tracks the peers that a server contacts after a reconfiguration, which closes all its election connections. */
 export class DialledPeerTracker {
-  /** Those that it heard or called since; undefined where the members did not change. */
+  /** The peers heard from or dialled since the reconfiguration. Undefined if there has been none. */
   #met: Set<number> | undefined;
 
-  /** What its log says next. */
+  /** Processes the next entry of the server's log. */
   add(entry: Entry): void {
     if (entry.kind === "start") this.#met = undefined;
     else if (entry.kind === "reconfigured") this.#met = new Set();
@@ -23,17 +22,17 @@ export class DialledPeerTracker {
   }
 
   /**
-   * Those whom it would have called if they still were members.
+   * Returns the servers that it has not contacted, although it would have if they were still members.
    *
-   * @param known whom it knows from before
-   * @param lookedMs for how long it has looked for a leader
+   * @param known the previously known peers
+   * @param lookedMs how long the server has been LOOKING
    */
   missing(known: Iterable<number>, lookedMs: number): number[] {
     const met = this.#met;
     return met && lookedMs >= callsMs ? [...known].filter((sid) => !met.has(sid)) : [];
   }
 
-  /** Whether it has a connection to a server, by which it would notice that it ended. */
+  /** Checks whether the server has an election connection to `sid`, and so would notice if that server stopped. */
   reaches(sid: number): boolean {
     return this.#met?.has(sid) ?? true;
   }

@@ -1,4 +1,4 @@
-/** Who belongs to an ensemble, by its configurations and its logs. */
+/** The membership of an ensemble, according to its configuration files and logs. */
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { LogRecord } from "../model/record.ts";
 import { sortByTime } from "../timeline/in-order.ts";
@@ -8,22 +8,24 @@ import { type Member, Members } from "./members.ts";
 import { findZeroWeightServers } from "./zero-weight.ts";
 
 export interface Ensemble {
-  /** All that ever did. */
+  /** Every server that was ever a member. */
   readonly members: readonly Member[];
-  /** Where they change: who does when. */
+  /** The membership over time, if it changes. */
   readonly history?: MemberHistory | undefined;
-  /** Servers that a line shows to be gone, beside those that others cannot reach. */
+  /** Servers that stopped after a reconfiguration, keyed by the record that shows it. */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
 
-/** A member as a configuration has it. */
+/** A member as listed in a configuration file. */
 export type ConfiguredMember = Omit<Member, "inferred">;
 
 /**
- * @param seen what the records say of members
- * @param skew by sid: how far its clock is ahead, in ms
- * @param configured the members of a configuration; empty without one
- * @param latest of configurations of several versions the last
+ * Determines the membership of an ensemble from its logs and configuration.
+ *
+ * @param seen the members found in the records
+ * @param skew how far each server's clock is ahead in ms, by sid
+ * @param configured the members in the configuration, or an empty list
+ * @param latest the members in the newest configuration, if there are several versions
  */
 export function inferEnsemble(
   records: readonly LogRecord[],
@@ -33,7 +35,7 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Groups are nowhere but in a configuration, which has only those of its own members.
+  // Groups are known only for the members in a configuration, so no history is built if groups are used.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

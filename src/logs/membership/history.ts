@@ -1,4 +1,4 @@
-/** Who belonged to the ensemble when: a reconfiguration changes that while servers run. */
+/** Reconstructs how reconfigurations changed the membership of a running ensemble. */
 
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
@@ -8,13 +8,13 @@ import { DialledPeerTracker } from "./dialled-peers.ts";
 import { MemberTracker } from "./member-tracker.ts";
 import { Members } from "./members.ts";
 
-/** Who belongs to it; whoever is on neither list is no member. */
+/** The members at one time. A server on neither list is not a member. */
 export interface Membership {
   readonly voters: readonly number[];
   readonly observers: readonly number[];
 }
 
-/** Another membership, and the line from which on it holds. */
+/** A new membership and the log record at which it takes effect. */
 export interface MemberChange extends Membership {
   readonly record: LogRecord;
 }
@@ -24,29 +24,29 @@ export interface MemberHistory {
   readonly changes: readonly MemberChange[];
 }
 
-/** Servers take a new configuration within so many ms of each other. */
+/** Servers apply the same reconfiguration within this time of each other, in ms. */
 const togetherMs = 2000;
 
-/** What is known of a time between two reconfigurations. */
+/** The known membership during the period between two reconfigurations. */
 interface Era {
-  /** The first line of it; undefined of what was before all of them. */
+  /** The record that starts the period. Undefined for the period before the first reconfiguration. */
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;
-  /** Whether the logs may not name all members of that time. */
+  /** True if the logs may not name every member of this period. */
   readonly isPartial: boolean;
 }
 
-/** Whether members may have changed; without times nobody knows what was before that. */
+/** Checks whether the logs show a reconfiguration. False if timestamps are missing, as the order is then unknown. */
 export function isReconfigured(records: readonly LogRecord[]): boolean {
   const isTimed = records.every(({ tickMs }) => tickMs !== Number.POSITIVE_INFINITY);
   return isTimed && records.some(({ entry }) => entry.kind === "reconfigured");
 }
 
 /**
- * Undefined where all belonged to it all the time.
+ * Builds the membership history. Returns undefined if every server was a member throughout.
  *
- * @param last who does in the end, where a configuration says so
+ * @param last the final membership, if a configuration provides it
  */
 export function buildMemberHistory(records: readonly OrderedRecord[], last?: Membership): MemberHistory | undefined {
   const eras = new Eras();
@@ -54,12 +54,12 @@ export function buildMemberHistory(records: readonly OrderedRecord[], last?: Mem
   return eras.finish(last);
 }
 
-/** What a server does, as far as it matters to who calls whom. */
+/** The state of one server that is needed to interpret its reconfigurations and connection attempts. */
 interface Course {
   state: PeerState | undefined;
-  /** Whether it has a leader, and does not serve yet, as far as its release tells. */
+  /** True if the server has a leader but is not serving yet. Known only for releases that log phases. */
   isJoining: boolean;
-  /** Since when it looks for a leader, and its last line, in ms since 1970. */
+  /** The times at which the server entered its state and wrote its last record, in ms since 1970. */
   sinceMs: number;
   untilMs: number;
   readonly calls: DialledPeerTracker;
@@ -70,14 +70,16 @@ class Eras {
   readonly #watch = new MemberTracker();
   readonly #courses = new Map<number, Course>();
   readonly #eras: Era[] = [];
-  /** Who left, and when that was known, in ms since 1970: another change does not bring it back. */
+  /**
+   * The time at which each former member was found to have left, by sid. Later changes do not add it back by default.
+   */
   readonly #former = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
   #begun: { readonly record: LogRecord | undefined; ms: number } = { record: undefined, ms: Number.NEGATIVE_INFINITY };
 
   /**
-   * @param timed with its time by the common clock
-   * @param record the same as it was read
+   * @param timed the record with its time corrected for clock skew
+   * @param record the original record
    */
   add(timed: LogRecord, record: LogRecord): void {
     const { sid, entry, ms } = timed;
@@ -89,8 +91,8 @@ class Eras {
       calls: new DialledPeerTracker(),
     };
     this.#courses.set(sid, course);
-    // Who looks for a leader, or joins one, only learns of a change that was made before. A new ensemble numbers its first
-    // configuration then.
+    // A server that is LOOKING or joining is only learning of an earlier change. A new ensemble also assigns a version
+    // to its first configuration at that point.
     const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#begun.ms > togetherMs) {
@@ -122,7 +124,7 @@ class Eras {
     return isPlain ? undefined : { first, changes };
   }
 
-  /** What was found out until now. */
+  /** Ends the current period and stores its membership. */
   #close(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
@@ -130,7 +132,7 @@ class Eras {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? calls.missing(others, untilMs - sinceMs) : [];
     });
-    // Nobody calls observers.
+    // Servers never dial observers, so an observer that was not dialled may still be a member.
     const removed = uncalled.filter((sid) => this.#watch.roleOf(sid) !== "observer");
     const former = [...this.#former].flatMap(([sid, ms]) => (this.#watch.listedMs(sid) <= ms ? [sid] : []));
     const outsiders = new Set([...this.#watch.outsiders.map(({ sid }) => sid), ...removed, ...former]);
@@ -158,7 +160,12 @@ function follow(course: Course, { entry, ms }: LogRecord): void {
   course.calls.add(entry);
 }
 
-/** @param next what holds after it: who is in that, and nowhere else before, was only not named yet where logs are cut off */
+/**
+ * Returns the membership during a period.
+ *
+ * @param next the following membership; if the logs are incomplete, its otherwise unseen servers count as earlier
+ * members
+ */
 function membershipIn({ roles, outsiders, isPartial }: Era, next: Membership | undefined): Membership {
   const all = new Map(roles);
   if (isPartial && next) {

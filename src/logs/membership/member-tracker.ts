@@ -1,21 +1,21 @@
-/** Who belongs to the ensemble, by what leaders and voters say of each other: a reconfiguration changes it while they run. */
+/** Tracks membership across reconfigurations, based on what leaders and voters log about each other. */
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/record.ts";
 
 type Role = TraceServer["role"];
 
-/** A server that is on no list, and the line that says so. */
+/** A server that is not in the configuration, and the record that shows it. */
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * Of the leader's configuration, which does not have it; 0 where members are what zoo.cfg says. Null of a leader that had
-   * to hand over: it was removed, or its address changed.
+   * The version of the leader's configuration that lacks the server; 0 for a static zoo.cfg. Null if the server is a
+   * leader that had to hand over, because it was removed or its address changed.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
 }
 
-/** A server that a leader takes for a voting member, and the line that says so. */
+/** A server that a leader treats as a voting member, and the record that shows it. */
 interface Voter {
   readonly sid: number;
   readonly leader: number;
@@ -27,30 +27,30 @@ interface Listed {
   readonly ms: number;
 }
 
-/** A follower takes a new configuration so long after its leader, in ms. */
+/** The maximum delay before a follower applies its leader's new configuration, in ms. */
 const lagMs = 2000;
 
-/** A broken log may name any number of servers; more than this are not kept. */
+/** The maximum number of sids to keep, because a corrupt log can name any number. */
 const maxSids = 1000;
 
-/** Logs come in any order: of each server the latest word counts. */
+/** Tracks each server's membership. Records can be added in any order, and the latest one about a server wins. */
 export class MemberTracker {
   readonly #listed = new Map<number, Listed>();
   readonly #unlisted = new Map<number, UnlistedServer>();
-  /** By the leader that last took each of them. */
+  /** The voters by sid, each with the leader that last accepted it. */
   readonly #voters = new Map<number, Voter>();
-  /** When the members last changed, in ms since 1970. */
+  /** The time of the last membership change, in ms since 1970. */
   changedMs = Number.NEGATIVE_INFINITY;
 
-  /** @param state that of the server that wrote it */
+  /** @param state the state of the server that wrote the record */
   add(record: LogRecord, state: PeerState | undefined): void {
     const { entry, sid, ms, tickMs } = record;
     if (entry.kind === "notification") {
-      // Of those that it does not take for voters a server logs none (FastLeaderElection, validVoter).
+      // A server logs notifications only from servers that it considers voters (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#lists(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Without times nobody knows which word is the last.
+      // Without timestamps, the latest record cannot be identified.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#lists(entry.sid, entry.role, ms);
@@ -61,22 +61,22 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#unlists(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // Who looks for a leader only learns of a change that was made before.
+      // A LOOKING server is only learning of an earlier change, so its records are excluded.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }
 
-  /** What it is by the list of those that last named it. */
+  /** Returns the server's role according to the latest record that shows it as a member. */
   roleOf(sid: number): Role | undefined {
     return this.#listed.get(sid)?.role;
   }
 
-  /** When a list last had it, in ms since 1970. */
+  /** Returns the last time that the server was seen as a member, in ms since 1970. */
   listedMs(sid: number): number {
     return this.#listed.get(sid)?.ms ?? Number.NEGATIVE_INFINITY;
   }
 
-  /** Those that were in no list when a leader last said so, unless the members have changed since. */
+  /** The servers that a leader last reported as not configured, unless the membership has changed since. */
   get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
       return ms >= this.changedMs && ms >= (this.#listed.get(sid)?.ms ?? ms);
@@ -87,7 +87,7 @@ export class MemberTracker {
     return [...this.#voters.values()];
   }
 
-  /** Whether nobody has it in a list any more. */
+  /** Checks whether the server is currently known not to be a member. */
   lacks(sid: number): boolean {
     return this.outsiders.some((one) => one.sid === sid);
   }

@@ -1,13 +1,13 @@
 import type { TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/record.ts";
 
-/** A server of the ensemble, as far as it matters to an election. */
+/** A member of the ensemble, with the properties that affect elections. */
 export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
-  /** Whether it was only seen in what servers told each other, and there may be others that were not. */
+  /** True if the member is known only from log messages, which may not mention every member. */
   readonly inferred: boolean;
 };
 
-/** What only a member logs. A server whose id is in no list of members says that it starts, and no more. */
+/** The entry kinds that only a member logs. A server whose id is not in the member list logs only its start. */
 const takesPart: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -21,7 +21,7 @@ const takesPart: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "unreachable",
 ] as const);
 
-/** What shows that a server looks for a leader, or has one, or ends. */
+/** The entry kinds that reveal a server's state. */
 const tellsState: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -32,29 +32,29 @@ const tellsState: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "exit",
 ] as const);
 
-/** A server that starts sends its vote to all others, and gives up on those that do not answer after 5 s, in ms. */
+/** A starting server has tried every peer within this time, in ms. The connection timeout is 5 s. */
 const connectMs = 6000;
 
-/** Who belongs to the ensemble: from a configuration, or else from what servers told each other. */
+/** Collects the members of an ensemble from a configuration, or else from the logs. */
 export class Members {
   readonly #configured: ReadonlyMap<number, Member>;
   readonly #echoed = new Map<number, Member>();
   readonly #seen = new Set<number>();
   readonly #observers = new Set<number>();
-  /** Who turned a connection away: a machine is there, and no server on it. */
+  /** The servers whose host refused a connection, which means that the machine is up but the server is not. */
   readonly refused = new Set<number>();
-  /** Whom others have heard. */
+  /** The servers from which a notification was received. */
   readonly heard = new Set<number>();
-  /** Whose own log is among those that are read. */
+  /** The servers whose own logs are available. */
   readonly logged = new Set<number>();
-  /** Whose own log says what they are. */
+  /** The servers whose own logs reveal their state. */
   readonly #told = new Set<number>();
-  /** When servers started, in ms since 1970. */
+  /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
-  /** Whether a log goes from a start to when its server has reached every other, or found that it cannot. */
+  /** True if a log covers a start and the connection attempts after it, and so mentions every member. */
   #isWhole = false;
 
-  /** @param configured the servers of a configuration file; empty without one */
+  /** @param configured the servers in a configuration file, or an empty list */
   constructor(configured: readonly Omit<Member, "inferred">[]) {
     this.#configured = new Map(configured.map((member) => [member.sid, { ...member, inferred: false }]));
   }
@@ -80,7 +80,7 @@ export class Members {
         this.#seen.add(entry.to);
         break;
       case "failure":
-        // Those with the smaller id leave it to the other to connect.
+        // The server with the smaller id drops the connection and waits for the other one to connect.
         if (entry.signature === "smaller-id") this.#seen.add(Number(entry.args["sid"] ?? entry.args["to"]));
         break;
       case "unreachable":
@@ -105,25 +105,25 @@ export class Members {
     }
   }
 
-  /** Whether anything tells what a server is: its own log, others that heard it, or that found nobody there. */
+  /** Checks whether the server's state is known from its own log, its notifications or a refused connection. */
   isKnown(sid: number): boolean {
     return this.#told.has(sid) || this.heard.has(sid) || this.refused.has(sid);
   }
 
-  /** Whether anybody takes part in an ensemble. */
+  /** True if the logs show at least one ensemble member. */
   get hasAny(): boolean {
     return this.#seen.size > 0;
   }
 
   /**
-   * In sid order. Where nothing configures the ensemble, everybody that was ever named is a member.
+   * Returns the members in sid order. Without a configuration, every server that the logs mention is a member.
    *
-   * @param weightless who has weight 0, as far as votes show it
+   * @param weightless the servers whose votes show that they have weight 0
    */
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
     const members = new Map(this.#echoed);
-    // Who only starts may not be one: a server whose id is in no list says no more.
+    // A server that only logs its start may not be a member, so use `logged` only if nothing else is known.
     for (const sid of this.#seen.size > 0 ? this.#seen : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#isWhole });

@@ -1,23 +1,23 @@
-/** Servers of weight 0, as the votes of the others show them where no configuration does. */
+/** Infers from the logged votes which servers have weight 0, for use when there is no configuration. */
 import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
-/** A vote that came sooner before a decision may have been too late for it, in ms. */
+/** A vote that arrives less than this many ms before a decision may have been too late to count. */
 const lateMs = 100;
 
-/** What a server that looks for a leader has voted and heard in this election. */
+/** The votes that a LOOKING server has cast and received in one election. */
 interface Ballots {
   readonly electionEpoch: number;
   own: LoggedVote | undefined;
-  /** By the server that is voted for: the first vote for it, and when it came. */
+  /** The first vote received for each candidate, with its time. */
   readonly heard: Map<number, { readonly vote: LoggedVote; readonly ms: number }>;
 }
 
 /**
- * Those for whom nobody else votes though a vote for them was better: FastLeaderElection.totalOrderPredicate passes over
- * whoever has weight 0.
+ * Returns the servers that no other server voted for, although a vote for them should have won. That means weight 0,
+ * because FastLeaderElection.totalOrderPredicate rejects such candidates.
  *
- * @param records of all servers, each server's in its own order
+ * @param records the records of all servers, each server's in log order
  */
 export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number> {
   const ballots = new Map<number, Ballots>();
@@ -25,7 +25,7 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const chosen = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // To that server it is no member at all.
+      // The vote was ignored because the server is not considered a member, not because of its weight.
       chosen.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

@@ -1,7 +1,7 @@
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** Votes that do not count, since those they are of, or for, belong to no member (FastLeaderElection.validVoter). */
+/** Messages about votes that are ignored because they are from or for a non-member (FastLeaderElection.validVoter). */
 export const nonMemberVotePatterns: readonly Pattern[] = [
   defineFailure(
     "vote-for-stranger",
@@ -15,7 +15,7 @@ export const nonMemberVotePatterns: readonly Pattern[] = [
   ),
 ];
 
-/** What keeps votes from arriving or from counting. */
+/** Messages about errors that prevent votes from arriving or being counted. */
 export const connectionErrorPatterns: readonly Pattern[] = [
   // QuorumCnxManager.initiateConnection, from 3.5.
   defineFailure(
@@ -31,7 +31,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["We got a connection request from a server with our own ID"],
     /^We got a connection request from a server with our own ID/,
   ),
-  // QuorumCnxManager.RecvWorker.run: earlier versions take such a connection.
+  // QuorumCnxManager.RecvWorker.run: earlier versions accept a connection from their own id.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
   // QuorumCnxManager.startConnection from 3.5; initiateConnection before, which names the other server first.
   defineFailure(
@@ -48,34 +48,34 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["Couldn't find the leader with id"],
     /^Couldn't find the leader with id ?= ?(?<leader>-?\d+)/,
   ),
-  // ZKTrustManager.performHostVerification, on the side that checks: the other only learns that its certificate is refused.
+  // ZKTrustManager.performHostVerification, on the verifying side. The other side only sees its certificate rejected.
   defineFailure("host-unverified", ["Failed to verify host"], /^Failed to verify host(?:name| address): (?<host>\S+)$/),
-  // QuorumCnxManager.handleConnection, startConnection: TLS fails with the first byte that is read, or the other side is gone.
+  // QuorumCnxManager.handleConnection, startConnection: TLS failed on the first read, or the peer disconnected.
   defineFailure(
     "challenge",
     ["exception reading or writing challenge", "Exception reading or writing challenge"],
     /xception reading or writing challenge/,
   ),
-  // SaslQuorumServerCallbackHandler.handleAuthorizeCallback: with Kerberos its host must be one of the server lines.
+  // SaslQuorumServerCallbackHandler.handleAuthorizeCallback: with Kerberos, the peer's host must be in a server line.
   defineFailure(
     "sasl-stranger",
     ["SASL authorization completed, "],
     /^SASL authorization completed, (?<principal>\S+) is not authorized to connect$/,
   ),
-  // SaslQuorumAuthServer.authenticate, where who connects must authenticate; LearnerHandler.authenticateLearner.
+  // SaslQuorumAuthServer.authenticate, if peers must authenticate; LearnerHandler.authenticateLearner.
   defineFailure(
     "sasl-refused",
     ["Failed to authenticate using SASL", "Server failed to authenticate quorum learner"],
     /^(?:Failed to authenticate using SASL$|Server failed to authenticate quorum learner, addr: (?<address>[^\s,]+))/,
   ),
-  // QuorumCnxManager.receiveConnection: whose connection it closes after that, or after TLS failed.
+  // QuorumCnxManager.receiveConnection: names the peer that is disconnected after a SASL or TLS failure.
   defineFailure(
     "turned-away",
     [", closing server connection"],
     /^Exception handling connection, addr: (?<address>[^\s,]+), closing server connection/,
   ),
-  // QuorumCnxManager.initiateConnection: the one that connected could not authenticate.
-  // SecurityUtils.createSaslClient, from 3.9; zkCli.sh and others are called Client.
+  // SecurityUtils.createSaslClient, since 3.9. Clients such as zkCli.sh log it as "Client" and are excluded.
+  // The pattern after it is QuorumCnxManager.initiateConnection: the connecting server failed to authenticate.
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],
@@ -86,7 +86,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     [", closing learner connection"],
     /^Exception while connecting, id: \[?(?<to>\d+)\b.*, closing learner connection/,
   ),
-  // QuorumCnxManager.handleConnection, from 3.5; the exception is InitialMessageException. Others log its text.
+  // QuorumCnxManager.handleConnection, since 3.5, on InitialMessageException. Other versions log the exception's text.
   defineFailure("bad-greeting", ["Initial message parsing error"], /^Initial message parsing error/),
   defineFailure("bad-greeting", ["Badly formed address"], /\bBadly formed address: (?<address>\S+)/),
   defineFailure(

@@ -1,13 +1,14 @@
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 
-/** Longest text of a message that is kept: enough to know the line again. */
+/** The maximum length of the stored message text. It is enough to recognize the line. */
 const maxText = 300;
 
 /**
- * A pattern for a failure. Its `args` are the named groups of the expression, and `text`, the message itself.
+ * Defines the pattern for a failure message. The entry's `args` are the expression's named groups, plus the message as
+ * `text`.
  *
- * @param words as in {@link Pattern}
+ * @param words the search keywords; see {@link Pattern}
  */
 export function defineFailure(signature: string, words: readonly string[], expression: RegExp): Pattern {
   const parse: Pattern["parse"] = (message) => {
@@ -26,15 +27,17 @@ function shorten(text: string): string {
   return text.length > maxText ? `${text.slice(0, maxText)}…` : text;
 }
 
-/** What a line says, and what its thread tells: that the server has no port for clients; of a leader's, whom it serves. */
+/**
+ * An entry with facts from the thread name: `isClosed` if there is no client port, `handler` for a learner's address.
+ */
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
-/** The address of a learner, in the name of the thread that serves it (LearnerHandler.run). */
+/** Matches the learner's address in the name of the leader's thread for it (LearnerHandler.run). */
 const served = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * The same pattern, which also notes what QuorumPeer's thread is called on a server without any port for clients (from
- * 3.5.5): it is the one place that counts the ports of server lines and dynamic files.
+ * Wraps a pattern to add facts from the thread name. Since 3.5.5, QuorumPeer's thread name shows whether the server has
+ * any client port. No other log text accounts for ports set in server lines and dynamic files.
  */
 export function withClientPortCheck({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

@@ -1,13 +1,13 @@
-/** What lines say of elections, by the texts of ZooKeeper 3.4 to 3.9. */
+/** Parses the election messages of ZooKeeper 3.4 to 3.9. */
 import type { PeerState } from "../../trace/format/events.ts";
 import { parseSid } from "../layout/layouts.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 import { parseCountedVote, parseJavaLong, parseNotification, parseProposal, parseSending } from "./notification.ts";
 
 /**
- * The lines that are nothing but a state: after a blank, the end of a colour, or what else stands before a message. Without
- * that they would be the shortest of all words, which slows the search for every one. A colon stands before those in
- * notifications, too, but not at the end of a line.
+ * Keywords for messages that consist of only a state. Each includes an adjacent character, such as a space or the end
+ * of a colour code, because the shortest keyword limits the speed of the whole search. A colon also precedes the states
+ * in notifications, so it counts only if the state ends the line.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
@@ -50,7 +50,7 @@ export const electionPatterns: readonly Pattern[] = [
 
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 
-/** FastLeaderElection.lookForLeader; two blanks before the id up to 3.5, other words in 3.4.0. */
+/** FastLeaderElection.lookForLeader. Up to 3.5 there are two spaces before the id, and 3.4.0 is worded differently. */
 const look = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
 
 function parseLook(message: string): Entry | undefined {
@@ -59,21 +59,21 @@ function parseLook(message: string): Entry | undefined {
 }
 
 /**
- * From 3.5: QuorumPeer.restartLeaderElection; FastLeaderElection.Messenger.WorkerReceiver.run, where a
- * server hears of a newer configuration; QuorumPeer.createElectionAlgorithm.
+ * Parses the reconfiguration messages, since 3.5: QuorumPeer.restartLeaderElection, QuorumPeer.createElectionAlgorithm,
+ * and WorkerReceiver.run when a server learns of a newer configuration.
  */
 function parseReconfigured(message: string): Entry | undefined {
   const isTold = /^(?:Clobbering already-set QuorumCnxManager \()?restarting leader election(?:\?\))?$/i.test(message);
   return isTold ? { kind: "reconfigured" } : undefined;
 }
 
-/** FastLeaderElection.lookForLeader; the unit from 3.8. */
+/** Parses the timeout message of FastLeaderElection.lookForLeader. It includes the unit since 3.8. */
 function parseTimeout(message: string): Entry | undefined {
   const match = /^Notification time out: (\d{1,10})(?: ms)?$/.exec(message);
   return match ? { kind: "timeout", next: Number(match[1]) } : undefined;
 }
 
-/** QuorumPeer.run. */
+/** Parses the bare state name that QuorumPeer.run logs. */
 function parseState(message: string): Entry | undefined {
   const isState = /^(?:LOOKING|FOLLOWING|LEADING|OBSERVING)$/.test(message);
   return isState ? { kind: "state", state: message as PeerState } : undefined;
@@ -82,7 +82,7 @@ function parseState(message: string): Entry | undefined {
 const phase =
   /^Peer state changed: (looking|following|leading|observing)(?: - (discovery|synchronization|broadcast))?(?: - (diff|snap|trunc))?$/;
 
-/** QuorumPeer.getDetailedPeerState. */
+/** Parses "Peer state changed: …" (QuorumPeer.getDetailedPeerState). */
 function parsePhase(message: string): Entry | undefined {
   const match = phase.exec(message);
   if (!match) return undefined;
@@ -94,13 +94,16 @@ function parsePhase(message: string): Entry | undefined {
   };
 }
 
-/** QuorumPeerMain.runFromConfig, the id from 3.5.5; QuorumPeer.run says nearly the same at DEBUG, in its own thread. */
+/**
+ * Parses the start message of QuorumPeerMain.runFromConfig, which has the id since 3.5.5. Ignores the similar DEBUG
+ * message that QuorumPeer.run logs in its own thread.
+ */
 function parseStart(message: string, thread: string): Entry | undefined {
   if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
   return /^QuorumPeer\b|\bQuorumPeer$/.test(thread) ? undefined : { kind: "start" };
 }
 
-/** Learner.syncWithLeader. */
+/** The messages of Learner.syncWithLeader for each synchronization mode. */
 const syncs: readonly { mode: "DIFF" | "SNAP" | "TRUNC"; text: RegExp }[] = [
   { mode: "DIFF", text: new RegExp(`^Getting a diff from the leader ${long}$`) },
   { mode: "SNAP", text: new RegExp(`^Getting a snapshot from leader(?: ${long})?$`) },
@@ -115,7 +118,7 @@ function parseSync(message: string): Entry | undefined {
   return undefined;
 }
 
-/** Leader.startZkServer, with one set of sids for each configuration that is in force; before 3.4.6 without. */
+/** Logged by Leader.startZkServer, with one set of sids per active configuration. Before 3.4.6, it has no sids. */
 const supporters = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
 );
@@ -127,10 +130,10 @@ function parseQuorum(message: string): Entry | undefined {
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
-/** Shorter times are no news, in ms. */
+/** Load times below this, in ms, are not recorded. */
 const longLoadMs = 10_000;
 
-/** ZKDatabase.loadDataBase, from 3.6. */
+/** Parses the message of ZKDatabase.loadDataBase, logged since 3.6. */
 function parseLoaded(message: string): Entry | undefined {
   const match = /^Snapshot loaded in (\d+) ms, highest zxid is (0x[0-9a-f]{1,16}), digest is -?\d+$/.exec(message);
   if (!match) return undefined;
@@ -138,7 +141,9 @@ function parseLoaded(message: string): Entry | undefined {
   return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= longLoadMs && { tookMs }) };
 }
 
-/** How each role ends: Leader, Follower and Observer.shutdown, whose reason is an exception up to 3.5. */
+/**
+ * The messages with which a leader, follower or observer shuts down. Up to 3.5, the reason is logged as an exception.
+ */
 const endings: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
   { role: "FOLLOWING", text: /^(?:java\.lang\.Exception: )?shutdown Follower()$/ },
   { role: "OBSERVING", text: /^(?:java\.lang\.Exception: )?shutdown Observer()$/ },
@@ -156,28 +161,28 @@ function parseLeft(message: string): Entry | undefined {
   return undefined;
 }
 
-/** ServiceUtils.requestSystemExit from 3.6; QuorumPeer.run, QuorumPeerMain.main. */
+/** Parses the exit messages of ServiceUtils.requestSystemExit (since 3.6), QuorumPeer.run and QuorumPeerMain.main. */
 function parseExit(message: string): Entry | undefined {
   const match = /^(?:Exiting JVM with code (\d{1,3})|Exiting normally|QuorumPeer main thread exited)$/.exec(message);
   return match ? { kind: "exit", code: match[1] === undefined ? null : Number(match[1]) } : undefined;
 }
 
-/** QuorumCnxManager.RecvWorker.run. */
+/** Parses "Connection broken for id …" (QuorumCnxManager.RecvWorker.run). */
 function parseBroken(message: string): Entry | undefined {
   const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
-  // One to itself is a failure of its own.
+  // A connection to the server's own id is reported separately, as the `own-id` failure.
   const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
   return to === undefined ? undefined : { kind: "broken", to };
 }
 
-/** QuorumCnxManager.initiateConnection, connectOne up to 3.5. */
+/** Parses "Cannot open channel to …" (QuorumCnxManager.initiateConnection, or connectOne up to 3.5). */
 function parseUnreachable(message: string): Entry | undefined {
   const match = /^Cannot open channel to (\d{1,16}) at election address ([^\s"]+)"?$/.exec(message);
   const to = match ? parseSid(match[1] as string) : undefined;
   return match && to !== undefined ? { kind: "unreachable", to, address: match[2] as string } : undefined;
 }
 
-/** LearnerHandler.run and syncFollower. */
+/** Matches the leader's messages about a connecting learner (LearnerHandler.run and syncFollower). */
 const learner =
   /^(?:Follower sid: (\d{1,16}) (?:: info : (.*)|not in the current config ([0-9a-f]{1,16}))|Synchronizing with (?:Learner|Follower) sid: (\d{1,16}) .*)$/;
 
@@ -190,14 +195,14 @@ function parseLearner(message: string): Entry | undefined {
   return { kind: "learner", sid, role: role ?? null, ...(unlisted !== undefined && { unlisted }) };
 }
 
-/** A line of zoo.cfg, or of a dynamic configuration, that a start script or a reconfiguration prints. */
+/** Parses a `server.N=…` configuration line printed by a start script or a reconfiguration. */
 function parseMember(message: string): Entry | undefined {
   const match = /^server\.(\d{1,16})\s*=\s*(\S+)\s*$/.exec(message);
   const sid = match ? parseSid(match[1] as string) : undefined;
   return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
 }
 
-/** FastLeaderElection, from 3.6; with blanks and the unit from 3.8. */
+/** Parses the notification intervals that FastLeaderElection logs since 3.6. Spaces and the unit were added in 3.8. */
 function parseInterval(message: string): Entry | undefined {
   const match = /^zookeeper\.fastleader\.(min|max)NotificationInterval ?= ?(\d{1,10})(?: ms)?$/.exec(message);
   return match ? { kind: "interval", which: match[1] as "min" | "max", ms: Number(match[2]) } : undefined;

@@ -2,11 +2,11 @@ import type { Pattern } from "../model/record.ts";
 import { shellErrorKeywords } from "../os-messages/chinese.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** The last words of a process that runs, and what stands below them. */
+/** Messages that are logged when a process dies or cannot be launched, and the exceptions below them. */
 export const exitErrorPatterns: readonly Pattern[] = [
   // ZooKeeperCriticalThread.handleException, ZooKeeperServer.takeSnapshot, SyncRequestProcessor.run up to 3.4.
   defineFailure("cannot-go-on", ["Severe unrecoverable error"], /^Severe unrecoverable error, (?:exiting|from thread)/),
-  // The java command, zkServer.sh and the entry points of images, before there is a log; a client has exceptions of its own.
+  // Printed by java, zkServer.sh or an image's entry point before logging starts. Client exceptions are excluded.
   defineFailure(
     "no-jvm",
     [
@@ -25,9 +25,9 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:Error: )?Could not find or load main class|错误[:：] ?找不到或无法加载主类|Error occurred during initialization of VM|(?!Caused by).*UnsupportedClassVersionError|There is insufficient memory for the Java Runtime|JAVA_HOME is (?:not|incorrectly) set|(?:Error: )?Exception thrown by the agent|(?:Error: )?JMX connector server communication error|Exception in thread "main" (?=javax?\.|com\.sun\.|sun\.|jdk\.|org\.(?:slf4j|eclipse\.jetty|apache\.(?:log4j|logging|jute|zookeeper\.(?!KeeperException)))|ch\.qos\.|io\.(?:netty|prometheus)\.)|Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual Machine|Could not reserve enough space|Error opening zip file or JAR manifest missing|Failed to start thread .*pthread_create failed|java\.lang\.NullPointerException: Cannot invoke "jdk\.internal)/,
   ),
-  // The entry points of images, and what they run before the server: the shell names the script, else the command (what
-  // people look for in vain at a terminal is no failure, so grep counts with a path as zkServer.sh makes it);
-  // Bitnami's own errors, Strimzi's, Confluent's dub, HBase's HQuorumPeer; Docker, which does not come as far.
+  // Errors from container entry points and the commands they run. The shell prefixes them with the script or command
+  // name. A user's failed search at a terminal is not a failure, so grep errors count only with a path as zkServer.sh
+  // builds it. Also matches errors from Bitnami, Strimzi, Confluent's dub, HBase's HQuorumPeer and Docker itself.
   defineFailure(
     "script-failed",
     [
@@ -62,20 +62,20 @@ export const exitErrorPatterns: readonly Pattern[] = [
   ),
   // QuorumPeerConfig.parseProperties, up to 3.4, which then fails for another reason.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
-  // What a script searched in vain, and hardly a person: the server says no more than that its configuration is not good.
+  // A script could not find a configuration file. The server itself only reports that its configuration is invalid.
   defineFailure(
     "config-hint",
     [": No such file or directory"],
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
-  // NIOServerCnxnFactory, NettyServerCnxnFactory: nobody caught it; ZooKeeperThread.handleException. The JVM itself, of all
-  // other threads: by their names they are those of a server.
+  // Uncaught exceptions, logged by NIOServerCnxnFactory, NettyServerCnxnFactory and ZooKeeperThread.handleException.
+  // The JVM reports those of other threads, which count only if the thread name belongs to a server.
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],
     /^(?:Thread Thread\[.* died$|Exception occurred from thread |Exception in thread "(?:(?:Worker(?:Receiver|Sender)|QuorumPeer|QuorumConnectionThread)\b|(?:Send|Recv)Worker:|(?:Sync|Process)Thread\b|(?:Commit|(?:Follower|Observer)?Request)Processor:|LearnerHandler-|LearnerCnxAcceptor|ListenerHandler-|NIOServerCxn|SessionTracker|ConnnectionExpirer|RequestThrottler|Snapshot Thread|ReadOnlyRequestProcessor))/,
   ),
-  // What HotSpot writes when it crashes itself.
+  // HotSpot's crash report.
   defineFailure(
     "jvm-crashed",
     [") at pc=0x", "Internal Error ("],
@@ -87,14 +87,14 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ["but next pending txn 0x", "Not able to truncate the log", "Got unexpected packet from leader", ". Exiting"],
     /^(?:Committing zxid .* but next pending txn |Not able to truncate the log|Got unexpected packet from leader|Throttled request .*Exiting)/,
   ),
-  // The JVM itself, or the exception of any thread.
+  // Printed by the JVM, or logged as an exception by any thread.
   defineFailure("out-of-memory", ["OutOfMemoryError"], /\bjava\.lang\.OutOfMemoryError(?:: (?<reason>.+))?/),
-  // An exception by itself, where the line that it belongs to does not stand above it.
+  // An exception line on its own, in case the message that it belongs to is missing.
   defineFailure(
     "disk-error",
     [": No space left on device", ": Read-only file system"],
     /^(?:Caused by: |Suppressed: )?(?:[a-z]\w*\.)+[A-Z][\w$]*Exception: .*(?:No space left on device|Read-only file system)/,
   ),
-  // What caused the exception of the last line: of several the innermost comes last.
+  // The cause of the preceding exception. If there are several, the root cause comes last.
   defineFailure("caused-by", ["Caused by: "], /^Caused by: (?<cause>(?:[\w$]+\.)+[\w$]+(?:: .*)?)$/),
 ];

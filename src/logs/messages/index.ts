@@ -1,5 +1,3 @@
-/** Messages that tell of failures, by the names of their signatures: all texts of ZooKeeper 3.4 to 3.9. */
-
 import type { Pattern } from "../model/record.ts";
 import { connectionErrorPatterns } from "./connection-errors.ts";
 import { exitErrorPatterns } from "./exit-errors.ts";
@@ -9,7 +7,7 @@ import { replicationErrorPatterns } from "./replication-errors.ts";
 import { startupErrorPatterns } from "./startup-errors.ts";
 import { truncatedPatterns } from "./truncated.ts";
 
-/** Every message of a failure that no other kind of entry covers. */
+/** The patterns for all failure messages of ZooKeeper 3.4 to 3.9 that no other entry kind covers. */
 export const failurePatterns: readonly Pattern[] = [
   ...startupErrorPatterns,
   ...connectionErrorPatterns,

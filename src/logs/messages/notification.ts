@@ -1,4 +1,4 @@
-/** What lines say of notifications, by the texts of FastLeaderElection.java up to 3.9. */
+/** Parses the notification messages of FastLeaderElection.java, up to 3.9. */
 import type { PeerState } from "../../trace/format/events.ts";
 import { epochOf as epochOfZxid } from "../../zxid.ts";
 import { parseSid } from "../layout/layouts.ts";
@@ -6,34 +6,37 @@ import type { Entry, LoggedVote } from "../model/record.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
-/** What an observer votes for (QuorumPeer.getInitId): Long.MIN_VALUE. */
+/** The leader in an observer's vote: Long.MIN_VALUE (QuorumPeer.getInitId). */
 const nobody = "-9223372036854775808";
 
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
-/** 3.4.0 prints numbers of 64 bits in decimal, later versions in hexadecimal. */
+/** Matches a Java long. 3.4.0 prints it in decimal, and later versions in hexadecimal. */
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 const sid = "(\\d{1,19})";
 const leader = "(-?\\d{1,19})";
 
-/** From 3.6; named so that the order of the fields stands in one place. */
+/** Matches the notification format used since 3.6, in which each name precedes its value. */
 const named = new RegExp(
   `^Notification: my state:${state}; n\\.sid:${sid}, n\\.state:${state}, n\\.leader:${leader}, n\\.round:${long}, ` +
     `n\\.peerEpoch:${long}, n\\.zxid:${long}, ` +
-    // What follows the vote may be cut off.
+    // The text after the vote may be truncated.
     "(?:message format version:0x([0-9a-f]+), n\\.config version:0x[0-9a-f]+|(?!.*n\\.config version:0x)[a-z\\d :,.…]*)$",
 );
 
-/** Up to 3.5: before 3.4 without the epoch, before 3.4.6 without the version of the format, in 3.5 with that of the configuration. */
+/**
+ * Matches the notification format up to 3.5. The epoch was added in 3.4, the format version in 3.4.6, and the
+ * configuration version in 3.5.
+ */
 const listed = new RegExp(
   `^Notification: (?:([0-9a-f]+) \\(message format version\\), )?${leader} \\(n\\.leader\\), ${long} \\(n\\.zxid\\), ` +
     `${long} \\(n\\.round\\), ${state} \\(n\\.state\\), ${sid} \\(n\\.sid\\), (?:${long} \\(n\\.peerE[pP]och\\),? )?` +
     `${state} \\(my state\\)(?: ?[0-9a-f]+ \\(n\\.config version\\))?$`,
 );
 
-/** Up to 3.3.1, without names, and one's own id among the numbers of the other. */
+/** Matches the notification format up to 3.3.1, which has no field names and includes the receiver's own id. */
 const bare = new RegExp(`^Notification: ${leader}, ${long}, ${long}, ${sid}, ${state}, ${state}, ${sid}$`);
 
-/** FastLeaderElection.Messenger.WorkerReceiver.run and printNotification; lookForLeader up to 3.3.1. */
+/** Parses a received notification (WorkerReceiver.run and printNotification; lookForLeader up to 3.3.1). */
 export function parseNotification(message: string): Entry | undefined {
   const match = named.exec(message);
   if (match) {
@@ -85,7 +88,7 @@ const sendingOld = new RegExp(
     `${sid} \\(recipient\\), ${sid} \\(myid\\), ${long} \\(n\\.peerEpoch\\) ?$`,
 );
 
-/** FastLeaderElection.sendNotifications; the epoch stands in another place from 3.8. */
+/** Parses the DEBUG message of FastLeaderElection.sendNotifications. The position of peerEpoch changed in 3.8. */
 export function parseSending(message: string): Entry | undefined {
   const recent = sendingNew.exec(message) as unknown as string[] | null;
   if (recent) return sending(recent[5], voteOf(recent[1], recent[2], recent[3], recent[4]));
@@ -102,7 +105,7 @@ const updating = new RegExp(
   `^Updating proposal: ${sid} \\(newleader\\), ${long} \\(newzxid\\), ${leader} \\(oldleader\\), ${long} \\(oldzxid\\)$`,
 );
 
-/** FastLeaderElection.updateProposal. */
+/** Parses the DEBUG message of FastLeaderElection.updateProposal. */
 export function parseProposal(message: string): Entry | undefined {
   const match = updating.exec(message);
   const elected = match ? parseSid(match[1] as string) : undefined;
@@ -111,13 +114,13 @@ export function parseProposal(message: string): Entry | undefined {
     : undefined;
 }
 
-/** 3.4.0 writes "From = 2, Proposed leader = 3" and so on. */
+/** Matches "Adding vote: …", including the spelling of 3.4.0: "From = 2, Proposed leader = 3". */
 const adding = new RegExp(
   `^Adding vote: [fF]rom ?= ?${sid}, [pP]roposed leader ?= ?${sid}, [pP]roposed zxid ?= ?${long}, ` +
     `[pP]roposed election epoch ?= ?${long}$`,
 );
 
-/** FastLeaderElection.lookForLeader. */
+/** Parses the DEBUG message that lookForLeader logs when it counts a vote. */
 export function parseCountedVote(message: string): Entry | undefined {
   const match = adding.exec(message);
   if (!match) return undefined;
@@ -128,14 +131,14 @@ export function parseCountedVote(message: string): Entry | undefined {
   return { kind: "counted", from, leader: elected, zxid: parseJavaLong(match[3]), electionEpoch };
 }
 
-/** An unsigned number of 64 bits, as Long.toHexString prints it or in signed decimal. */
+/** Parses a Java long, in hexadecimal or signed decimal, as an unsigned 64-bit value. */
 export function parseJavaLong(text: string | undefined): bigint {
   return BigInt.asUintN(64, BigInt(text as string));
 }
 
-/** An epoch; servers that never had one send -1. Undefined when it fits no number, or is below that. */
+/** Parses an epoch. A server that never had one sends -1. Returns undefined for lower values and unsafe integers. */
 function epochOf(text: string | undefined): number | undefined {
-  // Nearly every epoch is small, and then this is quicker.
+  // Nearly every epoch is small, and Number is faster than BigInt.
   const short = (text as string).length < 15;
   const epoch = short ? Number(text) : Number(BigInt.asIntN(64, BigInt(text as string)));
   return Number.isSafeInteger(epoch) && epoch >= -1 ? epoch : undefined;

@@ -1,4 +1,6 @@
-/** Errors that have no cure of their own, and after which something is amiss until the next start: they are told wherever they stand. */
+/**
+ * Errors without a specific fix that affect a server until it restarts. They are reported wherever they are in a log.
+ */
 
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";

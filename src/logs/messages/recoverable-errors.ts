@@ -1,11 +1,9 @@
-/** Errors after which a server goes on: each is a sign of something that has a cure. */
-
 import type { Entry, Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** By the names of what they are signs of (`Mishap` in `src/diagnose/process-finding.ts`). */
+/** Errors that a server survives but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [
-  // QuorumPeer.setLastSeenQuorumVerifier, and setQuorumVerifier, which says it of no file that it closes.
+  // QuorumPeer.setLastSeenQuorumVerifier, and setQuorumVerifier, whose "Error closing file" names no file.
   defineFailure(
     "members-unwritten",
     ["Error writing next dynamic config file to disk", "Error closing file"],
@@ -17,13 +15,13 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ["setLastSeenQuorumVerifier called with stale config"],
     /^setLastSeenQuorumVerifier called with stale config /,
   ),
-  // QuorumPeer.writeLongToFile, up to 3.4; AtomicFileOutputStream, of what it could not write or rename.
+  // QuorumPeer.writeLongToFile up to 3.4; AtomicFileOutputStream, if it cannot write or rename a file.
   defineFailure(
     "epoch-unwritten",
     ["Failed to write new file ", "Unable to delete tmp file ", "Unable to abort file "],
     /^(?:Failed to write new file (?<path>\S+)$|Unable to (?:delete tmp file(?: during abort)?|abort file) (?<file>\S+Epoch)\.tmp)/,
   ),
-  // Util.readTxnBytes, also before a server gives up its start; LearnerHandler, TxnLogProposalIterator.
+  // Util.readTxnBytes, which also logs it before a failed start; LearnerHandler, TxnLogProposalIterator.
   defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
@@ -68,7 +66,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     [" is not FOLLOWERINFO or OBSERVERINFO!", " is not ACKEPOCH"],
     /^(?:First packet .* is not FOLLOWERINFO or OBSERVERINFO!|.* is not ACKEPOCH)$/,
   ),
-  // FileChangeWatcher, which X509Util has read changed stores; X509AuthenticationProvider; X509Util; JettyAdminServer.
+  // FileChangeWatcher, when X509Util reloads a changed store; X509AuthenticationProvider; X509Util; JettyAdminServer.
   defineFailure(
     "keys-unread",
     [
@@ -79,13 +77,13 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Error from callback$|Failed to create (?:key|trust) manager$|Error creating SSL context and options$|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
   ),
-  // FileChangeWatcher, whose folder is gone, or whose thread ends; NettyServerCnxnFactory, from 3.7.
+  // FileChangeWatcher, if its folder is deleted or its thread ends; NettyServerCnxnFactory, since 3.7.
   defineFailure(
     "keys-unwatched",
     ["Watch key no longer valid", "unable to set up client certificate reload filewatcher", "Error in runLoop()"],
     /^(?:Watch key no longer valid|unable to set up client certificate reload filewatcher|Error in runLoop\(\))/,
   ),
-  // Login: the thread that renews the ticket of Kerberos.
+  // Login: the thread that renews the Kerberos ticket.
   defineFailure(
     "login-ended",
     [
@@ -95,9 +93,9 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Could not renew TGT due to problem|The TGT cannot be renewed beyond|Could not refresh TGT for principal|Failed to refresh TGT: refresh thread|next ?[Rr]efresh: ?.*(?:is in the past: exiting refresh thread|is later than expiry))/,
   ),
-  // ProviderRegistry.initialize: a class that authProvider.N names.
+  // ProviderRegistry.initialize: a class named by authProvider.N cannot be loaded.
   defineFailure("auth-unloaded", ["Problems loading "], /^Problems loading (?<path>[\w$]+(?:\.[\w$]+)+)$/),
-  // ZooKeeperServer.processPacket, to a client that authenticates.
+  // ZooKeeperServer.processPacket, when a client tries to authenticate.
   defineFailure(
     "auth-refused",
     ["No authentication provider for scheme: ", "Authentication failed for scheme: ", "from AuthenticationProvider: "],
@@ -109,7 +107,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ["Unexpected ensemble name: "],
     /^Unexpected ensemble name: ensemble name: (?<path>.*) client ip: /,
   ),
-  // FileTxnLog.truncate: whole files that are younger than what it keeps.
+  // FileTxnLog.truncate: it failed to delete a log file that is newer than the truncation point.
   defineFailure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
   // FileTxnSnapLog.restore, from 3.6.
   defineFailure(
@@ -124,9 +122,9 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     [" without seeing txn", ", but got no proposal", ", but next proposal is "],
     /^Committing (?:0x)?[0-9a-f]+(?: without seeing txn|, but (?:got no|next) proposal)/,
   ),
-  // SyncRequestProcessor.run: the last one is still being written.
+  // SyncRequestProcessor.run: the previous snapshot is still being written.
   defineFailure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping$/),
-  // ZooKeeperServer.checkQuota, from 3.7 and only where quotas are enforced; DataTree.checkQuota before.
+  // ZooKeeperServer.checkQuota since 3.7, if quotas are enforced; DataTree.checkQuota before that.
   defineFailure(
     "quota-exceeded",
     ["Quota exceeded: "],
@@ -140,7 +138,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   ),
 ];
 
-/** The first proposal that a learner gets follows on none, and one that it gets again does no harm. */
+/** Parses "Got zxid … expected …" if it shows a gap within an epoch. A first or repeated proposal is harmless. */
 function parseGap(message: string): Entry | undefined {
   const [, epoch, got, next, due] =
     /^Got zxid 0x([0-9a-f]+)([0-9a-f]{8}) expected 0x([0-9a-f]+)([0-9a-f]{8})$/.exec(message) ?? [];

@@ -1,15 +1,15 @@
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** How a leader loses a server, and its office to another one. */
+/** Messages in which a leader loses a learner or hands over the leadership. */
 export const departurePatterns: readonly Pattern[] = [
-  // LearnerHandler.closeSocket, from 3.6: tells which follower that was.
+  // LearnerHandler.closeSocket, since 3.6. It identifies the learner.
   defineFailure(
     "learner-closed",
     ["closing socket to learner "],
     /^(?:Synchronously|Asynchronously) closing socket to learner (?<id>\d{1,15})\.?$/,
   ),
-  // Leader.tryToCommit: a reconfiguration gives its office to another one.
+  // Leader.tryToCommit: a reconfiguration makes another server the leader.
   defineFailure(
     "handed-over",
     ["designated leader anymore"],
@@ -17,56 +17,57 @@ export const departurePatterns: readonly Pattern[] = [
   ),
 ];
 
-/** What goes wrong once a leader is elected. */
+/** Messages about problems after a leader has been elected. */
 export const replicationErrorPatterns: readonly Pattern[] = [
-  // QuorumPeer.run: the exception says what Leader.getEpochToPropose or waitForEpochAck waited for.
+  // QuorumPeer.run. The exception shows what Leader.getEpochToPropose or waitForEpochAck was waiting for.
   defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
-  // Learner.connectToLeader, LeaderConnector.connectToLeader from 3.6: the quorum port of the leader.
+  // Learner.connectToLeader (LeaderConnector since 3.6): the connection to the leader's quorum port failed.
   defineFailure(
     "leader-refused",
     [", connecting to "],
     /^Unexpected exception, ?(?:[\w ]+\. ?)?tries=\d+, (?:remaining init limit=-?\d+, )?connecting to (?<address>\S+)$/,
   ),
-  // LearnerHandler.run: the leader on one of its followers.
+  // LearnerHandler.run: the leader's connection to a learner failed.
   defineFailure(
     "learner-broken",
     ["Unexpected exception causing shutdown while sock", "Unexpected exception in LearnerHandler"],
     /^Unexpected exception (?:causing shutdown while sock still open|in LearnerHandler)/,
   ),
-  // LearnerHandler.run, up to 3.5: a follower has all that the leader has.
+  // LearnerHandler.run, up to 3.5: a follower has finished synchronizing.
   defineFailure(
     "synchronised",
     ["Received NEWLEADER-ACK message from "],
     /^Received NEWLEADER-ACK message from (?<id>\d{1,15})$/,
   ),
-  // Learner.syncWithLeader, from 3.6: it has all that the leader has, and serves.
+  // Learner.syncWithLeader, since 3.6: the learner has finished synchronizing and starts serving.
   defineFailure("up-to-date", ["Learner received UPTODATE message"], /^Learner received UPTODATE message$/),
   ...departurePatterns,
-  // LearnerHandler.run: the last that it says of a learner, in every release.
+  // LearnerHandler.run: the leader's last message about a learner, in every release.
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
-  // NIOServerCnxn, NettyServerCnxn, to a client: it has no leader, or has not started.
+  // NIOServerCnxn, NettyServerCnxn: a client is rejected because the server has no leader or has not started.
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
-  // PrepRequestProcessor.run, when the server shuts down; up to 3.4.6 also after an exception, while the leader leads on.
+  // PrepRequestProcessor.run, at shutdown. Up to 3.4.6 it also exits on an exception while the leader keeps leading.
   defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
-  // NettyServerCnxnFactory.CnxnChannelHandler: 3.6.0 to 3.6.3 and 3.7.0 do not bear clients while there is no leader.
+  // NettyServerCnxnFactory.CnxnChannelHandler: 3.6.0 to 3.6.3 and 3.7.0 fail if clients connect while there is no
+  // leader.
   defineFailure(
     "netty-exception",
     ["Exception caught", "Unexpected exception in receive"],
     /^(?:Exception caught|Unexpected exception in receive)$/,
   ),
-  // NettyServerCnxnFactory.CertificateVerifier, from 3.5: with TLS the exception comes in the line above.
+  // NettyServerCnxnFactory.CertificateVerifier, since 3.5. The TLS exception is in the preceding entry.
   defineFailure(
     "client-handshake",
     ["Unsuccessful handshake with session"],
     /^Unsuccessful handshake with session 0x[0-9a-f]+$/,
   ),
-  // CertificateVerifier and X509AuthenticationProvider: TLS itself worked, or did without a certificate.
+  // CertificateVerifier and X509AuthenticationProvider: the TLS handshake succeeded, possibly without a certificate.
   defineFailure(
     "client-certificate",
     ["Error getting peer certificates", "Failed to trust certificate", "No certificate chain available"],
     /^(?:Error getting peer certificates|No certificate chain available to authenticate\b.*|Failed to trust certificate(?: for session 0x[0-9a-f]+)?)$/,
   ),
-  // ZooKeeperServer.processConnectRequest, to a client that comes from another server.
+  // ZooKeeperServer.processConnectRequest: the client has seen newer data on another server.
   defineFailure(
     "client-ahead",
     [" as it has seen zxid 0x"],
@@ -84,10 +85,10 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is not the designated leader"],
     /^This leader is not the designated leader, it will be initialized with allowedToCommit = false/,
   ),
-  // QuorumPeer.updateVote: a reconfiguration names who leads from now on, and nobody looks for a leader.
+  // QuorumPeer.updateVote: a reconfiguration names the new leader without an election.
   defineFailure("suggested-leader", ["Suggested leader: "], /^Suggested leader: (?<leader>\d{1,15})$/),
-  // ZooKeeperServer, Environment.logEnv: releases that answer clients from before 3.4 with a byte that these do not expect
-  // (ZOOKEEPER-4814); ZooKeeperServer.processConnectRequest, of each such client.
+  // Environment.logEnv, for releases that send pre-3.4 clients an unexpected byte (ZOOKEEPER-4814).
+  // The pattern after it is ZooKeeperServer.processConnectRequest, logged for each such client.
   defineFailure(
     "odd-answers",
     ["zookeeper.version=3.9."],
@@ -98,7 +99,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Connection request from old client"],
     /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
   ),
-  // PrepRequestProcessor, from 3.5; below it what the client that asked is told, as operators log it.
+  // PrepRequestProcessor, since 3.5. The last keywords are the client's errors, which Kubernetes operators log.
   defineFailure(
     "reconfig-refused",
     [
@@ -125,15 +126,15 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Detected pause in JVM or host machine"],
     /^Detected pause in JVM or host machine \(eg GC\): pause of approximately (?<ms>\d+) ?ms/,
   ),
-  // BinaryInputArchive.checkLength: more than jute.maxbuffer.
+  // BinaryInputArchive.checkLength: a packet exceeds jute.maxbuffer.
   defineFailure("too-long", ["Unreasonable length"], /Unreasonable length ?= ?(?<length>-?\d+)/),
-  // NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage: on the port for clients; from 3.8 with the client's address.
+  // NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage, on the client port. It names the client since 3.8.
   defineFailure(
     "len-error",
     ["Len error"],
     /Len error\.? +(?:A message from \/?(?<client>\S+?):\d+ with advertised length of )?(?<length>-?\d+)/,
   ),
-  // Leader.getEpochToPropose and waitForEpochAck, where the message itself says it.
+  // Leader.getEpochToPropose and waitForEpochAck, if the exception text is in the message itself.
   defineFailure(
     "epoch-timeout",
     ["Timeout while waiting for epoch"],
@@ -145,24 +146,25 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is less than our accepted epoch"],
     /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
   ),
-  // X509Util.createSSLContextAndOptionsFromConfig. Without a trust store that of Java is taken, and clients need no keys.
+  // X509Util.createSSLContextAndOptionsFromConfig. Only this store is required: the trust store defaults to Java's, and
+  // clients need no keys.
   defineFailure(
     "no-key-store",
     ["ssl.quorum.keyStore.location not specified"],
     /^(?:zookeeper\.)?ssl\.quorum\.keyStore\.location not specified$/,
   ),
-  // Netty, for each client that comes: NettyServerCnxnFactory.initSSL cannot read the stores.
+  // Netty, for each connecting client: NettyServerCnxnFactory.initSSL cannot read the stores.
   defineFailure("client-store", ["Failed to initialize a channel"], /^Failed to initialize a channel\b/),
-  // Learner.enforceContinuousProposal, from 3.9.4; below it "Exception when following the leader".
+  // Learner.enforceContinuousProposal, since 3.9.4. "Exception when following the leader" follows it.
   defineFailure("sync-gap", ["DIFF sync got proposal 0x"], /^DIFF sync got proposal (?<got>0x[0-9a-f]+), last queued /),
-  // DataTree.compareDigest, from 3.6: after the same transactions it has other data than the leader; compareSnapshotDigests
-  // says no more than reportDigestMismatch, by way of RateLogger.
+  // DataTree.compareDigest, since 3.6: the data differs from the leader's after the same transactions.
+  // compareSnapshotDigests logs only the message of reportDigestMismatch, through RateLogger.
   defineFailure(
     "digest",
     ["First digest mismatch on txn", "Digests are not matching"],
     /^(?:First digest mismatch on txn: |(?:\[\d+ times\] )?Message: ?Digests are not matching)/,
   ),
-  // FileTxnSnapLog.fastForwardFromEdits, ZKDatabase.fastForwardDataBase, ZooKeeperServer.takeSnapshot: only where it took long.
+  // FileTxnSnapLog.fastForwardFromEdits, ZKDatabase.fastForwardDataBase, ZooKeeperServer.takeSnapshot: 10 s or longer.
   defineFailure(
     "slow-data",
     [" txns loaded in ", "fastForwardFromEdits elapsed", "Snapshot taken in "],
@@ -190,8 +192,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Closing client connection due to ", "does not match with any of the expected"],
     /^(?:Closing client connection due to .*SASL authentication|Client authentication scheme\(s\) .* does not match with any)/,
   ),
-  // NIOServerCnxnFactory.run, from 3.5 AcceptThread.doAccept, which says before it that it is an error and how often it
-  // came; from 3.6 NettyServerCnxnFactory.
+  // NIOServerCnxnFactory.run; since 3.5 AcceptThread.doAccept, which prefixes an error label and a repeat count; since
+  // 3.6 also NettyServerCnxnFactory.
   defineFailure(
     "too-many-connections",
     ["Too many connections from "],

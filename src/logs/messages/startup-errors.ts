@@ -1,7 +1,7 @@
 import type { Entry, Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** What tells one ensemble from another, and from none. */
+/** Messages that show which ensemble a server belongs to, or that it runs standalone. */
 export const ensembleIdentityPatterns: readonly Pattern[] = [
   // QuorumPeerMain.initializeAndRun: there are no server lines, or only one.
   defineFailure(
@@ -17,7 +17,7 @@ export const ensembleIdentityPatterns: readonly Pattern[] = [
   ),
 ];
 
-/** ZooKeeperServer, Environment.logEnv: the canonical name of the machine. */
+/** Matches the machine's canonical host name, logged at startup (ZooKeeperServer, Environment.logEnv). */
 const hostPattern = defineFailure(
   "host-name",
   ["Server environment:host.name="],
@@ -25,9 +25,9 @@ const hostPattern = defineFailure(
 );
 
 /**
- * A process gives up before it runs: QuorumPeerMain.main and ZooKeeperServerMain.main, of what QuorumPeer.start throws ("My
- * id 2 not in the peer list"), of a folder or the AdminServer; DataTree.createWatchManager; Solr and Curator's TestingServer,
- * of the server within.
+ * Matches an aborted start. QuorumPeerMain.main and ZooKeeperServerMain.main log it for errors from QuorumPeer.start
+ * ("My id 2 not in the peer list"), a data folder or the AdminServer. DataTree.createWatchManager logs it too, as do
+ * Solr and Curator's TestingServer for their embedded servers.
  */
 export const abortedPattern: Pattern = defineFailure(
   "aborted",
@@ -37,23 +37,24 @@ export const abortedPattern: Pattern = defineFailure(
 
 const ofConfiguration: ReadonlySet<string> = new Set(["no-plain-port", "no-secure-port", "hierarchical", "peer-type"]);
 
-/** Whether a process says that of its configuration, before it says that it starts. */
+/** Checks whether an entry is one of the configuration messages that precede "Starting quorum peer". */
 export function isBeforeStart(entry: Entry): boolean {
   return entry.kind === "member" || (entry.kind === "failure" && ofConfiguration.has(entry.signature));
 }
 
-/** What keeps a server from starting, or from taking part in elections at all. */
+/** Messages about errors that prevent a server from starting or from taking part in elections. */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // QuorumHierarchical.parse: of weights, of servers in groups, of groups. Only the class says what the numbers are.
+  // QuorumHierarchical.parse logs three counts: weights, servers in groups, and groups. Only the class name identifies
+  // it.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,
-  // ServerCnxnFactory.initMaxCnxns from 3.6: where warnings alone are logged, nothing else shows that a server starts.
+  // ServerCnxnFactory.initMaxCnxns, since 3.6. At log level WARN, it is the only sign of a start.
   defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
   // QuorumPeerMain.main: the exception below says what is wrong with zoo.cfg or myid (QuorumPeerConfig.parse).
   defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
   abortedPattern,
-  // QuorumPeer.start; some layouts print an exception behind the message.
+  // QuorumPeer.start. Some layouts print the exception on the same line as the message.
   defineFailure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
   // QuorumPeerConfig.checkValidity from 3.5, parseProperties before.
   defineFailure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
@@ -67,7 +68,7 @@ export const startupErrorPatterns: readonly Pattern[] = [
   ),
   // FileTxnSnapLog.restore from 3.6, with db.autocreate=false and without a file "initialize".
   defineFailure("no-database", ["Unexpected empty data tree"], /^Unexpected empty data tree, setting zxid to -1/),
-  // ZKDatabase.addCommittedProposal, from 3.9.4; the same is thrown then.
+  // ZKDatabase.addCommittedProposal, since 3.9.4. It then throws an exception with the same text.
   defineFailure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
   // QuorumPeer.loadDataBase: the exception says which numbers disagree.
   defineFailure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
@@ -83,12 +84,13 @@ export const startupErrorPatterns: readonly Pattern[] = [
     ["As I'm leaving the listener thread", "Leaving listener thread for address"],
     /^(?:As I'm leaving the listener thread.* any longer:?|Leaving listener thread for address) ?(?<address>\S*?)\.?(?: after \d+ errors\.)?(?: Use .*)?$/,
   ),
-  // QuorumPeerConfig.parseProperties: said, too, where the server line has the port, so that alone it proves nothing.
+  // QuorumPeerConfig.parseProperties. It is also logged if the port is in the server line, so it proves nothing by
+  // itself.
   defineFailure("no-plain-port", ["clientPort is not set"], /^clientPort is not set/),
   defineFailure("no-secure-port", ["secureClientPort is not set"], /^secureClientPort is not set/),
-  // NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start: the port for clients.
+  // NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start: the client port.
   defineFailure("client-port", ["binding to port "], /^binding to port (?<address>\S+)$/),
-  // Of any socket or file.
+  // Opening any socket or file can fail with this.
   defineFailure("open-files", ["Too many open files"], /\bToo many open files\b/),
   // Leader.<init>, createServerSocket from 3.6: the quorum port.
   defineFailure("cannot-bind", ["Couldn't bind to "], /^Couldn't bind to (?:port )?(?<address>\S+)/),

@@ -1,9 +1,9 @@
-/** Messages of which a viewer or a table kept only the beginning, and what that still tells. */
+/** Patterns for messages that a log viewer or a table has truncated. */
 
 import type { Entry, Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** Of the vote nothing is known, but that somebody was heard, and who it was where that is left. */
+/** Matches a truncated notification. The vote is lost, but the sender's sid is captured if it is still there. */
 const notification = defineFailure(
   "half-notification",
   ["Notification: "],
@@ -14,7 +14,7 @@ const notification = defineFailure(
   ),
 );
 
-/** Who follows a new leader, without the zxid at which it begins. */
+/** Matches a truncated "Have quorum of supporters", which still has the sids but not the zxid. */
 const quorum = defineFailure(
   "half-quorum",
   ["Have quorum of supporters"],
@@ -22,8 +22,8 @@ const quorum = defineFailure(
 );
 
 /**
- * Follower.followLeader and Leader.lead: whoever seeks "leader" in a log finds this line, and not the one that is nothing but
- * the state.
+ * Matches "LEADER ELECTION TOOK" (Follower.followLeader, Leader.lead). A log filtered for "leader" has this line but
+ * not the bare state line.
  */
 const elected = defineFailure(
   "in-office",
@@ -31,14 +31,14 @@ const elected = defineFailure(
   /^(?<state>FOLLOWING|LEADING|OBSERVING) - LEADER ELECTION TOOK - \d+/,
 );
 
-/** Behind those that know the whole messages. */
+/** These patterns must come after those for the complete messages. */
 export const truncatedPatterns: readonly Pattern[] = [notification, quorum, elected];
 
 export function isTruncatedEntry(entry: Entry | undefined): boolean {
   return entry?.kind === "failure" && entry.signature.startsWith("half-");
 }
 
-/** Whether a message that no pattern knows is the beginning of one. */
+/** Checks whether an unrecognized message is the start of a known one. */
 export function isMessagePrefix(message: string): boolean {
   return truncatedPatterns.some(({ parse }) => parse(message, "") !== undefined);
 }

@@ -1,52 +1,56 @@
 import type { StateReason } from "../../trace/format/events.ts";
 
-/** A line of a log, and when it was written. */
+/** The position and time of a log line. */
 export interface LogPoint {
-  /** ms since 1970 in UTC, by the one clock that all logs are put in order by. */
+  /** The time in ms since 1970 (UTC), corrected for differences between the servers' clocks. */
   readonly ms: number;
-  /** The log's own timestamp. */
+  /** The timestamp as written in the log. */
   readonly at: string;
   readonly file: string;
-  /** 1-based. */
+  /** The 1-based line number. */
   readonly line: number;
 }
 
 /** One election found in logs. */
 export interface ElectionSummary {
-  /** 1-based, over all that the logs have. */
+  /** The election's 1-based number among all elections in the logs. */
   readonly number: number;
   readonly start: LogPoint;
-  /** When the leader decided; without its log, the first that did. Null where nobody was elected. */
+  /**
+   * When the leader decided, or another server if the leader's log is missing. Null if no leader was elected.
+   */
   readonly decided: LogPoint | null;
-  /** When the last one who was LOOKING had a leader, or was gone; null while it goes on. */
+  /** When the last LOOKING server found a leader or stopped. Null if the election is still in progress. */
   readonly end: LogPoint | null;
-  /** Who was LOOKING and why, in the order in which they began. */
+  /** The servers that were LOOKING and why, in the order they started. */
   readonly looking: readonly {
     readonly sid: number;
     readonly reason: StateReason;
-    /** The reason in the words of the log. */
+    /** The reason as written in the log. */
     readonly detail?: string;
   }[];
-  /** The highest that anybody had. */
+  /** The highest electionEpoch of any server in this election. */
   readonly electionEpoch: number;
   readonly outcome:
     | {
         readonly kind: "elected";
         readonly leader: number;
-        /** Whose votes the leader had counted when it decided; others may have voted so, too. */
+        /** The servers whose votes had been counted at the decision. Others may have voted for the leader too. */
         readonly supporters: readonly number[];
-        /** Others that were elected as well, and lead at the same time: one ensemble has one leader. */
+        /** Other servers that were also elected and lead at the same time. A single ensemble never has two leaders. */
         readonly rivals?: readonly number[];
       }
-    /** Nobody looked for a leader: who led left the members, and handed the leadership to this one. */
+    /** There was no election: the old leader left the ensemble and handed the leadership to `leader`. */
     | { readonly kind: "handed-over"; readonly leader: number }
-    /** Nobody was elected: these found a leader that was there. */
+    /** No new leader was elected: the servers in `sids` joined the existing one. */
     | { readonly kind: "joined"; readonly leader: number; readonly sids: readonly number[] }
-    /** These follow a leader that no log names. */
+    /** The servers in `sids` follow a leader that the logs do not identify. */
     | { readonly kind: "unknown"; readonly sids: readonly number[] }
     | { readonly kind: "none" };
-  /** When the leader had a quorum synchronized: the service is back. */
+  /** When the leader had synchronized a quorum, which restores the service. */
   readonly established: LogPoint | null;
-  /** For how long nobody could write until then, in ms, from the failure on; absent where that does not show. */
+  /**
+   * How long writes were impossible, in ms, from the failure until `established`. Absent if the logs do not show it.
+   */
   readonly withoutServiceMs?: number;
 }

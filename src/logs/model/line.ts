@@ -1,19 +1,19 @@
 import type { Timestamp } from "../time/timestamp.ts";
 
-/** A line of a log, taken apart. */
+/** A log line split into its fields. */
 export interface Line {
-  /** What docker compose, `kubectl logs --prefix` or syslog put before each line to tell whose it is, else "". */
+  /** The source name added by docker compose, `kubectl logs --prefix` or syslog, or "" if there is none. */
   readonly prefix: string;
-  /** Whether the prefix is that of a Kubernetes pod. */
+  /** True if the prefix is a Kubernetes pod name. */
   readonly pod: boolean;
   readonly stamp: Timestamp | undefined;
-  /** The id that the line gives as its writer's, outside its message. */
+  /** The writer's sid, if it appears in the layout or the thread name. */
   readonly myid: number | undefined;
-  /** As for `Pattern.parse`. */
+  /** The thread name, or else the class name, or "" if the layout has neither. */
   readonly thread: string;
   readonly message: string;
-  /** Whether level, thread or class stand before the message: whether it is the first line of what was logged. */
+  /** True if a level, thread or class precedes the message, which means that the line starts a log entry. */
   readonly headed: boolean;
-  /** Whether the message is known to begin where it does, by the layout. */
+  /** True if the layout shows exactly where the message starts. */
   readonly certain: boolean;
 }

@@ -1,8 +1,8 @@
-/** So many texts are remembered at a time, and none that is longer. */
+/** The maximum number of cached results, and the maximum length of a cached key. */
 const most = 1000;
 const longest = 1000;
 
-/** The same function of a text, which works each result out once: in a log the same names, addresses and exceptions come again and again. */
+/** Caches the results of a string function. Logs repeat the same names, addresses and exceptions many times. */
 export function memoize<T>(of: (text: string) => T): (text: string) => T {
   const known = new Map<string, T>();
   return (text) => {

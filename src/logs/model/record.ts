@@ -1,66 +1,73 @@
-/** What the lines of server logs say, once it is known where they stand, when they were written and by which server. */
+/** The types for parsed server logs: records, their entries, message patterns and warnings. */
 import type { PeerState } from "../../trace/format/events.ts";
 
-/** A line of a log that says something of elections. */
+/** A recognized log line, with its position, time and server. */
 export interface LogRecord {
   /** The log as the user named it, `-` for standard input. */
   readonly file: string;
-  /** 1-based. */
+  /** The 1-based line number. */
   readonly line: number;
   /**
-   * Tells apart who writes: a file is one stream, unless each of its lines begins with a name (docker compose) or
-   * several servers are otherwise interleaved in it. Streams are counted through all logs that are read together.
+   * Identifies the writer, uniquely across all logs that are read together. A file is one stream unless it interleaves
+   * several servers, as docker compose output does.
    */
   readonly stream: number;
-  /** The server that wrote it. */
+  /** The server that wrote the line. */
   readonly sid: number;
-  /** The log's own timestamp, as it is written there; "" where it has none. */
+  /** The timestamp as written in the log, or "" if there is none. */
   readonly at: string;
-  /** The same in ms since 1970 in UTC, by the clock of that server. */
+  /** The timestamp in ms since 1970 (UTC), by that server's own clock. */
   readonly ms: number;
-  /** How finely that is known, in ms, where it is not to one: 1000 where whole seconds are shown, Infinity where no time is. */
+  /** The timestamp's resolution in ms: 1000 for whole seconds, Infinity without a timestamp, and undefined for 1 ms. */
   readonly tickMs?: number | undefined;
   readonly entry: Entry;
   /** The exception that is printed below the line, such as "java.net.ConnectException: Connection refused". */
   readonly cause?: string | undefined;
 }
 
-/** A vote as logs print it; `leader` is null for that of a server that may not vote (Long.MIN_VALUE). */
+/** A vote as logged. `leader` is null in the vote of a server that cannot vote (Long.MIN_VALUE). */
 export interface LoggedVote {
   readonly leader: number | null;
   readonly zxid: bigint;
   readonly peerEpoch: number;
-  /** Printed as n.round. */
+  /** Logged as n.round. */
   readonly electionEpoch: number;
 }
 
-/** What the line says. Entries with the same `kind` come from the texts of all versions, 3.4 to 3.9. */
+/** The meaning of a log line. Each `kind` covers the wording of every version from 3.4 to 3.9. */
 export type Entry =
-  /** The process starts ("Starting quorum peer"); `isUnsaid` where no line says so, and votes alone show that it begins anew. */
+  /** The process starts ("Starting quorum peer"). `isUnsaid` is set if the start was inferred from other lines. */
   | { readonly kind: "start"; readonly isUnsaid?: true }
-  /** "New election. My id = 1, proposed zxid=0x0"; null where only its state tells that it looks for a leader; `isUnsaid` as above. */
+  /**
+   * An election starts: "New election. My id = 1, proposed zxid=0x0". `zxid` is null if only the LOOKING state was
+   * logged. `isUnsaid` is set if the entry was inferred from votes.
+   */
   | { readonly kind: "look"; readonly zxid: bigint | null; readonly isUnsaid?: true }
-  /** "Notification: …": heard from `from`, while the server itself was `state`. */
+  /** "Notification: …": a vote received from `from` while the receiver was in `myState`. */
   | {
       readonly kind: "notification";
       readonly from: number;
       readonly vote: LoggedVote;
-      /** Of the sender. */
+      /** The sender's state. */
       readonly state: PeerState;
       readonly myState: PeerState;
-      /** The first release that words the line about so: what wrote it is that one, or later and before the next. */
+      /**
+       * The first release that uses this line format. The server runs that release or a later one with the same format.
+       */
       readonly release: "3.4.0" | "3.4.6" | "3.6.0";
-      /** Whether the message came without a version, though the reader knows of versions: from an older release. */
+      /**
+       * Set if the message had no format version although the receiver supports them, so the sender is an older
+       * release.
+       */
       readonly unversioned?: true;
     }
-  /**
-   * Another configuration is in force: leader election begins anew with it, its logical clock at 0 ("Restarting Leader
-   * Election").
-   */
+  /** A new configuration took effect and reset the logical clock to 0 ("Restarting Leader Election"). */
   | { readonly kind: "reconfigured" }
-  /** "Notification time out: 400": the next wait in ms, already doubled. */
+  /** "Notification time out: 400". `next` is the next timeout in ms, already doubled. */
   | { readonly kind: "timeout"; readonly next: number }
-  /** The line that is nothing but LOOKING, FOLLOWING, LEADING or OBSERVING (QuorumPeer.run); `isUnsaid` where votes alone show it. */
+  /**
+   * A bare LOOKING, FOLLOWING, LEADING or OBSERVING line (QuorumPeer.run). `isUnsaid` is set if inferred from votes.
+   */
   | { readonly kind: "state"; readonly state: PeerState; readonly isUnsaid?: true }
   /** "Peer state changed: following - synchronization - diff" (from 3.6). */
   | {
@@ -70,18 +77,18 @@ export type Entry =
       readonly mode: "DIFF" | "SNAP" | "TRUNC" | null;
     }
   /**
-   * A learner is told how it is brought up to date, and to which zxid ("Getting a diff from the leader 0x…"); null
-   * where the text has none (snapshots before 3.4.11, and in 3.5 before 3.5.5).
+   * A learner starts synchronizing to `zxid` ("Getting a diff from the leader 0x…"). `zxid` is null if the message has
+   * none, as for snapshots before 3.4.11 and in 3.5 before 3.5.5.
    */
   | { readonly kind: "sync"; readonly mode: "DIFF" | "SNAP" | "TRUNC"; readonly zxid: bigint | null }
-  /** "Have quorum of supporters, sids: [[1, 2]]; starting up …: 0x…"; before 3.4.6 there are no sids in it. */
+  /** "Have quorum of supporters, sids: [[1, 2]]; starting up …: 0x…". Before 3.4.6, the message has no sids. */
   | { readonly kind: "quorum"; readonly sids: readonly number[]; readonly zxid: bigint }
-  /** The database is read: the last logged zxid ("highest zxid is 0x…"). */
-  | { readonly kind: "loaded"; readonly zxid: bigint /** Where that was long, in ms. */; readonly tookMs?: number }
+  /** The database was loaded ("highest zxid is 0x…"). */
+  | { readonly kind: "loaded"; readonly zxid: bigint /** Set only for a slow load. */; readonly tookMs?: number }
   /**
-   * It stops following, observing or leading; `reason` as the log gives it, "" where it gives none. A learner that
-   * loses its leader says so twice: first "Exception when following the leader", the exception being the record's
-   * `cause`, and then, without a reason, that it shuts down. `joining`: its stack shows that it had not joined that one yet.
+   * The server stops following, observing or leading. `reason` is the logged reason, or "". A learner that loses its
+   * leader logs two such entries: "Exception when following the leader", with the exception as the record's `cause`,
+   * and then a shutdown without a reason. `joining` is set if the stack trace shows that it had not finished joining.
    */
   | {
       readonly kind: "left";
@@ -93,11 +100,11 @@ export type Entry =
   | { readonly kind: "exit"; readonly code: number | null }
   /** "Connection broken for id 3, my id = 5". */
   | { readonly kind: "broken"; readonly to: number }
-  /** "Cannot open channel to 3 at election address …"; `cause` of the record says why. */
+  /** "Cannot open channel to 3 at election address …". The record's `cause` has the reason. */
   | { readonly kind: "unreachable"; readonly to: number; readonly address: string }
   /**
-   * A leader hears of a learner ("Follower sid: 4 : info : …", "Synchronizing with Learner sid: 4"): `sid` is up.
-   * `unlisted`: the version of the leader's configuration, where that does not have it.
+   * A learner has connected to the leader ("Follower sid: 4 : info : …", "Synchronizing with Learner sid: 4"). If it is
+   * not in the leader's configuration, `unlisted` is that configuration's version.
    */
   | {
       readonly kind: "learner";
@@ -121,36 +128,40 @@ export type Entry =
       readonly zxid: bigint;
       readonly electionEpoch: number;
     }
-  /** Something that goes wrong, or is part of what does, by the name of its signature (`src/logs/messages/index.ts`). */
+  /** A failure or related message, identified by its signature in `src/logs/messages/`. */
   | { readonly kind: "failure"; readonly signature: string; readonly args: Readonly<Record<string, string>> };
 
-/** How to find a message among all the lines of a log, and what it says. */
+/** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * Texts of which one stands in every such line, at least 8 characters each: only lines that have one of them are
-   * looked at. The more telling a text is, the faster logs are read.
+   * Keywords of at least 8 characters, one of which appears in every such message. Only lines with a keyword are
+   * parsed, so more specific keywords make reading faster.
    */
   readonly words: readonly string[];
   /**
-   * What a message says, undefined when it is another one after all.
+   * Parses a message, or returns undefined if it is a different message.
    *
-   * @param message the text after the layout's timestamp, level, thread and class; it may be cut at 64 KiB
-   * @param thread name of the thread where the layout has it, else that of the class, "" without either
+   * @param message the text after the layout's timestamp, level, thread and class; it may be truncated at 64 KiB
+   * @param thread the thread name, or else the class name, or "" if the layout has neither
    */
   readonly parse: (message: string, thread: string) => Entry | undefined;
 }
 
-/** Something about the logs themselves that the user should know, in words of `src/locales/`. */
+/** A warning about the logs themselves. The messages are in `src/locales/`. */
 export interface LogWarning {
   readonly file: string;
-  /** 1-based; absent where it is about the whole file. */
+  /** The 1-based line number. Absent if the warning concerns the whole file. */
   readonly line?: number;
   /**
-   * What was noticed, and `args`: of `half-line`, `long-line`, `not-utf8` and `unknown-notification` how many such lines
-   * there are (`line` is the first), of `clock-backwards` by how many ms, of `no-server` how many records were dropped
-   * because nothing tells whose they are, of `voted-server` the sid whose vote it heard first, of `assumed-server` the sid and the name it was taken from, if that is one, of `guessed` (a layout
-   * that is not known) the time that was found in `line`, or nothing where there is none, of `broken-archive` "told" where that was said of
-   * an archive in which the log lies, of `older-config` how many configurations of an archive are left out.
+   * The kind of warning. It determines `args`:
+   * `half-line`, `long-line`, `not-utf8`, `unknown-notification`: the number of such lines; `line` is the first.
+   * `clock-backwards`: the size of the jump in ms.
+   * `no-server`: the number of records dropped because their server is unknown.
+   * `voted-server`: the sid, taken from the first vote received.
+   * `assumed-server`: the sid, and the name that it was taken from, if any.
+   * `guessed` (unknown layout): the timestamp found in `line`, if any.
+   * `broken-archive`: "told" if the damage was already reported for the enclosing archive.
+   * `older-config`: the number of configurations in an archive that were skipped.
    */
   readonly kind:
     | "half-line"

@@ -1,7 +1,7 @@
-/** What a machine says in Chinese: the system (strerror), also within the exceptions of Java, the shell, and Java itself. */
+/** Translates Chinese messages from the operating system (strerror), the shell and Java into English. */
 import { translateGlibcMessages } from "./glibc.ts";
 
-/** Texts of glibc, bash, coreutils and the JDK in Chinese, as they are part of a message. */
+/** Chinese messages of glibc, bash, coreutils and the JDK, each with its English original. */
 const texts: readonly (readonly [RegExp, string])[] = [
   [/拒绝连接|连接被拒绝|連線被拒絕?|拒絕連線/g, "Connection refused"],
   [/没有到主机的路由|沒有(?:到|通往)主機的(?:路由|路徑)/g, "No route to host"],
@@ -40,7 +40,7 @@ const texts: readonly (readonly [RegExp, string])[] = [
   [/代理抛出异常错误/g, "Exception thrown by the agent "],
 ];
 
-/** What a shell says of a command that fails, in UTF-8 and in GBK, with a character for each byte. */
+/** Search keywords for Chinese shell errors, in UTF-8 and GBK, as strings with one character per byte. */
 export const shellErrorKeywords: readonly string[] = [
   ...["没有那个文件或目录", "权限不够", "未找到命令", "不是内部或外部命令", "未预期的记号", "未预期的符号"].map(
     (text) => String.fromCharCode(...new TextEncoder().encode(text)),
@@ -53,7 +53,7 @@ export const shellErrorKeywords: readonly string[] = [
   ].map((hex) => hex.replace(/../g, (byte) => String.fromCharCode(Number.parseInt(byte, 16)))),
 ];
 
-/** The time of java.util.logging: "十一月 22, 2026 9:57:40 上午". */
+/** The AM and PM markers in a java.util.logging timestamp such as "十一月 22, 2026 9:57:40 上午". */
 const halves: readonly (readonly [RegExp, string])[] = [
   [/(?<=\d:\d\d:\d\d )上午/, "AM"],
   [/(?<=\d:\d\d:\d\d )下午/, "PM"],
@@ -68,19 +68,19 @@ function inEnglishDate(text: string): string {
   });
 }
 
-/** 1 for 一; 0 where it is no digit. */
+/** Returns the value of a Chinese digit, such as 1 for 一, or 0 for anything else. */
 function ordinal(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
-/** What these exceptions say as a rule, where their text is in a language that is not known here. */
+/** The usual message of each exception, assumed if the real one is in an unknown language. */
 const byClass: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",
   "java.net.BindException": "Address already in use",
 };
 
-/** The text with what the system says in English; to be asked for where it is not all ASCII. */
+/** Translates the operating system messages in a line into English. Needed only for lines that are not all ASCII. */
 export function translateOsMessages(text: string): string {
   const said = [...texts, ...halves].reduce(
     (all, [pattern, english]) => all.replace(pattern, english),
@@ -88,7 +88,7 @@ export function translateOsMessages(text: string): string {
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(said) ?? [];
   const usual = byClass[name];
-  // Some JDKs say it in both languages.
+  // Keep a message that is already recognizable. Some JDKs print it in both languages.
   if (usual === undefined || /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest))
     return said;
   return said.replace(rest, usual);

@@ -1,6 +1,9 @@
-/** What Linux systems say of an error in other languages than English and Chinese: glibc's translations of strerror and gai_strerror. */
+/** Translates glibc's localized strerror and gai_strerror messages into English. See chinese.ts for Chinese. */
 
-/** By the text in English: in French, German, Spanish, Portuguese (two), Italian, Russian, Polish, Japanese, Korean, Dutch, Turkish, Ukrainian, Czech, Swedish and Vietnamese. */
+/**
+ * The translations of each English message into French, German, Spanish, Portuguese (two variants), Italian, Russian,
+ * Polish, Japanese, Korean, Dutch, Turkish, Ukrainian, Czech, Swedish and Vietnamese.
+ */
 const translations: Readonly<Record<string, readonly string[]>> = {
   "Connection refused": [
     "Connexion refusée",
@@ -327,7 +330,7 @@ const translations: Readonly<Record<string, readonly string[]>> = {
 const english = new Map(
   Object.entries(translations).flatMap(([text, others]) => others.map((other) => [other, text] as const)),
 );
-// The longest first: one may begin another.
+// Match the longest first, because one message can be a prefix of another.
 const known = new RegExp(
   [...english.keys()]
     .sort((a, b) => b.length - a.length)
@@ -336,7 +339,7 @@ const known = new RegExp(
   "g",
 );
 
-/** The text with what the system says in English. */
+/** Replaces localized glibc error messages with their English originals. */
 export function translateGlibcMessages(text: string): string {
   return text.replace(known, (said) => english.get(said) ?? said);
 }

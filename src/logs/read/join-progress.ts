@@ -1,20 +1,23 @@
-/** What the stack below an exception tells: how far a learner and its leader had come with each other. */
+/** Uses stack traces to determine how far a learner got in connecting to its leader. */
 
 import type { Entry } from "../model/record.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";
 import type { LineLookahead } from "./line-parser.ts";
 
-/** Learner.registerWithLeader, syncWithLeader; Follower.followLeader calls them one after the other: initLimit holds, and not syncLimit. */
+/** Matches the stack frames of a learner that is still joining, when initLimit applies instead of syncLimit. */
 const joins = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
 const handles = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
-/** Where LearnerHandler.run reads the first packet, by which a learner says who it is: up to 3.5, and from 3.6; it reads the others further down. */
+/**
+ * Checks whether a line number in LearnerHandler.run is the read of the first packet, which identifies the learner. The
+ * two ranges are for releases up to 3.5 and since 3.6.
+ */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);
 }
 
-/** The same entry, with that where it is shown. */
+/** Marks an entry as `joining` or `unnamed` if the stack trace below it shows that the handshake had not finished. */
 export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";
   if ((entry.kind !== "left" && !isBroken) || !below) return entry;

@@ -1,26 +1,26 @@
 /**
- * Lines that were read before. A long log says the same again and again: who cannot be reached, the same vote, the same phases.
- * A line that differs from such a one in nothing but its time is known by its bytes, and is neither decoded nor taken apart.
+ * Caches parsed lines. A long log repeats the same connection errors, votes and phases. A line that differs from a
+ * cached one only in its timestamp is recognized by its bytes, without decoding or parsing.
  */
 
 import type { FoundLine } from "../scan/line-scanner.ts";
 import { ByteTimestampParser, timestampLength } from "../scan/timestamp-bytes.ts";
 import type { ParsedLine } from "./line-parser.ts";
 
-/** Longer lines are not kept, and no more of all, in bytes. */
+/** The maximum length of a cached line and the total cache size, in bytes. */
 const longest = 1000;
 const room = 256 << 10;
-/** A line has its place by so many bits of its hash, and drives out the one that had it. */
+/** The number of hash bits that select a cache slot. A new line evicts the one in its slot. */
 const placeBits = 12;
 
 interface Known {
-  /** Where its bytes lie among those that are kept. */
+  /** The offset of the line's bytes in the cache buffer. */
   readonly start: number;
   readonly length: number;
-  /** Where in them its time begins; their length where it has none. */
+  /** The offset of the timestamp in the line, or the line's length if it has none. */
   readonly timeAt: number;
   readonly read: ParsedLine;
-  /** What its stamp has behind the time, such as a zone. */
+  /** The rest of the timestamp after the milliseconds, such as a time zone. */
   readonly behind: string;
 }
 
@@ -28,17 +28,17 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #known = new Array<Known | undefined>(1 << placeBits).fill(undefined);
-  /** Of the last line at each place: only what comes a second time is kept. */
+  /** The hash of the last line seen for each slot. A line is cached only when it is seen a second time. */
   readonly #hashes = new Int32Array(1 << placeBits);
   readonly #kept = new DataView(new ArrayBuffer(room));
   #filled = 0;
 
-  /** @param read takes a line apart that is not known; undefined for any but one line of printable ASCII */
+  /** @param read parses an uncached line; returns undefined unless it is a single line of printable ASCII */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
   }
 
-  /** What `read` makes of a line. */
+  /** Parses a line, using the cache if possible. */
   read(line: FoundLine): ParsedLine | undefined {
     const { view, start, end } = line;
     const length = end - start;
@@ -60,7 +60,7 @@ export class LineCache {
     return read;
   }
 
-  /** Whether the time of a line is its stamp, and tells nothing else: beside a second one it would tell a zone. */
+  /** Checks that the line has only one time and that it is the timestamp. A second time could imply a time zone. */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
     if (!stamp?.at.startsWith(at) || stamp.local !== local) return false;
@@ -70,7 +70,7 @@ export class LineCache {
     return line.text().match(/\d:\d\d:\d\d/g)?.length === 1;
   }
 
-  /** @returns where its bytes lie now */
+  /** Copies a line into the cache buffer, which is cleared if it is full, and returns its offset. */
   #keep({ view, start, end }: FoundLine): number {
     if (this.#filled + end - start > room) {
       this.#known.fill(undefined);
@@ -89,7 +89,7 @@ export class LineCache {
     );
   }
 
-  /** Written out field by field: to spread them takes several times as long. */
+  /** Copies a cached line with the new timestamp. Listing the fields is several times faster than an object spread. */
   #atItsTime({ read: { line, entry, cause, isGuessed, below }, behind }: Known): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;
@@ -98,7 +98,7 @@ export class LineCache {
   }
 }
 
-/** Eight bytes at a time: as a number, those of printable ASCII are neither NaN nor zero, and so equal to no others. */
+/** Compares eight bytes at a time as doubles. This is exact, because printable ASCII never forms NaN or zero. */
 function isEqual(ascii: DataView, from: number, other: DataView, otherFrom: number, length: number): boolean {
   let at = 0;
   for (; at < length - 7; at += 8) {

@@ -7,79 +7,79 @@ import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";
 import { completeTimestamp } from "../time/timestamp.ts";
 
-/** What one line says. */
+/** The result of parsing one log line. */
 export interface ParsedLine {
   readonly line: Line;
-  /** Undefined where it says nothing that a pattern knows. */
+  /** Undefined if no pattern matches the message. */
   readonly entry: Entry | undefined;
-  /** The exception that the line itself has in it. */
+  /** The exception on the same line, if any. */
   readonly cause: string | undefined;
-  /** Whether its layout is not known, and the message was found by its text. */
+  /** True if the layout is unknown and the message was found by its text. */
   readonly isGuessed: boolean;
-  /** The lines below it that the same object of JSON has; undefined where they are lines of the log. */
+  /** The continuation lines, if they are embedded in this line, as in JSON. Undefined if they follow it in the log. */
   readonly below: LineLookahead | undefined;
 }
 
-/** No line of a server is shorter. */
+/** The minimum length of a server's log line. */
 const shortest = 40;
 
-/** An exception behind a line end that was written out. */
+/** Matches a stack trace after an escaped line break. */
 const writtenEnds =
   /(?:#012|\\n)(?:#011|\\t|\s*)(?:at |Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
-/** An exception with its frames behind a message, where line ends became blanks. */
+/** Matches a stack trace whose line breaks have been replaced by spaces. */
 const inline = /(?:Exception|Error)\b.* at [\w$./@-]+\([\w$.]+(?::\d+)?\)/;
 
-/** The line so many lines further on, from 1; undefined where there is none. */
+/** Returns the line that is `count` lines below the current one, or undefined if there is none. */
 export type LineLookahead = (count: number) => string | undefined;
 
 const exception = /^(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)(: .*)?)$/;
 const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
 
-/** A line of an exception with nothing before it. */
+/** Matches a stack trace line without a prefix. */
 const bare =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
-/** Where another line begins whose line break was lost: a time with a level, an id or a thread behind it. */
+/** Matches the start of another entry after a lost line break: a timestamp followed by a level, an id or a thread. */
 const glued =
   /(?<=[^\s[]\s*)(?=\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{3})?\]? *(?:\[|- *[A-Z]{4,5}\b|(?:INFO|WARN|ERROR|DEBUG)\b))/g;
 const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
 
-/** So many exceptions are remembered, and none that is longer. */
+/** The maximum number of cached exceptions, and the maximum length of a cached line. */
 const maxSaid = 1000;
 const longestSaid = 1000;
 
-/** Whether a text is a line of an exception, which has no layout, whatever is put before it. */
+/** Checks whether a line belongs to a stack trace, with or without a prefix. */
 export function isStackTraceLine(text: string): boolean {
   return bare.test(text) || bare.test(parseLine(text).message);
 }
 
-/** Takes lines apart: by their layout where it is known, else by the text of the message. */
+/** Parses log lines by their layout if it is known, and otherwise by searching for the message text. */
 export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
-  /** By the line below a message: whose it is, and the exception that it names. */
+  /** Caches the prefix and the exception of each exception line. */
   readonly #thrown = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /** @param idWords texts with an id that no pattern knows */
+  /** @param idWords the keywords of messages that match no pattern but reveal an id */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
   }
 
-  /** What a text says by itself, written out; undefined where that is nothing. */
+  /** Parses a line on its own and returns its entry serialized for comparison, or undefined if it has no entry. */
   says(text: string): string | undefined {
     const { entry } = this.read(text);
     return entry && written(entry);
   }
 
-  /** The lines in a text: one, unless line breaks were lost, as forms and issue trackers do it. */
+  /** Splits a line into its original entries if their line breaks were lost, as happens in forms and issue trackers. */
   linesIn(text: string): readonly string[] {
-    // The beginning of a line, its date as a rule, stands in it once.
+    // A quick test: in a single entry, the first characters (usually the date) do not appear again.
     if (text.indexOf(text.slice(0, 8), shortest) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(glued)) {
-      // What says nothing before it is of who forwarded the line.
+      // If no known message precedes this timestamp, the earlier text is a forwarder's prefix.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.knows(before)) starts.push(index);
     }
@@ -87,16 +87,17 @@ export class LineReader {
   }
 
   /**
-   * @param text fit for a terminal
-   * @param patterns those that can know the line, if not all
+   * Parses one line.
+   *
+   * @param text a sanitized line
+   * @param patterns the patterns to try; all by default
    */
   read(text: string, patterns = this.#patterns): ParsedLine {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (!json) return this.#readWithEnds(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { below } = json;
-    // Docker writes each line of an exception as an object of its own.
-    // A field that is nothing but the message is where it is known to be.
+    // Docker writes each stack trace line as a separate object. A field that holds only the message is not a guess.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -106,7 +107,7 @@ export class LineReader {
     };
   }
 
-  /** A line in which line ends are written out, as rsyslog does it, has its exception in it. */
+  /** Parses a line that may contain its stack trace after escaped line breaks, as rsyslog writes it. */
   #readWithEnds(text: string, patterns: readonly Pattern[]): ParsedLine {
     const [first = text, ...below] = hasWrittenEnds(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
     if (below.length === 0) return this.#read(text, patterns);
@@ -120,7 +121,7 @@ export class LineReader {
     const cause =
       entry && line.message.includes(" at ") && inline.test(line.message) ? findException(line.message) : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // Failures are known by a part of their message, which an unknown layout may hide in something longer.
+    // Failure patterns match part of a message, so with an uncertain layout the exact message must still be found.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -135,20 +136,22 @@ export class LineReader {
     return { ...known, ...found, line: { ...found.line, prefix, pod }, isGuessed: true };
   }
 
-  /** Whether a line without its end may be half of one: it says nothing, or something else if its last number goes on. */
+  /**
+   * Checks whether an unterminated line may be truncated: it matches nothing, or another digit would change its entry.
+   */
   isHalf(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // That a process ends is right, whatever its code.
+    // An exit is still an exit if its code is truncated.
     if (entry.kind === "exit") return false;
     const longer = parsed({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && written(longer) !== written(entry);
   }
 
   /**
-   * The exception below a line; of one without a message the one that caused it. Other servers' lines may be between.
+   * Returns the exception below a line, or its cause if it has no message. Skips lines from other servers.
    *
-   * @param prefix of the line, which those of its exception have as well
-   * @param isGuessed as of the line
+   * @param prefix the line's prefix, which its stack trace lines share
+   * @param isGuessed true if the line's layout is unknown
    */
   causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
     let first: string | undefined;
@@ -158,10 +161,10 @@ export class LineReader {
       if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
       const known = isGuessed ? undefined : this.#thrown.get(text);
       if (known?.prefix === prefix) return known.cause;
-      // Where a line was broken, and is whole again; some viewers put a mark into lines of their own.
-      // Others number the lines, each number on a line of its own.
+      // Skip the empty lines left by rejoining, and the markers or line numbers that some viewers put on their own
+      // lines.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
-      // Most lines are other servers', or no exception, and to take each apart takes time.
+      // Parsing is slow, so first rule out lines from other servers and lines without an exception.
       const name = isGuessed ? undefined : composePrefixOf(text);
       if (name !== undefined && name !== prefix) continue;
       const isThrown = first !== undefined || /Exception|Error/.test(text);
@@ -182,11 +185,11 @@ export class LineReader {
     return first;
   }
 
-  /** What a line below another says; undefined where another server wrote it. */
+  /** Returns the message of a following line, or undefined if another server wrote it. */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // Whoever puts a name before each line leaves none bare: it stands in the layout then.
+    // A tool that adds prefixes adds them to every line. If this line has none, the prefix was part of the layout.
     if (bare.test(text)) return text.trim();
     if (isGuessed) return isOf(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
@@ -194,7 +197,7 @@ export class LineReader {
   }
 }
 
-/** What a line says by the first of the patterns that knows it. */
+/** Returns the entry from the first pattern that matches the line's message. */
 function parsed({ message, thread }: Line, patterns: readonly Pattern[]): Entry | undefined {
   for (const pattern of patterns) {
     const entry = pattern.parse(message, thread);
@@ -207,14 +210,14 @@ function hasWrittenEnds(text: string): boolean {
   return (text.includes("\\n") || text.includes("#012")) && writtenEnds.test(text);
 }
 
-/** Whether a line has that name, or the first word of it, before it. */
+/** Checks whether a line contains the first word of a server name. */
 function isOf(name: string, text: string): boolean {
   const [first = ""] = name.split(" ");
   const at = text.indexOf(first);
   return (at >= 0 && !/[\w]/.test(text[at + first.length] ?? "")) || first === "";
 }
 
-/** The line that an object has in it, with what else the object tells. */
+/** Fills in a line's missing fields from the JSON object that wrapped it. */
 function within(json: JsonLine, line: Line): Line {
   const stamp = line.stamp ? completeTimestamp(line.stamp, json.stamp) : json.stamp;
   const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));

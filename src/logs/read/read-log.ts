@@ -18,44 +18,44 @@ import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parse
 import { type LineParser, lineParserFor } from "./parser-tables.ts";
 import { WarningCollector } from "./warnings.ts";
 
-/** A log whose bytes come in pieces; each is used before the next is asked for. */
+/** A log as a stream of chunks. Each chunk is consumed before the next is requested. */
 export interface LogSource {
-  /** As the user named it, `-` for standard input. */
+  /** The file as the user named it, or `-` for standard input. */
   readonly file: string;
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
 export interface ReadOptions {
-  /** What to find; of those that know a line the first one tells what it says. */
+  /** The messages to look for. If several patterns match a line, the first one wins. */
   readonly patterns: readonly Pattern[];
-  /** Of the times that show no zone; UTC without it. */
+  /** The time zone for timestamps without one. Defaults to UTC. */
   readonly zone?: Zone;
-  /** Of the first line, where a log shows no year; 2000 without it. */
+  /** The year of the first line if the timestamps have none. Defaults to 2000. */
   readonly year?: number;
-  /** The sid of records of which nothing tells whose they are; without it they are dropped. */
+  /** The sid for records whose server is unknown. If omitted, such records are dropped. */
   readonly unnamed?: number;
-  /** Whether a log that nothing else tells the server of is that of the one whose vote it has first. */
+  /** If true, an otherwise unidentified log is attributed to the sender of its first vote. */
   readonly takesOwnVote?: boolean;
-  /** Whether names of files count servers from 0; without it they count from 1. */
+  /** True if file names number servers from 0. By default, they are numbered from 1. */
   readonly isFromZero?: boolean;
-  /** Names that are known to be those of pods, which count from 0. */
+  /** Names that are known to be pods, which are numbered from 0. */
   readonly pods?: ReadonlySet<string>;
-  /** Numbers the streams, of all logs that are read together. */
+  /** Returns the next stream number. Shared by all logs that are read together. */
   readonly nextStream: () => number;
-  /** Told, when a log has been read, what was odd about it, in the order of its lines. */
+  /** Called with the log's warnings, in line order, after it has been read. */
   readonly warn: (warning: LogWarning) => void;
 }
 
-/** Records that wait for the id of their server, or for a time; when there are more, names must do. */
+/** The maximum number of records waiting for their server's id or a time. Beyond it, ids are derived from names. */
 const maxHeld = 20_000;
-/** So many lines of a server are remembered, to know a copy of its log by. */
+/** How many of a server's first lines are remembered in order to detect a duplicate of its log. */
 const maxEarly = 50;
 
 /**
- * Reads a log in constant memory: its records in the order of its lines, in batches as they become known. An empty piece says that
- * nothing more comes for now, and so does an empty batch.
+ * Reads a log in constant memory and yields its records in batches, in line order. An empty chunk signals that the
+ * input is idle, and is passed on as an empty batch.
  *
- * @throws what reading the chunks throws; RangeError when there is no zone of that name
+ * @throws any error from reading the chunks, or RangeError for an unknown time zone
  */
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
   const parser = lineParserFor(options.patterns);
@@ -81,7 +81,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
   if (records.length > 0) yield records;
 }
 
-/** A record of which id and time may not be known yet. */
+/** A record whose server or time may not be known yet. */
 interface Held {
   readonly writer: Writer;
   readonly line: number;
@@ -90,16 +90,16 @@ interface Held {
   readonly cause: string | undefined;
 }
 
-/** Of these an exception may stand below the line, or behind it; what stands below others is something else's. */
+/** The entry kinds that can have an exception. One that follows any other kind belongs to a different message. */
 const thrown: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
-/** Scripts and the JVM itself write no times; and an exception belongs to a line above it, which may have one. */
+/** Failures that normally have no timestamp: output from scripts or the JVM, and lines within a stack trace. */
 const neverTimed: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
-/** A line as it stands in the log. */
+/** The raw text of a line, with access to its neighbours. */
 type Written = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
 
-/** Of a line behind which another one follows without a break. */
+/** The context for an entry that another entry follows on the same line. It has no neighbouring lines. */
 const nothingAround = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
 
 class LogReader {
@@ -110,18 +110,18 @@ class LogReader {
   private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
   private readonly known: LineCache;
-  /** In the order of the lines. */
+  /** The records that have not been returned yet, in line order. */
   private held: Held[] = [];
   private found = 0;
   private dropped = 0;
-  /** The first line of which the layout is not known, and the time that was found in it, if any. */
+  /** The first line with an unknown layout, and the timestamp found in it, if any. */
   private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly oddities = new WarningCollector();
-  /** Where times go back: whose line was before, and whose this one is. */
+  /** The places where time goes backwards. `known` wrote the previous line, and `writer` wrote this one. */
   private readonly backwards: { known: Writer; writer: Writer; line: number; backMs: number }[] = [];
 
-  /** @param numberOf the number of a line in the log, by that among those which are given to it */
+  /** @param numberOf maps a line number in the repaired log to its number in the original file */
   constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
     this.file = file;
     this.lines = parser.lines;
@@ -143,14 +143,14 @@ class LogReader {
     if (this.held.length > maxHeld) this.resolve();
   }
 
-  /** Nothing more comes for now. */
+  /** Parses the complete lines received so far, because the input is idle. */
   pause(): void {
     this.finder.pause();
   }
 
   end(): void {
     this.finder.end();
-    // What names members or states and says nothing else, at no time, is no log: it may be a table of servers.
+    // Input with only member or state lines and no timestamps is not a log. It may be a table of servers.
     const isTable = ({ entry, time }: Held) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isLoose))) {
       [this.held, this.found] = [[], 0];
@@ -163,7 +163,7 @@ class LogReader {
     for (const oddity of this.oddities.inOrder()) this.options.warn({ file: this.file, ...oddity });
   }
 
-  /** The records that are known up to the first that is not. */
+  /** Removes and returns the records up to the first one whose server or time is still unknown. */
   take(): LogRecord[] {
     const records: LogRecord[] = [];
     for (const { writer, line, time, entry, cause } of this.held) {
@@ -194,7 +194,7 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.oddities.count("not-utf8", number);
-    // Without what is no text, or is in another language, a line may have other words.
+    // Sanitizing or translating a line can reveal other keywords, so narrow the patterns only for plain ASCII.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.linesIn(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -207,7 +207,7 @@ class LogReader {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
-    // A script that says the id has no layout.
+    // Do not warn about a script that only prints the id, because scripts have no layout.
     if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isLoose = !line.stamp && isGathered(text(), found.after(1));
@@ -227,13 +227,13 @@ class LogReader {
       this.oddities.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
-      // An exception may say more than the message above it, where both are in one object.
+      // An embedded stack trace can contain entries of its own.
       const { entry: more } = this.lines.read(sanitizeLine(below(count) ?? ""));
       if (more) this.held.push({ writer, line: number, time, entry: more, cause: undefined });
     }
   }
 
-  /** Who wrote a line, and when. */
+  /** Determines the writer and time of a line, and detects duplicated logs and backward clock jumps. */
   private writtenBy(line: Line, number: number, text: () => string): Pick<Held, "writer" | "time"> {
     const known = this.writers.of(line);
     const isPart = known.headed && !line.headed;
@@ -258,12 +258,14 @@ class LogReader {
     return { writer, time };
   }
 
-  /** Where lines were sorted, exceptions stand together, and nothing tells whose they are. */
+  /**
+   * Handles an exception in a sorted log, where exceptions are grouped together and cannot be attributed to a server.
+   */
   private writtenByNobody(line: Line): Pick<Held, "writer" | "time"> {
     return { writer: this.writers.nobody(), time: this.writers.of(line).last };
   }
 
-  /** Tells of clocks that went backwards, once for each server; where another one begins, it has a clock of its own. */
+  /** Warns once per server about a clock that went backwards. A jump between different servers is not reported. */
   private noteClocks(): void {
     const told = new Set<Writer>();
     for (const { known, writer, line, backMs } of this.backwards) {
@@ -274,7 +276,10 @@ class LogReader {
     }
   }
 
-  /** Whose vote for itself a server that looks hears first: its own, which goes over no network (FastLeaderElection.WorkerSender). */
+  /**
+   * Returns the sid in a writer's first notification if that is an initial vote. A server normally receives its own
+   * vote first, because it bypasses the network (FastLeaderElection.WorkerSender).
+   */
   private ownVoteOf(writer: Writer): number | undefined {
     for (const { entry, writer: other } of this.held) {
       if (knownAs(other) !== writer || entry.kind !== "notification") continue;
@@ -284,7 +289,7 @@ class LogReader {
     return undefined;
   }
 
-  /** Takes ids from names, and drops what still has no id or no time. */
+  /** Derives missing ids from names, and drops the records that still have no id or time. */
   private resolve(): void {
     this.writers.settle();
     const said = new Set(this.held.map(({ writer }) => knownAs(writer)));
@@ -308,14 +313,14 @@ class LogReader {
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.oddities.add("assumed-server", undefined, sid, ...shown);
     }
-    // What a script says before the server's first line was written then.
+    // Script output before the server's first line gets the time of that line.
     const next = new Map<Writer, LineTime>();
     for (const held of this.held.toReversed()) {
       const writer = knownAs(held.writer);
       if (held.time) next.set(writer, held.time);
       else held.time = next.get(writer);
     }
-    // What only names members is a configuration.
+    // Input with only member lines is a configuration file.
     const isLog = this.held.some(({ entry }) => entry.kind !== "member");
     for (const held of isLog ? this.held : []) {
       if (held.writer.last || held.time) continue;
@@ -339,12 +344,12 @@ function knownAs(writer: Writer): Writer {
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 
-/** Whether an exception is followed by another that did not cause it, with no frame and no message between them. */
+/** Checks whether an exception line is directly followed by an unrelated exception, as in a sorted log. */
 function isGathered(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
-/** Whether it is a cause of something that is not here, as below the exceptions of clients. */
+/** Checks for a "Caused by" line that means nothing on its own, such as one from a client's stack trace. */
 function isLoose({ entry }: Held): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");

@@ -3,20 +3,20 @@ import type { LogWarning } from "../model/record.ts";
 type Oddity = Omit<LogWarning, "file">;
 type Kind = LogWarning["kind"];
 
-/** What is odd about one log, until it has been read. */
+/** Collects the warnings about one log while it is being read. */
 export class WarningCollector {
   readonly #all: Oddity[] = [];
-  /** Of the kinds that are told once for each log. */
+  /** The warnings that are reported only once per log. */
   readonly #firsts = new Map<Kind, Oddity>();
-  /** Of the kinds that are told with how many there are: the first line, and that. */
+  /** The warnings that are reported with a count, and the first line of each. */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
-  /** @param line 1-based; undefined for what is about the whole log */
+  /** @param line the 1-based line number, or undefined for a warning about the whole log */
   add(kind: Kind, line: number | undefined, ...args: LogWarning["args"]): void {
     this.#all.push({ kind, args, ...(line !== undefined && { line }) });
   }
 
-  /** Adds it if there is none of that kind yet. */
+  /** Adds a warning unless there is already one of this kind. */
   first(kind: Kind, line: number, ...args: LogWarning["args"]): void {
     if (!this.#firsts.has(kind)) this.#firsts.set(kind, { kind, line, args });
   }
@@ -27,12 +27,12 @@ export class WarningCollector {
     else this.#counted.set(kind, { line, count: 1 });
   }
 
-  /** Whether lines of that kind were counted. */
+  /** Checks whether `count` has been called for this kind. */
   has(kind: Kind): boolean {
     return this.#counted.has(kind);
   }
 
-  /** All of them in the order of their lines, after those about the whole log. */
+  /** Returns all warnings in line order, starting with those about the whole log. */
   inOrder(): Oddity[] {
     const counted = [...this.#counted].map(([kind, { line, count }]) => ({ kind, line, args: [count] }));
     return [...this.#all, ...this.#firsts.values(), ...counted].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));

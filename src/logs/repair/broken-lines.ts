@@ -1,30 +1,30 @@
-/** Lines that were broken here and there, as in a short mail, where too few were to show at which width. */
+/** Rejoins wrapped lines if there are too few to detect the wrap width, as in a short email. */
 import { mapLines } from "./map-lines.ts";
 
-/** No program breaks lines that are shorter. */
+/** The minimum length at which any program wraps lines. */
 const leastLength = 40;
-/** So much of what stands before each line, such as a container's name, tells it from others. */
+/** How many leading characters are compared to recognize a line prefix such as a container name. */
 const nameLength = 8;
-/** Into so many more lines one is broken at most. */
+/** The maximum number of breaks in one line. */
 const maxBreaks = 4;
 
 const exception = /^(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error): /;
-/** A line that ends before its message. */
+/** Matches a line that has a layout header but ends before the message. */
 const front = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR)) *$/;
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** What a line says as it is, written out; undefined where that is nothing. */
+/** Parses a line and returns its entry serialized for comparison, or undefined if it has no entry. */
 export type LineInterpreter = (line: string) => string | undefined;
 
-/** What lines are, as they stand. */
+/** Callbacks that classify a line before it is repaired. */
 export interface LineClassifier {
-  /** Whether a line begins an entry of a log, or is one of those of an exception below it. */
+  /** Checks whether a line starts a log entry or belongs to a stack trace, and so is not a wrapped continuation. */
   readonly isOwn: (line: string) => boolean;
   readonly says: LineInterpreter;
 }
 
-/** Whether a line says something with what stands below it, and does not without. */
+/** Checks whether any line needs to be joined with the following lines to be understood. */
 export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier): boolean {
   // Most lines are followed by the start of another entry, which rules out a break.
   return lines.some(
@@ -32,7 +32,7 @@ export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier):
   );
 }
 
-/** Those lines in one again where the message begins, with as many empty lines as they had breaks: so all keep their numbers. */
+/** Rejoins wrapped lines at the line where the message starts. Empty lines replace the rest, to keep line numbers. */
 export function rejoinBrokenLines(
   pieces: AsyncIterable<Uint8Array>,
   kinds: LineClassifier,
@@ -60,19 +60,19 @@ function bare(line: string): string {
   return line.replace(/\r$/, "");
 }
 
-/** How many of the lines below the first one belong to it. */
+/** Returns how many of the following lines continue the first one. */
 function breaksIn([line = "", ...below]: readonly string[], { isOwn, says }: LineClassifier): number {
-  // A name stands before each line that was written, and not before what was broken off.
+  // Every original line starts with the prefix, but a wrapped continuation does not.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || isOwn(next));
   if (line.length < leastLength || end === 0 || below.length === 0) return 0;
   const most = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
-  // Whatever stands between an exception and its frames is its message; else a sentence of the writer may follow.
+  // Text between an exception and its frames is part of its message. Without frames, it may be the user's own prose.
   if (exception.test(line))
     return frame.test(below[most] ?? "") ? most : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const said = says(line);
-  // Without a time, what says something stands by itself; with one, a sentence or a number of a viewer may follow it.
+  // A recognized line without a timestamp is complete. One with a timestamp may be followed by prose or a line number.
   if (said !== undefined && (!isOwn(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= most; breaks++) {
     if (says(below[breaks - 1] ?? "") !== undefined && !front.test(line)) return 0;

@@ -1,4 +1,7 @@
-/** Lines that do not stand as most servers write them: broken at the width of a terminal, the newest first, or two for an entry. */
+/**
+ * Detects and repairs logs in an unusual form: exported, wrapped, duplicated, newest first, or with two lines per
+ * entry.
+ */
 
 import { InputError } from "../../errors/input-error.ts";
 import { parsePromptCommand } from "../../text/shell-prompt.ts";
@@ -17,24 +20,26 @@ import { hasSplitHeaders, joinSplitHeaders } from "./split-headers.ts";
 import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
 import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
 
-/** Lines at the beginning of a log that show how it is arranged. */
+/** How many lines at the start of a log are examined to detect its form. */
 const maxLines = 400;
-/** No terminal is narrower. */
+/** The minimum width of a terminal. */
 const leastWidth = 40;
-/** A log with the newest line first is held as a whole, up to so many bytes. */
+/** The maximum size in bytes of a newest-first log, which has to be reversed in memory. */
 export const maxReversed = 256 << 20;
 
-/** The bytes of a log with its lines as they were written. */
+/** A log with its lines restored to the form in which the server wrote them. */
 export interface RepairedLog {
   readonly pieces: AsyncIterable<Uint8Array>;
-  /** The number that a line has in the log, by the one that it has in `pieces`. */
+  /** Maps a line number in `pieces` to its number in the original file. */
   readonly numberOf: (line: number) => number;
-  /** Whether lines were left out between others. */
+  /** Set if lines are missing from the middle of the log, as in grep output. */
   readonly isExcerpt?: true;
 }
 
 /**
- * @param pieces each is used before the next is asked for
+ * Detects the form of a log from its first chunk, and applies the matching repairs.
+ *
+ * @param pieces the chunks; each is consumed before the next is requested
  * @param file the name for messages
  * @throws InputError if the log has the newest line first and is too large to reverse
  */
@@ -54,7 +59,7 @@ export async function repairLog(
   return isJsonDocument(head) ? records(all, says, file, parseJsonDocument) : linesIn(all, says, file);
 }
 
-/** The same of what has a record in each line. */
+/** Repairs a line-based log, as opposed to a CSV, YAML or JSON export. */
 async function linesIn(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter, file: string): Promise<RepairedLog> {
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
@@ -71,7 +76,7 @@ async function linesIn(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter,
   return { pieces: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
-/** The same with the lines that were broken made whole; all keep their numbers. */
+/** Rejoins lines that were wrapped or split, keeping the line numbers. */
 function wholeLines(
   all: AsyncGenerator<Uint8Array>,
   head: readonly string[],
@@ -87,7 +92,7 @@ function wholeLines(
   return hasBrokenLines(head, { isOwn, says }) ? rejoinBrokenLines(all, { isOwn, says }) : all;
 }
 
-/** A document or a table with each of its records in a line. */
+/** Converts an exported document or table into one line per record, then repairs those lines. */
 async function records(
   pieces: AsyncIterable<Uint8Array>,
   says: LineInterpreter,
@@ -113,19 +118,19 @@ async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): Asyn
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/** A character a byte: what is looked at is ASCII in every encoding. */
+/** Decodes one character per byte. The detection looks only at ASCII, which all supported encodings share. */
 function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }
 
 function linesOf(text: string): string[] {
   const lines = text.split("\n");
-  // The last one goes on in the next piece, or is empty.
+  // The last line is either empty or continued in the next chunk.
   if (lines.length > 1) lines.pop();
   return lines.map((line) => line.replace(/\r$/, ""));
 }
 
-/** Where in a line the time can stand that it was written at. */
+/** A line's timestamp must be within this many characters of its start. */
 const frontLength = 120;
 const below = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
@@ -133,10 +138,10 @@ function isBegin(line: string): boolean {
   return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
 }
 
-/** What docker compose and kubectl put before each line, or say themselves, so that none of them is the rest of another. */
+/** Matches a prefix or status line from docker compose or kubectl. Such a line is never a wrapped continuation. */
 const named = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
 
-/** What is typed at a terminal between logs, where its prompt was not copied. */
+/** Matches a command that was copied between logs without its prompt. */
 const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
 
 function isOwn(line: string): boolean {
@@ -146,8 +151,8 @@ function isOwn(line: string): boolean {
 }
 
 /**
- * The width at which lines were broken; undefined where they were not. None of the log is longer then, though what people write
- * above it may be, and those that are as long go on in the next line, which does not begin as others do.
+ * Returns the column at which a terminal wrapped the lines, or undefined if they are not wrapped. In a wrapped log, no
+ * line is longer than that width, and most full lines are followed by a continuation. Prose above the log is ignored.
  */
 function widthOf(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
   const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(isBegin))).map((line) => line.length));
@@ -158,7 +163,7 @@ function widthOf(lines: readonly string[], isWhole: (line: string) => boolean): 
   return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
 }
 
-/** Lines that were broken in one again, followed by as many empty lines as they had breaks: so all keep their numbers. */
+/** Rejoins lines wrapped at `width`, adding an empty line for each removed break to keep the line numbers. */
 async function* unbroken(pieces: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
   let [line, breaks, isOpen] = ["", 0, false];
@@ -180,10 +185,10 @@ async function* unbroken(pieces: AsyncIterable<Uint8Array>, width: number): Asyn
   yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
 }
 
-/** A clock that was put back shows earlier times less often. */
+/** The minimum number of backward time steps in a newest-first log. A clock that was set back causes fewer. */
 const fewestBack = 4;
 
-/** Whether times go back from line to line. */
+/** Checks whether the timestamps mostly decrease from line to line. */
 function isNewestFirst(lines: readonly string[]): boolean {
   let [back, forth, last] = [0, 0, Number.NaN];
   for (const [at, line] of lines.entries()) {
@@ -221,7 +226,7 @@ async function* inPieces(lines: readonly string[]): AsyncGenerator<Uint8Array> {
 const thrown = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** The lines from the last to the first; those of an exception stay below the line that they belong to. */
+/** Returns the line indexes in oldest-first order, keeping each stack trace below its entry. */
 function orderOf(lines: readonly string[]): number[] {
   const begins = lines.map(isBegin);
   const all = [...lines.keys()].reverse();
@@ -234,11 +239,13 @@ function orderOf(lines: readonly string[]): number[] {
   return order;
 }
 
-/** Whether every line was turned round, so that an exception stands above what it belongs to, and not only every entry. */
+/**
+ * Checks whether the log was reversed line by line rather than entry by entry, so that stack traces are upside down.
+ */
 function isWholeReversed(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
-  // The frames of an exception stand below its name, or above it then.
+  // Stack frames normally follow the exception's name. If they do not, the lines are reversed.
   const name = lines.findIndex((line, at) => begins[at] === false && thrown.test(line));
   return name >= 0 && !frame.test(lines[name + 1] ?? "");
 }

@@ -1,12 +1,12 @@
-/** Logs in which everything stands twice, as where two collectors, or a log and its copy, went into one stream. */
+/** Repairs logs in which everything appears twice, for example because two collectors wrote to one stream. */
 import { mapLines } from "./map-lines.ts";
 
-/** So many pairs are no accident, though a server may log the same twice within a ms. */
+/** The minimum number of duplicate pairs. A server can log the same line twice in one ms, so a few prove nothing. */
 const fewest = 8;
 
 type IsBegin = (line: string) => boolean;
 
-/** Whether each line, or each entry with the lines of its exception, is followed by itself; undefined where neither is. */
+/** Detects whether each line, or each entry with its stack trace, appears twice in a row. Otherwise undefined. */
 export function detectDuplication(lines: readonly string[], isBegin: IsBegin): "lines" | "entries" | undefined {
   if (arePairs(lines)) return "lines";
   const entries: string[] = [];
@@ -14,14 +14,14 @@ export function detectDuplication(lines: readonly string[], isBegin: IsBegin): "
     if (isBegin(line) || entries.length === 0) entries.push(line);
     else entries.push(`${entries.pop()}\n${line}`);
   }
-  // The last one may go on.
+  // The last entry may be incomplete.
   return arePairs(entries.slice(0, -1)) ? "entries" : undefined;
 }
 
 function arePairs(texts: readonly string[]): boolean {
   let [pairs, others] = [0, 0];
   for (let at = 0; at < texts.length; at++) {
-    // One that comes more often is no copy.
+    // A line that appears more than twice is a real repetition.
     if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
       pairs++;
       at++;
@@ -30,13 +30,13 @@ function arePairs(texts: readonly string[]): boolean {
   return pairs >= fewest;
 }
 
-/** The same with each of them once; the lines that are left out are empty, so that all keep their numbers. */
+/** Replaces each duplicate line with an empty one, to keep the line numbers. */
 export function removeDuplicatedLines(
   pieces: AsyncIterable<Uint8Array>,
   which: "lines" | "entries",
   isBegin: IsBegin,
 ): AsyncGenerator<Uint8Array> {
-  // The entry that may come again, and how many of its lines did.
+  // The lines of the last entry, and how many of them have been repeated so far.
   let entry: string[] = [];
   let again = 0;
   const take = (line: string): string => {

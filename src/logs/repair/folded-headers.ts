@@ -1,24 +1,26 @@
-/** Lines that a mail program broke at a blank before their message: time, level and thread stand alone above it. */
+/**
+ * Repairs lines that an email program wrapped before the message, leaving the time, level or thread on its own line.
+ */
 
 import { mapLines } from "./map-lines.ts";
 
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";
-/** All that a layout has before a message, or a part of it. */
+/** Matches a line that has only a layout header, or the first part of one. */
 const front = new RegExp(
   `^${quote} *${stamp}(?: +-?(?: *\\[myid:\\d*\\])?(?: *-)?(?: *[A-Z]{4,5})?(?: *\\[\\S+\\])?)? *-? *\\r?$`,
 );
 const goesOn = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5} +\\[)`);
 
-/** Whether lines were broken in that way. */
+/** Checks whether any line was wrapped within its layout header. */
 export function hasFoldedHeaders(lines: readonly string[]): boolean {
   return lines.some((line, at) => goesOn.test(lines[at + 1] ?? "") && front.test(line));
 }
 
 /**
- * The same with each message behind what belongs before it; the line above is left empty, so that all keep their numbers.
+ * Joins each header with the rest of its line. The first line becomes empty, to keep the line numbers.
  *
- * @param pieces the log; each piece is used before the next is asked for
+ * @param pieces the chunks; each is consumed before the next is requested
  */
 export function unfoldHeaders(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above = "";

@@ -1,15 +1,17 @@
-/** What `grep -A`, `-B` or `-C` print: lines of a log with others around them, and "--" where some were left out. */
+/** Handles the output of `grep -A`, `-B` or `-C`: matching lines with context, and "--" where lines are omitted. */
 import { mapLines } from "./map-lines.ts";
 
-/** Whether lines are such an excerpt, so that what is not in it may have happened all the same. */
+/** Checks whether the lines are grep output with context. Events may be missing from such an excerpt. */
 export function isGrepExcerpt(lines: readonly string[]): boolean {
   return lines.includes("--");
 }
 
-/** Before lines that only stand around others: "zk1.log-12-", "zk1.log-", "12-". */
+/** Matches grep's prefix on a context line: "zk1.log-12-", "zk1.log-" or "12-". */
 const around = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
 
-/** The same with one name for each log: those around others stand behind the name as those do. Empty lines take the place of "--". */
+/**
+ * Gives context lines the same prefix as matching lines, so each log has one name. Replaces "--" with an empty line.
+ */
 export function normalizeGrepPrefixes(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {
     if (line === "--" || line === "--\r") return "\n";

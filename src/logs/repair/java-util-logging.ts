@@ -1,29 +1,31 @@
-/** Entries of java.util.logging: the time, the class and the method on one line, the level and the message on the next. */
+/** Joins the two-line entries of java.util.logging: time, class and method, then level and message. */
 
 import { detectChineseEncoding } from "../../text/encoding.ts";
 import { mapLines } from "./map-lines.ts";
 
-/** The first line: it ends with a class and a method, and no level stands in it. */
+/** Matches an entry's first line, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
-/** The second line: the level, in the language of the machine, and the message. */
+/** Matches the start of an entry's second line: the localized level before the message. */
 const message = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
-/** The levels that matter, as JDKs write them in English, German, French, Spanish, Italian, Chinese, Japanese and Korean. */
+/**
+ * The relevant levels as JDKs print them in English, German, French, Spanish, Italian, Chinese, Japanese and Korean.
+ */
 const levels: readonly (readonly [string, RegExp])[] = [
   ["INFO", /^(?:INFO|信息|資訊|情報|정보)/],
   ["WARNING", /^(?:WARN|AVERT|ADVERT|AVVERT|警告|경고)/],
   ["SEVERE", /^(?:SEVERE|SCHWER|GRAVE|严重|嚴重|重大|심각)/],
 ];
 
-/** Whether lines are such entries. */
+/** Checks whether the lines contain a two-line java.util.logging entry. */
 export function isJavaUtilLogging(lines: readonly string[]): boolean {
   return lines.some((line, at) => joinedLine(line, lines[at + 1] ?? "") !== undefined);
 }
 
 /**
- * Entries as one line each, where the message stands; the line above it is left empty, so that all keep their numbers.
+ * Joins each entry on its second line. The first line becomes empty, to keep the line numbers.
  *
- * @param pieces the log; each piece is used before the next is asked for
+ * @param pieces the chunks; each is consumed before the next is requested
  */
 export function joinTwoLineEntries(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above: string | undefined;
@@ -41,7 +43,9 @@ function bare(line: string): string {
   return line.replace(/\r$/, "");
 }
 
-/** Both lines of an entry as one; undefined where they are none. What stands before each, such as a container's name, is there once. */
+/**
+ * Joins two lines if they form an entry, keeping a shared prefix such as a container name once. Otherwise undefined.
+ */
 function joinedLine(first: string, second: string): string | undefined {
   let common = 0;
   while (common < second.length && first[common] === second[common]) common++;
@@ -51,7 +55,11 @@ function joinedLine(first: string, second: string): string | undefined {
   return `${bare(first)} ${levelOf(shown)}: ${own.slice(front.length)}`;
 }
 
-/** @param shown a character a byte */
+/**
+ * Translates a localized level into English.
+ *
+ * @param shown the level, with one character per byte
+ */
 function levelOf(shown: string): string {
   const bytes = Buffer.from(shown, "latin1");
   const name = new TextDecoder(narrowEncodingIn(bytes)).decode(bytes);

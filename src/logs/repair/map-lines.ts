@@ -1,9 +1,9 @@
 /**
- * A log with each line made into something else.
+ * Transforms a log line by line.
  *
- * @param pieces the log; each piece is used before the next is asked for. An empty one says that nothing more comes for now
- * @param take what becomes of a line, its line break included where there is to be one; lines have a character for each byte
- * @param held what `take` has not given back yet, when all lines were taken
+ * @param pieces the chunks; each is consumed before the next is requested, and an empty one signals idle input
+ * @param take returns the output for a line, including any line breaks; lines have one character per byte
+ * @param held returns any output that `take` is still holding back at the end of the log
  */
 export async function* mapLines(
   pieces: AsyncIterable<Uint8Array>,

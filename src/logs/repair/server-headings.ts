@@ -1,47 +1,47 @@
-/** Logs of several servers in one text, each below a line that names its server: as people write issues and mails. */
+/** Handles logs of several servers pasted into one text, each under a heading that names its server, as in issues. */
 
 import { mapLines } from "./map-lines.ts";
 
-/** One name of a server, as `sidOfName` knows them, or as people say it. */
+/** Matches a server name in a heading, such as "zk1" or "Server 2". */
 const name =
   /(?<![a-z\d])(?:[\w.-]*-)?(?:zookeeper|zoo|zk|server|node|host|myid)[-_. #]{0,2}(\d{1,3})(?![\d]|\.\d)[\w.-]*|(?:节点|服务器|機器|机器) ?(\d{1,3})/gi;
-/** What may stand beside the name in a title; in a sentence there is more. */
+/** Matches the filler words that a heading may have around the name. A sentence has other words. */
 const beside =
   /^(?:\b(?:the|an?|my|our|here|is|are|logs?|configs?|configuration|contents?|of|from|for|on|in|at|output|files?|full|container|pod|leader|follower|txt|out)\b|zookeeper|zk|的|日志|日誌|配置|文件|内容|如下|第|台|[^\p{L}\d=;{}"'|])*$/iu;
-/** Such a name as it can be that of a file, without what stands at its ends. */
+/** Matches a name that can be used as a file name, without its extension or trailing punctuation. */
 const written = /^[a-z][\w.-]*?(?=(?:\.(?:log|out|txt))?[._-]*$)/i;
-/** `$ kubectl logs zk-0`, `[root@zk1 ~]# tail -f zookeeper.out` */
+/** Matches a command that prints a log, such as `$ kubectl logs zk-0` or `[root@zk1 ~]# tail -f zookeeper.out`. */
 const asked = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w.-]+(?=[\s:~\]].*[#$] )/;
-/** Options of these commands that have their value behind them. */
+/** Matches the options of kubectl and docker that take a value. */
 const valued = /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
-/** Longer lines are no titles. */
+/** The maximum length of a heading. */
 const maxTitle = 120;
-/** Empty lines, and the beginnings of code, between a title and its log. */
+/** The maximum number of empty lines and code fences between a heading and its log. */
 const maxBetween = 20;
 
-/** A line of a log, or what zkServer.sh writes before it. */
+/** Matches a log line, or the output of zkServer.sh that precedes a log. */
 const logged = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
 const between = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
 
-/** Whether what stands beside a name leaves it a title. */
+/** Checks whether the text around a server name has only the filler words and punctuation of a heading. */
 export function isHeadingDecoration(text: string): boolean {
   return beside.test(text);
 }
 
 /**
- * The same of a line of a log.
+ * Like {@link parseServerHeading}, but for an undecoded log line.
  *
- * @param bytes a character a byte
+ * @param bytes the line, with one character per byte
  */
 function titleOf(bytes: string): string | undefined {
   return bytes.length > maxTitle ? undefined : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
 }
 
-/** What a line calls a server, and nothing else, with `pod/` before a pod; undefined where it is no title. */
+/** Returns the server name in a heading, with `pod/` before a pod's name. Undefined if the line is not a heading. */
 export function parseServerHeading(line: string): string | undefined {
   if (line.length > maxTitle || logged.test(line) || line.startsWith("[pod/")) return undefined;
   const command = asked.exec(line)?.[0];
-  // What a shell fills in is no part of a name.
+  // Shell variables are not part of the name.
   const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
   const found = [...text.matchAll(name)];
   const [first] = found;
@@ -49,13 +49,13 @@ export function parseServerHeading(line: string): string | undefined {
   if (!first || found.length > 1) return undefined;
   if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
   const called = written.exec(first[0])?.[0];
-  // "Server 2" is a number, and no name.
+  // "Server 2" has a number but no usable name, so generate one.
   return called === undefined
     ? `myid-${first[1] ?? first[2]}`
     : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${called}`;
 }
 
-/** The pod or container whose log a command asks for, however it is called. */
+/** Returns the pod or container named in a `logs` command, even if the name has no server number. */
 function containerOf(command: string): string | undefined {
   const [tool = "", ...words] = command.split(/\s+/);
   const args = words.slice(words.indexOf("logs") + 1);
@@ -66,7 +66,7 @@ function containerOf(command: string): string | undefined {
     : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
 }
 
-/** Whether a text has such titles; its lines have a character for each byte. */
+/** Checks whether any server heading is followed by a log line. The lines have one character per byte. */
 export function hasServerHeadings(lines: readonly string[]): boolean {
   return lines.some((line, at) => {
     if (titleOf(line) === undefined) return false;
@@ -75,15 +75,15 @@ export function hasServerHeadings(lines: readonly string[]): boolean {
   });
 }
 
-/** Whether it is what a title without a name was given here, and which no file has. */
+/** Checks whether a name was generated for a heading that had only a number, so it is not a real file name. */
 export function isGeneratedHeadingName(name: string): boolean {
   return /^myid-\d{1,3}\.log$/.test(name);
 }
 
 /**
- * The same with each title as `tail` writes those of files, which the reader of logs knows.
+ * Rewrites each server heading as `==> name.log <==`, the `tail` format that the log reader recognizes.
  *
- * @param pieces the log; each piece is used before the next is asked for
+ * @param pieces the chunks; each is consumed before the next is requested
  */
 export function normalizeServerHeadings(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let title: string | undefined;

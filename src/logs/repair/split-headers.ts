@@ -1,13 +1,13 @@
-/** Layouts with a line break before the message: the time, and what else belongs before it, stand alone above it. */
+/** Handles layouts that put the timestamp and other header fields on a separate line above the message. */
 import { mapLines } from "./map-lines.ts";
 
 const fewest = 3;
 
 /**
- * Whether nearly every line with a time is followed by one without, which says something by itself, as the one above it does not.
+ * Checks whether nearly every line with a timestamp is only a header, with its message on the next line.
  *
- * @param isBegin whether a line has a time
- * @param isWhole whether a line says something as it is
+ * @param isBegin checks whether a line has a timestamp
+ * @param isWhole checks whether a line is a recognized message on its own
  */
 export function hasSplitHeaders(
   lines: readonly string[],
@@ -22,7 +22,7 @@ export function hasSplitHeaders(
   return telling.length >= fewest && !telling.some((at) => isWhole(lines[at] ?? ""));
 }
 
-/** The same with each message behind what stands above it, whose line is left empty, so that all keep their numbers. */
+/** Joins each header with the message below it. The header's line becomes empty, to keep the line numbers. */
 export function joinSplitHeaders(
   pieces: AsyncIterable<Uint8Array>,
   isBegin: (line: string) => boolean,
@@ -37,7 +37,7 @@ export function joinSplitHeaders(
   return mapLines(pieces, take, () => above ?? "");
 }
 
-/** A line without what stands before both, such as a container's name. */
+/** Removes from `line` the prefix that it shares with its header, such as a container name. */
 function ownPart(front: string, line: string): string {
   let common = 0;
   while (common < line.length && front[common] === line[common]) common++;

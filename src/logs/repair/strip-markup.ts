@@ -1,17 +1,16 @@
 /**
- * Colours, tags, quote marks and other signs that came along when a log was copied: written out, or within the words that are
- * sought.
+ * Removes colour codes, HTML, quote markers and other markup from a copied log, which would otherwise hide keywords.
  */
 import { withMinFirstChunk } from "../../text/encoding.ts";
 import { mapLines } from "./map-lines.ts";
 
-/** How ESC is written where it is none: by `cat -v`, rsyslog, and languages; a page leaves it out. */
+/** Matches ESC, literally or as escaped by `cat -v`, rsyslog and programming languages. Web pages drop it entirely. */
 const written = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
 const code = "(?:0?[01247]|[349]\\d|10[0-7])(?:;\\d{1,3})*";
 const colour = `${written}\\[(?:${code})?[mK]|\\[${code}m`;
 const tag = "</?(?:br|p|div|span|code|pre|li|td|tr|b|i|font|mark|em|strong)\\b[^<>]*>";
 
-/** Signs for which a page, a word processor or a blog has written others; a character a byte. */
+/** Maps HTML entities and typographic characters back to ASCII. The keys have one character per byte. */
 const instead: Readonly<Record<string, string>> = {
   "&lt;": "<",
   "&gt;": ">",
@@ -32,31 +31,31 @@ const instead: Readonly<Record<string, string>> = {
 };
 const others = Object.keys(instead).join("|");
 
-/** Each kind: what shows that it is there, and what is left out then, or written as it was. */
+/** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
 const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [new RegExp(`(?!\\x1b)${written}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
-  // `aws logs get-log-events --output text`: when it was taken in, the line, and when it was written.
+  // `aws logs get-log-events --output text` prints the ingestion time, the line, and then the event time.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
-  // A mail that is quoted in another.
+  // A quoted email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(others), others],
-  // Where an editor has broken a line, and joined it again, are two blanks; ZooKeeper writes them before these words itself.
+  // An editor that rejoins wrapped lines leaves double spaces. ZooKeeper itself writes two before "id" and "for".
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
-/** So much of a log tells whether it has such marks. */
+/** How many bytes at the start of a log are examined for markup. */
 const headLength = 32 << 10;
 
-/** With which `grep` ends the colour of a word; of lines in one colour the words are whole. */
+/** The sequence that `grep` prints after a highlighted match. It splits keywords, unlike colours on whole lines. */
 const afterWord = "\x1b[K";
 
-/** Numbers that an editor or `cat -n` puts before lines. */
+/** Matches a line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
-/** What stands before every line: numbers that go up by one, or blanks. */
+/** Returns a pattern for increasing line numbers or an indentation, if every line starts with them. */
 function frontIn(head: string): string[] {
-  // The last line may go on behind the head.
+  // The last line may be incomplete.
   const lines = head
     .split("\n")
     .slice(0, -1)
@@ -68,7 +67,7 @@ function frontIn(head: string): string[] {
   return lines.length > 1 && blanks > 0 ? [`^ {${blanks}}`] : [];
 }
 
-/** Such marks in each line of a log that begins so; undefined where there are none. */
+/** Detects the markup at the start of a log and returns one pattern for all of it, or undefined if there is none. */
 function marksIn(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);
   const head = bytes.toString("latin1", 0, headLength);
@@ -77,7 +76,7 @@ function marksIn(begin: Uint8Array): RegExp | undefined {
   return found.length === 0 ? undefined : new RegExp(found.join("|"), "g");
 }
 
-/** A text that was copied, as it was before: with as many lines. */
+/** Removes the markup from copied text, keeping the number of lines. */
 export function stripMarkupFromText(text: string): string {
   const bytes = Buffer.from(text.replace(/^\ufeff/, "").replace(/\r\n/g, "\n"), "utf8");
   const marks = marksIn(bytes);
@@ -90,7 +89,7 @@ function without(line: string, marks: RegExp): string {
   return line.replace(marks, (mark) => instead[mark] ?? "");
 }
 
-/** The same log without such marks; each piece is used before the next is asked for. */
+/** Removes the markup from a log stream. Each chunk is consumed before the next is requested. */
 export async function* stripMarkup(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const rest = withMinFirstChunk(pieces, headLength)[Symbol.asyncIterator]();
   const first = await rest.next();

@@ -1,14 +1,14 @@
 import { detectUtf16, withMinFirstChunk } from "../../text/encoding.ts";
 
-/** Blanks of web pages, word processors and Chinese input, as UTF-8 in one character a byte. */
+/** Matches the UTF-8 bytes of Unicode spaces from web pages, word processors and Chinese input methods. */
 const blanks = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
 const firstBytes = [0xc2, 0xe2, 0xe3];
-/** The beginning of one at the end of a piece. */
+/** Matches an incomplete Unicode space at the end of a chunk. */
 const halfBlank = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
 
 /**
- * The bytes of a log as UTF-8 with plain blanks, so that texts can be sought in them. Those of GBK and Big5 stay as they are:
- * what is sought is ASCII there too.
+ * Converts UTF-16 to UTF-8 and Unicode spaces to ASCII ones, so that a log can be searched for keywords. GBK and Big5
+ * are left unchanged, because they encode ASCII in the same way.
  */
 export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
@@ -43,7 +43,7 @@ async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
   }
 }
 
-/** Quicker than to replace what is not there; most pieces have not even the first byte of one. */
+/** A quick test that avoids the replacement. Most chunks do not even contain the first byte of a Unicode space. */
 function hasBlank(piece: Buffer): boolean {
   if (!firstBytes.some((byte) => piece.includes(byte))) return false;
   return piece.includes("\u00a0") || piece.includes("\u3000") || piece.includes("\u202f") || piece.includes("\u2009");

@@ -1,13 +1,13 @@
-/** Lines of which somebody did not copy the first characters: what is left of the date makes a time of another day. */
+/** Repairs lines that were copied without their first characters. The rest of the date would parse as another day. */
 import { mapLines } from "./map-lines.ts";
 
-/** What stands before the time of day, with the date at its end: in ISO form, or its parts in another order. */
+/** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/** So far below stands the next line that has its date. */
+/** How many lines ahead to search for a complete date. */
 const mostBetween = 50;
 
-/** What is missing before lines, by their places. */
+/** Returns the missing start of each truncated line, by line index. */
 export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
   const missing = new Map<number, string>();
   for (const [at, line] of lines.entries()) {
@@ -20,7 +20,7 @@ export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number
   return missing;
 }
 
-/** The same with their dates whole. */
+/** Prepends the missing characters to the lines with truncated dates. */
 export function restoreTruncatedDates(
   pieces: AsyncIterable<Uint8Array>,
   missing: ReadonlyMap<number, string>,

@@ -1,18 +1,18 @@
-/** Lines that a mail program, or a page, broke between words so that none is longer than some width. */
+/** Rejoins lines that an email program or a web page has word-wrapped to a fixed width. */
 import { mapLines } from "./map-lines.ts";
 
-/** No program breaks lines that are shorter. */
+/** The minimum width at which any program wraps lines. */
 const leastWidth = 50;
 const fewest = 3;
 
-/** Whether a line begins an entry of a log, or is one of those of an exception below it. */
+/** Checks whether a line starts a log entry or belongs to a stack trace, and so is not a wrapped continuation. */
 export type StartsOwnLine = (line: string) => boolean;
 
 function bare(line: string): string {
   return line.replace(/\r$/, "");
 }
 
-/** How long a line would be with the first word of the next. */
+/** Returns the length that a line would have with the first word of the next line appended. */
 function lengthWith(line: string, next: string): number {
   return line.length + 1 + next.search(/\s|$/);
 }
@@ -21,16 +21,16 @@ function firstWord(line: string): string {
   return line.slice(0, Math.max(0, line.search(/\s|$/)));
 }
 
-/** The greatest length of a line that was broken; undefined where none were: the next word never fits then. */
+/** Returns the wrap width if the next word almost never fits on the broken lines. Otherwise undefined. */
 export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
     return line.length >= leastWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
   });
-  // A word that is longer than the width stays whole, on a line of its own.
+  // A word that is longer than the width is not broken, so ignore lines with a single word.
   const between = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...between.map(([line]) => line.length));
-  // A script that is started again and again says the same each time.
+  // A script that restarts repeatedly prints similar lines, which only look wrapped.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     between.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
@@ -39,7 +39,7 @@ export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine):
   return broken.filter(isFull).length * 20 >= broken.length * 19 ? width : undefined;
 }
 
-/** Lines that were broken so in one again, followed by as many empty lines as they had breaks: so all keep their numbers. */
+/** Rejoins word-wrapped lines, adding an empty line for each removed break to keep the line numbers. */
 export function unwrapLines(
   pieces: AsyncIterable<Uint8Array>,
   width: number,

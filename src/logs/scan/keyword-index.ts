@@ -1,34 +1,33 @@
-/** Which patterns can know a line. */
 import type { Pattern } from "../model/record.ts";
 
-/** A line with more words that are sought is held against all patterns, and so are those beyond so many combinations. */
+/** The limits on keywords per line and on cached combinations. Beyond either, all patterns are tried. */
 const maxWords = 8;
 const maxChoices = 1000;
 
-/** What the words of a line leave to choose from, and what each further word makes of it. */
+/** A trie node: the candidate patterns for a set of keywords, and the child node for each further keyword. */
 interface Choice {
   readonly numbers: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];
   readonly next: Map<number, Choice>;
 }
 
-/** Chooses patterns by the words that were found in a line: a line is an expression or two then, and not a hundred. */
+/** Selects the patterns to try from the keywords found in a line, so that one or two run instead of a hundred. */
 export class KeywordIndex {
-  /** All that are sought. */
+  /** All keywords to search for. */
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];
   readonly #root: Choice = { numbers: new Set(), patterns: [], next: new Map() };
   #choices = 0;
 
-  /** @param others words of no pattern */
+  /** @param others extra keywords that belong to no pattern */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...others])];
   }
 
   /**
-   * @param found the words of a line, by their places in `words`
-   * @returns the patterns that have one of them, in their order
+   * @param found the keywords in a line, as indexes into `words`
+   * @returns the patterns that have one of those keywords, in their original order
    */
   of(found: readonly number[]): readonly Pattern[] {
     if (found.length > maxWords) return this.#patterns;

@@ -1,23 +1,23 @@
-/** Finds many words at once in bytes, by looking up every few bytes what stands there. */
+/** Searches bytes for many keywords at once, by hashing four bytes at regular steps. */
 
 /**
- * A search for the places where one of some words begins.
+ * Finds all occurrences of a set of keywords before offset `end`.
  *
  * @param bytes less than 16 MiB
- * @returns for each its offset in `bytes`, before `end`, and behind that which word it is; in the order of the offsets
+ * @returns a flat list of (offset, keyword index) pairs, sorted by offset
  */
 export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 
-/** Four bytes of a word, by which it is found. */
+/** A four-byte fragment by which a keyword is found. */
 interface Part {
   readonly four: number;
-  /** Where in the word they lie. */
+  /** The fragment's offset in the keyword. */
   readonly offset: number;
-  /** The four that end the word, or else begin it: most that only look like the word differ in these. */
+  /** The keyword's last four bytes, or else its first four. Comparing them rejects most false matches quickly. */
   readonly other: number;
   readonly otherOffset: number;
   readonly word: string;
-  /** The place of the word among all. */
+  /** The index of the keyword. */
   readonly number: number;
   /** Another part with the same hash. */
   readonly next: Part | undefined;
@@ -25,17 +25,17 @@ interface Part {
 
 type Parts = readonly (Part | undefined)[];
 
-/** Of 16 bits: few of them are those of parts, and their table stays in a processor's near memory. */
+/** The size of the table for 16-bit hashes: large enough to be sparse, and small enough for the CPU cache. */
 const hashes = 0x10000;
 
 /**
- * Makes a search for all of the words. It looks at four bytes at every step, which is as long as it can be while each word has such
- * four in it, wherever it stands: five bytes where the shortest word has eight. So a word has a part for each of the ways in which it
- * can lie, the rarest that it has. No lookup waits for the one before it, as it would in a search that jumps, and a processor does
- * several at once.
+ * Builds a search for all keywords. It hashes four bytes at each step. The step is the largest that cannot skip a
+ * keyword: five bytes if the shortest keyword has eight. Each keyword therefore needs one fragment per alignment, and
+ * the rarest in the sample is chosen. Unlike in a search with variable jumps, the lookups are independent, so the CPU
+ * can overlap them.
  *
- * @param words a character a byte, at least 4 each
- * @param sample bytes like those that will be searched, up to 64 KiB
+ * @param words the keywords, with one character per byte and at least 4 bytes each
+ * @param sample typical input, up to 64 KiB
  */
 export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
   const step = Math.min(0xff, ...words.map(({ length }) => length - 3));
@@ -72,9 +72,9 @@ function hashAt(bytes: DataView, at: number): number {
   return Math.imul(bytes.getInt32(at, true), 0x9e3779b1) >>> 16;
 }
 
-/** The first place from there on, by steps, at which a part may lie; `end` where there is none. */
+/** Returns the next position, in steps from `from`, whose hash matches a fragment, or `end` if there is none. */
 function nextPart(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
-  // The masks change nothing, and tell V8 that no sum overflows; with them and four steps in a turn it is quicker.
+  // The masks only prove to V8 that the sums cannot overflow. They and the unrolled loop make this faster.
   const step = wide & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
@@ -96,7 +96,7 @@ function standsAt({ word, other, otherOffset }: Part, bytes: DataView, start: nu
   return true;
 }
 
-/** Puts it where it belongs: a word that begins sooner may be found by a part that lies later. */
+/** Inserts a match in offset order. A keyword that starts earlier may be found through a later fragment. */
 function insert(found: number[], start: number, number: number): void {
   let at = found.length;
   while (at > 0 && (found[at - 2] as number) > start) at -= 2;
@@ -104,7 +104,7 @@ function insert(found: number[], start: number, number: number): void {
   else found.splice(at, 0, start, number);
 }
 
-/** The parts, and by a hash the place among them of those that have it: 0 where none has. */
+/** Builds the fragments, and a table from each hash to the index of its fragment chain. Index 0 means no fragment. */
 function partsOf(words: readonly string[], step: number, sample: Uint8Array): { parts: Parts; places: Uint16Array } {
   const counts = new Uint16Array(hashes);
   const seen = viewOf(sample);

@@ -2,55 +2,52 @@ import { detectChineseEncoding } from "../../text/encoding.ts";
 import { shortenLongRuns } from "../model/long-runs.ts";
 import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
 
-/** Bytes that are held at most. */
+/** The maximum buffer size, in bytes. */
 const room = 2 << 20;
-/** So many are looked at together at first: they tell what kinds of lines a log has. */
+/** The size of the first scan, which shows what kinds of lines the log has. */
 const firstBytes = 1 << 20;
-/** Later on so many are enough: they are still near the processor, and what is made of them is soon of no use any more. */
+/** The size of later scans: small enough to stay in the CPU cache and to keep the parsed objects short-lived. */
 export const chunkBytes = 256 << 10;
-/** So many of the first bytes tell what is rare in a log. */
+/** How many leading bytes are sampled to find the rarest keyword fragments. */
 const sampled = 64 << 10;
-/** A line is cut after so many bytes. */
+/** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
-/** So many lines after a found one can be asked for. */
+/** The maximum number of lines that can be read after a matching line. */
 export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
-/** So many bytes behind its name a line has in common with the next of the same writer: a bar and a date, as a rule. */
+/** Consecutive lines of one writer share this many bytes after the prefix, usually a "|" and the date. */
 const alike = 12;
 
-/** A line that has one of the words; it lives until the call that hands it over returns. */
+/** A line that contains a keyword. The object is reused, so it is valid only during the callback. */
 export interface FoundLine {
-  /** Where it lies, without its line break; at most `maxLine` bytes of it. */
+  /** The line is `view` from `start` to `end`, without its line break and at most `maxLineBytes` long. */
   readonly view: DataView;
   readonly start: number;
   readonly end: number;
-  /** 1-based. */
+  /** The 1-based line number. */
   readonly number: number;
-  /** Whether it is printable ASCII all through. */
+  /** Checks whether the line is all printable ASCII. */
   isPlain(): boolean;
   text(): string;
-  /** Which of the words it has, by their places among all. */
+  /** The indexes of the keywords in the line. */
   readonly words: readonly number[];
-  /** Whether it ends with a line break, as every line does that was written to its end. */
+  /** True if the line ends with a line break. Otherwise, it may be incomplete. */
   readonly ended: boolean;
-  /** The line above, as far as it is still held. */
+  /** Returns the previous line, if it is still in the buffer. */
   before(): string | undefined;
-  /** The line `count` lines further on, from 1 to `maxAfter`; undefined where there is none. */
+  /** Returns the line that is `count` lines below, for 1 to `maxLookaheadLines`, or undefined if there is none. */
   after(count: number): string | undefined;
   /**
-   * Whether one of those lines may name an exception, before its writer says something else.
+   * Checks whether an exception may follow this line before its writer's next entry.
    *
-   * @param name what stands before the lines of that one, or ""
+   * @param name the writer's line prefix, or ""
    */
   throws(name: string): boolean;
 }
 
-/**
- * Finds the lines that have one of some words in bytes that come in pieces, in constant memory: lines are decoded
- * only when they are found, and line breaks are counted only between them.
- */
+/** Finds the lines that contain a keyword in a byte stream, in constant memory. Only matching lines are decoded. */
 export class LineScanner {
   private readonly words: readonly string[];
   private find: KeywordSearch | undefined;
@@ -60,14 +57,14 @@ export class LineScanner {
   private bytes = Buffer.from(new ArrayBuffer(0));
   private view = new DataView(this.bytes.buffer);
   private filled = 0;
-  /** Number of the line that begins at `start`, which is counted up to now. */
+  /** The line number of the line that begins at `start`. */
   private number = 1;
   private start = 0;
-  /** Of lines that are no UTF-8, as soon as one tells. */
+  /** The Chinese encoding of lines that are not valid UTF-8, once it has been detected. */
   private encoding: ReturnType<typeof detectChineseEncoding>;
-  /** Where the line ends that is handed over, and those behind it as far as they were asked for. */
+  /** The end offsets of the current line and of the following lines that have been requested. */
   private readonly ends: number[] = [];
-  /** The line that is handed over, one after another. */
+  /** The current matching line. The same object is reused for every line. */
   private readonly line = {
     view: this.view,
     start: 0,
@@ -81,14 +78,14 @@ export class LineScanner {
     after: (count: number) => this.textAfter(count),
     throws: (name: string) => this.throwsAfter(this.ends[0] ?? 0, name),
   };
-  /** In the rest of a line that is too long to be held. */
+  /** True while skipping the rest of a line that does not fit in the buffer. */
   private skipping = false;
-  /** With so many bytes the next look is due. */
+  /** The next scan starts when the buffer holds this many bytes. */
   private due = firstBytes;
 
   /**
-   * @param onLine called for each found line, in the order of the lines
-   * @param onLong called with the number of a line of which only the beginning was looked at
+   * @param onLine called for each matching line, in order
+   * @param onLong called with the number of each line that was truncated
    */
   constructor(words: readonly string[], onLine: (line: FoundLine) => void, onLong: (number: number) => void) {
     this.words = words;
@@ -96,7 +93,7 @@ export class LineScanner {
     this.onLong = onLong;
   }
 
-  /** Takes the next bytes; they are copied. */
+  /** Copies the next chunk into the buffer, and scans it once there are enough bytes. */
   push(chunk: Uint8Array): void {
     for (let at = 0; at < chunk.length; ) {
       const taken = Math.min(chunk.length - at, this.due - this.filled);
@@ -119,7 +116,7 @@ export class LineScanner {
     this.line.view = this.view;
   }
 
-  /** Looks at all lines that have ended, though more may follow that belongs to them. */
+  /** Scans all complete lines now, without waiting for the stack traces that may follow them. */
   pause(): void {
     const ends = this.filled === 0 ? 0 : this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     if (this.skipping || ends === 0) return;
@@ -127,7 +124,7 @@ export class LineScanner {
     this.drop(ends);
   }
 
-  /** Looks at what is left. */
+  /** Scans the remaining bytes at the end of the input. */
   end(): void {
     this.scan(true);
   }
@@ -141,8 +138,8 @@ export class LineScanner {
   }
 
   /**
-   * Where the lines begin that wait for more bytes: the unfinished one, and those before it whose following lines are
-   * not all here. 0 when not even one line is finished.
+   * Returns the offset of the lines that must wait for more input: the incomplete last line, and the lines whose
+   * lookahead is incomplete. Returns 0 if no line is ready.
    */
   private heldFrom(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
@@ -154,13 +151,13 @@ export class LineScanner {
     return from;
   }
 
-  /** Looks for words in the lines that begin before `ends`. */
+  /** Searches the lines before offset `ends` for keywords, and reports each matching line. */
   private look(ends: number): void {
     this.start = 0;
     const found = this.wordsBefore(ends);
     for (let next = 0; next < found.length; ) {
       const place = found[next] as number;
-      // A word that begins with a line break is one that begins a line.
+      // A keyword that starts with a line break belongs to the next line.
       const begin = this.bytes[place] === newline ? place + 1 : place;
       const end = this.countTo(begin);
       const words = emptied(this.line.words);
@@ -176,7 +173,7 @@ export class LineScanner {
     return this.find(this.bytes, end);
   }
 
-  /** Goes on to the line that has the byte at `at`; returns its end. */
+  /** Advances to the line that contains offset `at`, and returns that line's end. */
   private countTo(at: number): number {
     for (;;) {
       const end = this.endOf(this.start);
@@ -232,7 +229,7 @@ export class LineScanner {
     return false;
   }
 
-  /** Where the next E or line break stands, or else the bytes end. */
+  /** Returns the offset of the next "E" or line break, or the end of the data. */
   private nextOf(from: number): number {
     const { view, filled } = this;
     let at = from;
@@ -251,18 +248,18 @@ export class LineScanner {
     );
   }
 
-  /** Where a line's text ends, of which no more than its beginning is read. */
+  /** Returns the end of a line's text, excluding a carriage return and anything beyond `maxLineBytes`. */
   private textEnd(start: number, end: number): number {
     if (end - start > maxLineBytes) return start + maxLineBytes;
     return end > start && this.bytes[end - 1] === carriageReturn ? end - 1 : end;
   }
 
-  /** Whether all of it is printable ASCII: four bytes at a time, as every line that is found is asked. */
+  /** Checks for printable ASCII four bytes at a time, because this runs for every matching line. */
   private isPlain(start: number, end: number): boolean {
     let at = start;
     for (; at + 4 <= end; at += 4) {
       const four = this.view.getInt32(at, true);
-      // The highest bit of a byte is set where that is above 0x7e, or by a borrow where it is below 0x20.
+      // A byte's top bit ends up set if the byte is above 0x7e, or through a borrow if it is below 0x20.
       if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
     }
     for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
@@ -271,13 +268,13 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // What was cut off may be half a character.
+    // A truncated line may end in a partial character, which says nothing about its encoding.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;
   }
 
-  /** The whole room is one line: looks at its beginning alone. */
+  /** Handles a line that fills the whole buffer, by searching only its start. */
   private cut(): void {
     this.start = 0;
     const words = this.wordsBefore(maxLineBytes).filter((_, at) => at % 2 === 1);
@@ -287,7 +284,7 @@ export class LineScanner {
     this.skipping = true;
   }
 
-  /** Drops the rest of a long line; tells whether it ended. */
+  /** Discards the rest of an overlong line. Returns true if its end was reached. */
   private skip(): boolean {
     const end = this.endOf(0);
     const ended = end < this.filled;
@@ -305,13 +302,13 @@ export class LineScanner {
   }
 }
 
-/** The same list, emptied one by one, which keeps its room. */
+/** Empties an array in place. Popping the items keeps its allocated capacity. */
 function emptied(list: number[]): number[] {
   while (list.length > 0) list.pop();
   return list;
 }
 
-/** Whether one of four bytes is 0. */
+/** Checks whether any byte of a 32-bit value is 0. */
 function hasZero(four: number): boolean {
   return ((four - 0x01010101) & ~four & 0x80808080) !== 0;
 }
@@ -321,7 +318,7 @@ function standsAt(word: string, bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-/** Whether so many bytes from one place on stand at another, too. */
+/** Checks whether the `length` bytes at `from` equal those at `again`. */
 function isRepeated(bytes: Uint8Array, from: number, again: number, length: number): boolean {
   for (let at = 0; at < length; at++) if (bytes[from + at] !== bytes[again + at]) return false;
   return true;

@@ -1,35 +1,35 @@
-/** Times in the bytes of a log, as most layouts write them: `2026-11-22 09:54:13,058`, also with a T and a point. */
+/** The length of the most common timestamp format, `2026-11-22 09:54:13,058`, which may also use "T" and ".". */
 import { daysFromCivil } from "../time/zone.ts";
 
 export const timestampLength = 23;
-/** Up to its ms. */
+/** The length of a timestamp without its millisecond digits. */
 const secondLength = 20;
 const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
-/** No time that begins later in a line is its own. */
+/** A line's timestamp must start within this many bytes. */
 const maxFront = 120;
 
 const colon = 58;
 const hyphen = 45;
 
-/** The time of one line after another; most are of the same second as the line before. */
+/** Parses timestamps directly from bytes. It caches the last second, which most consecutive lines share. */
 export class ByteTimestampParser {
-  /** The last second that was found, as it is written, and in ms since 1970. */
+  /** The last second parsed: as bytes, as text, and in ms since 1970. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
   #secondMs = 0;
   #ms = 0;
 
-  /** Of the time that was found last, as `Stamp.at`. */
+  /** The last timestamp found, as text. See `Timestamp.at`. */
   get at(): string {
     return this.#second + threeDigits(this.#ms);
   }
 
-  /** The same as `Stamp.local`. */
+  /** The last timestamp found, in ms. See `Timestamp.local`. */
   get local(): number {
     return this.#secondMs + this.#ms;
   }
 
-  /** Finds the first time in a line, and tells where it begins; `end` where there is none. */
+  /** Parses the first timestamp in a line and returns its offset, or `end` if there is none. */
   find(view: DataView, start: number, end: number): number {
     const last = Math.min(end - timestampLength, start + maxFront);
     for (let at = start; at <= last; at++) {
@@ -47,7 +47,7 @@ export class ByteTimestampParser {
     return true;
   }
 
-  /** Whether a second stands there that a clock can show; it is the last one then. */
+  /** Parses and caches the date and time up to the second. Returns false if they are invalid. */
   #take(view: DataView, from: number): boolean {
     const written = Buffer.from(view.buffer, view.byteOffset + from, secondLength).toString("latin1");
     const match = toTheSecond.exec(written);
@@ -60,7 +60,7 @@ export class ByteTimestampParser {
   }
 }
 
-/** Far below 0 where it is none. */
+/** Returns a digit's value, or a large negative number for any other byte. */
 function digitAt(view: DataView, at: number): number {
   const digit = view.getUint8(at) - 48;
   return digit >= 0 && digit <= 9 ? digit : -1000;

@@ -1,20 +1,20 @@
-/** Lines of one process stand a little out of order, for its threads write at once. */
+/** How far one process's lines can be out of order, in ms, because its threads log concurrently. */
 export const outOfOrderMs = 1000;
 
-/** The times of one log as if its clock had never been put back. */
+/** Adjusts the times of one log so that they never decrease, even if the server's clock was set back. */
 export class MonotonicClock {
-  /** Time of the last record taken. */
+  /** The adjusted time of the last record. */
   last = Number.NEGATIVE_INFINITY;
-  /** What is added since the clock was put back. */
+  /** The offset added to compensate for the clock being set back. */
   putBackMs = 0;
   readonly #slackMs: number;
 
-  /** @param slackMs how far its lines may be out of order */
+  /** @param slackMs how far lines may be out of order without counting as a clock change */
   constructor(slackMs = outOfOrderMs) {
     this.#slackMs = slackMs;
   }
 
-  /** When the next record was written: never before the one that it follows. */
+  /** Returns the adjusted time of the next record, which is never before `last`. */
   next(ms: number): number {
     const steady = ms + this.putBackMs;
     if (steady < this.last - this.#slackMs) this.putBackMs += this.last - steady;

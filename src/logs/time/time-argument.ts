@@ -4,19 +4,19 @@ const dayMs = 86_400_000;
 const written =
   /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
-/** A moment as a user names it: with its day, or a time of any day. */
+/** A time given by the user: either a date and time, or only a time of day. */
 export interface TimeArgument {
-  /** ms since 1970 in UTC; undefined for a time of day. */
+  /** The time in ms since 1970 (UTC), or undefined if only a time of day was given. */
   readonly ms: number | undefined;
-  /** ms since midnight, where logs are from. */
+  /** The time in ms since midnight, in the time zone of the logs. */
   readonly ofDay: number;
 }
 
 /**
- * Reads a moment, such as "2026-11-22 09:54:13,058", "2026-11-22", "2026-11-22T09:54Z" or "09:54".
+ * Parses a time such as "2026-11-22 09:54:13,058", "2026-11-22", "2026-11-22T09:54Z" or "09:54".
  *
- * @param zone where no zone is written
- * @returns undefined for any other text
+ * @param zone the time zone to use if the text has none
+ * @returns undefined if the text is not a valid time
  */
 export function parseTimeArgument(text: string, zone: Zone): TimeArgument | undefined {
   const match = written.exec(text);
@@ -33,10 +33,10 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
   return { ms: local - (shown === undefined ? offsetOf(zone, local) : readOffset(shown)), ofDay };
 }
 
-/** Whether a time is before a moment; of a time of day, whether it is earlier on its own day. */
+/** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */
 export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
-  // The offset is asked for at local times, which are near enough to those in UTC.
+  // `offsetOf` expects a local time, but UTC is close enough here.
   const local = ms + offsetOf(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
 }

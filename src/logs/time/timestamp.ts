@@ -1,17 +1,17 @@
-/** Times as logs and those who forward them write them. */
+/** Parses the timestamp formats of logs and log forwarders. */
 import { dateOf, daysFromCivil, timeOfDay } from "./zone.ts";
 
-/** When a line was written. */
+/** The timestamp of a log line. */
 export interface Timestamp {
-  /** As the line has it. */
+  /** The timestamp as written in the line. */
   readonly at: string;
-  /** By the clock that is shown there, in ms since 1970; with year 0 where none is shown, and since midnight without a date. */
+  /** The local time in ms since 1970. Without a year it uses year 0, and without a date it counts from midnight. */
   readonly local: number;
-  /** In ms east of UTC, undefined where it is not shown. */
+  /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
-  /** The month, where the year is not shown; "time" where no date is. */
+  /** The month if the timestamp has no year, "time" if it has no date, and otherwise undefined. */
   readonly yearless: number | "time" | undefined;
-  /** How finely it tells the time, in ms: 1, or 1000 for whole seconds. */
+  /** The resolution in ms: 1, or 1000 for whole seconds. */
   readonly tickMs: number;
 }
 
@@ -25,8 +25,8 @@ const zone = "(?: ?(?<zone>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)(?![\\w:-]))?";
 const between = "(?:[ T_:]|, | @ | at )+";
 
 /**
- * Every way in which a time is written, the more telling ones first. Names of groups: `y` year, `M` month or `name`, `d` day,
- * `h`, `m`, `s`, `f` fraction of a second, `half` of the day, `a` and `b` day and month in either order.
+ * All timestamp formats, most specific first. The groups are `y` year, `M` or `name` month, `d` day, `h`, `m`, `s`, `f`
+ * fraction of a second, `half` AM or PM, and `a` and `b` for day and month in either order.
  */
 const forms: readonly RegExp[] = [
   `(?<![\\d.])(?<y>\\d{4})([-/.])(?<M>\\d{1,2})\\2(?<d>\\d{1,2})${between}${time}${zone}`,
@@ -43,26 +43,26 @@ const forms: readonly RegExp[] = [
   `(?<![\\d:.])${time}`,
 ].map((form) => new RegExp(form, "gi"));
 
-/** Seconds, ms, µs or ns since 1970, between 2001 and 2286. */
+/** Matches a Unix timestamp in seconds, ms, µs or ns, from 2001 to 2033. */
 const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.:-])/g;
-/** TAI64N of daemontools: seconds in 16 hexadecimal digits, which begin at 2^62, and ns in 8. */
+/** Matches daemontools' TAI64N: 16 hexadecimal digits of seconds, offset by 2^62, then 8 of nanoseconds. */
 const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
 
-/** A time, and where it stands. */
+/** A timestamp and its position in the text. */
 export interface LocatedTimestamp {
   readonly from: number;
   readonly to: number;
   readonly stamp: Timestamp;
 }
 
-/** All times in a text, in their order. */
+/** Returns all timestamps in the text, in order. */
 export function findTimestamps(text: string): LocatedTimestamp[] {
   const found: LocatedTimestamp[] = [];
   const add = (match: RegExpExecArray, stamp: Timestamp | undefined) => {
     const [from, to] = [match.index, match.index + match[0].length];
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
-  // Most lines have one time, which one of the first forms fits.
+  // Most lines have one timestamp in a common format, so stop as soon as every time has been matched.
   const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
     // `matchAll` would copy the pattern for every line, which takes longer than the search.
@@ -72,7 +72,7 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
   if (found.length === 0) {
     for (const match of text.matchAll(epoch)) add(match, sinceEpoch(match));
     for (const match of text.matchAll(tai)) {
-      // TAI is ahead of UTC by the leap seconds, 37 since 2017; daemontools count from 10 at 1970.
+      // TAI is ahead of UTC by 37 s since 2017. daemontools starts from an offset of 10 s in 1970.
       const seconds = Number.parseInt(match[1] as string, 16) - 37;
       add(match, timestampFromEpochMs(seconds * 1000 + Math.floor(Number.parseInt(match[2] as string, 16) / 1e6), 1));
     }
@@ -80,7 +80,7 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
   return found.sort((one, other) => one.from - other.from);
 }
 
-/** @returns undefined where it is no time after all */
+/** Converts a match into a timestamp. Returns undefined if a field is out of range. */
 function written(match: RegExpExecArray): Timestamp | undefined {
   const { y, M, name, d, a, b, h, m, s, f, half, zone: shown } = match.groups ?? {};
   const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
@@ -89,7 +89,7 @@ function written(match: RegExpExecArray): Timestamp | undefined {
   const tickMs = f === undefined ? 1000 : 1;
   if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
   if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
-  // The day comes first nearly everywhere but in America, where the day has two halves.
+  // Assume day first, unless that is impossible or AM/PM suggests the US format.
   const isMonthFirst = Number(b) > 12 || (half !== undefined && Number(a) <= 12);
   const named = name === undefined ? Number(M) : monthNames.indexOf(name.slice(0, 3).toLowerCase()) + 1;
   const monthOfYear = a === undefined ? named : Number(isMonthFirst ? a : b);
@@ -109,9 +109,9 @@ function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Tim
 }
 
 /**
- * A time that a log shows as a number, in the form in which others show it.
+ * Creates a timestamp with ISO text from a Unix time.
  *
- * @param ms since 1970 in UTC
+ * @param ms the time in ms since 1970 (UTC)
  */
 export function timestampFromEpochMs(ms: number, tickMs: number): Timestamp {
   const days = Math.floor(ms / dayMs);
@@ -125,7 +125,11 @@ export function msOfDay(hour?: string, minute?: string, second?: string, fractio
   return seconds * 1000 + Number(fraction.slice(0, 3).padEnd(3, "0"));
 }
 
-/** @param zone "Z", "+08:00", "+0800" or "+08" */
+/**
+ * Returns a time zone offset in ms east of UTC.
+ *
+ * @param zone "Z", "+08:00", "+0800" or "+08"
+ */
 export function parseZoneOffset(zone: string): number {
   const match = /([+-])(\d\d):?(\d\d)?/.exec(zone);
   if (!match) return 0;
@@ -133,14 +137,13 @@ export function parseZoneOffset(zone: string): number {
   return (match[1] === "-" ? -minutes : minutes) * 60_000;
 }
 
-/** Zones differ from UTC by quarters of an hour, and lines are forwarded sooner than after half of one. */
+/** Time zone offsets are multiples of 15 minutes, and lines are assumed to be forwarded within half of that. */
 const quarterMs = 15 * 60_000;
 
 /**
- * The time that a server wrote, with what it does not show taken from the time at which the line was forwarded: the day,
- * and the zone.
+ * Fills in the date or time zone that a server's timestamp lacks, using the timestamp added by a log forwarder.
  *
- * @param outer the time of who forwarded it; undefined without one
+ * @param outer the forwarder's timestamp, if there is one
  */
 export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined): Timestamp {
   if (!outer || own.offset !== undefined) return own;
@@ -154,12 +157,12 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
   return Math.abs(offset) <= 14 * 3_600_000 ? { ...own, offset } : own;
 }
 
-/** A time of day where the day is known: the line was written less than half a day before or after it was forwarded. */
+/** Adds the forwarder's date to a time of day, assuming that the two are less than 12 hours apart. */
 function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // Clocks of two zones: the difference is that of the zones, and the rest the time it took.
+  // Whole quarter hours are a time zone difference, and the remainder is the forwarding delay.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

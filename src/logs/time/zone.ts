@@ -2,15 +2,15 @@
 export type Zone = number | string;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
-/** Offsets change at quarters of an hour only, so one answer holds for all times of a quarter. */
+/** Offsets change only on quarter hours, so one result can be cached for each quarter hour. */
 const quarterMs = 15 * 60_000;
 const offsets = new Map<string, Map<number, number>>();
 
 /**
- * The offset of a zone at a time, in ms east of UTC.
+ * Returns a time zone's offset at a local time, in ms east of UTC.
  *
- * @param local a time as clocks of that zone show it, in ms since 1970; of one that they show twice the later is taken
- * @throws RangeError when there is no zone of that name
+ * @param local the wall-clock time in ms since 1970; if it occurs twice, the later occurrence is used
+ * @throws RangeError for an unknown time zone
  */
 export function offsetOf(zone: Zone, local: number): number {
   if (typeof zone === "number") return zone;
@@ -19,7 +19,7 @@ export function offsetOf(zone: Zone, local: number): number {
   const quarter = Math.floor(local / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // The offset at a time that is off by the offset itself is right, or at most one change away.
+    // Treating local time as UTC gives an offset that is at most one transition off. A second lookup corrects it.
     const near = offsetAt(zone, quarter * quarterMs);
     offset = offsetAt(zone, quarter * quarterMs - near);
     known.set(quarter, offset);
@@ -27,7 +27,11 @@ export function offsetOf(zone: Zone, local: number): number {
   return offset;
 }
 
-/** @param ms since 1970 in UTC */
+/**
+ * Returns a time zone's offset at a UTC time.
+ *
+ * @param ms the time in ms since 1970 (UTC)
+ */
 function offsetAt(zone: string, ms: number): number {
   const parts = new Map(
     formatOf(zone)
@@ -68,7 +72,7 @@ export function daysFromCivil(year: number, month: number, day: number): number 
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-/** The date of a day, as "2026-11-22"; the reverse of `daysFromCivil`. */
+/** Formats a number of days since 1970 as "2026-11-22". The inverse of `daysFromCivil`. */
 export function dateOf(days: number): string {
   const era = Math.floor((days + 719_468) / 146_097);
   const dayOfEra = days + 719_468 - era * 146_097;
@@ -82,7 +86,7 @@ export function dateOf(days: number): string {
   return [String(year).padStart(4, "0"), two(month + 1), two(day)].join("-");
 }
 
-/** A time of day, as "09:54:13.058". */
+/** Formats a number of ms since midnight as "09:54:13.058". */
 export function timeOfDay(ms: number): string {
   const [hours, minutes, seconds] = [
     Math.floor(ms / 3_600_000),

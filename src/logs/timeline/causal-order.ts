@@ -1,41 +1,41 @@
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
-/** The next record of a server, and those after it. */
+/** A server's pending records. `records[at]` is the next one. */
 interface Coming {
   readonly sid: number;
   readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
-  /** The log that goes on where this one ends, as when logs are rolled. */
+  /** The stream that continues this one, as with rolled log files. */
   readonly next?: Coming | undefined;
 }
 
-/** So many records ahead are looked at for the cause of one. */
+/** How many records ahead to search for the cause of a record. */
 const maxAhead = 500;
-/** So many ballots of a server are kept. */
+/** The maximum number of ballots kept per server. */
 const maxBallots = 64;
 
-/** How far a server is. */
+/** A server's progress through elections within one clock tick. */
 interface Turn {
   readonly isLooking: boolean;
-  /** What its clock shows, and how often it has found a leader since that. */
+  /** The timestamp, and how many times the server has found a leader at that timestamp. */
   readonly ms: number;
   readonly found: number;
 }
 
 /**
- * What comes first of records whose clocks tell no difference, since they show whole seconds or no time: a vote is cast before
- * it is heard, and servers that look for a leader at the same time are in one election, so that all that they do in it comes
- * before what one of them does afterwards.
+ * Orders records that their timestamps cannot order, because they have only whole seconds or no time. A vote is cast
+ * before it is received. Servers that are LOOKING at the same time are in one election, and all its records precede any
+ * later ones.
  */
 export class CausalOrder {
-  /** By sid: the ballots that it has noted. */
+  /** The ballots that each server has logged casting, by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #turns = new Map<number, Turn>();
-  /** By sid: how often others have found a leader before it begins to look for one. */
+  /** By sid: how many elections the other servers finish in this tick before this server starts LOOKING. */
   readonly #after = new Map<number, number>();
 
-  /** The first of some servers' next records, each with its time. */
+  /** Picks the stream whose next record comes first. Each candidate is a stream and the time of that record. */
   first<T extends Coming>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
     let least = Number.POSITIVE_INFINITY;
@@ -48,10 +48,10 @@ export class CausalOrder {
     return best && [...best];
   }
 
-  /** A record that has been told. */
+  /** Updates the state with a record that has been emitted. */
   note(record: LogRecord): void {
     const { sid, entry, ms } = record;
-    // Its logical clock begins at 0 again, so that its votes may look like those of before.
+    // A restart resets the logical clock, so new votes may look like earlier ones.
     if (entry.kind === "start") this.#cast.delete(sid);
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
@@ -71,8 +71,8 @@ export class CausalOrder {
   }
 
   /**
-   * Who has found a leader more often since the clock moved is later; of the others, who looks comes before who finds, and that
-   * before what follows.
+   * Ranks a stream's next record; lower ranks come first. Records are ordered by the number of elections finished in
+   * this tick. Within an election, voting precedes the decision, and the decision precedes the records that follow it.
    */
   #rankOf({ records, at }: Coming, all: readonly (readonly [Coming, number])[]): number {
     const record = records[at] as LogRecord;
@@ -88,8 +88,8 @@ export class CausalOrder {
   }
 
   /**
-   * Whoever is first heard by others when they have found a leader begins to look for one after that: how often they have found
-   * one then; 0 where it takes part in their election.
+   * Returns how many elections the other servers finish before they first hear from `sid`, which must start LOOKING
+   * after those. Returns 0 if it takes part in their current election.
    */
   #joinsAfter(sid: number, all: readonly (readonly [Coming, number])[]): number {
     let after = 0;
@@ -109,8 +109,8 @@ export class CausalOrder {
   }
 
   /**
-   * Whether the vote that it hears is cast, as far as its sender's log shows, or the process has said its last whose connection
-   * breaks.
+   * Checks whether a record's cause has been emitted. A received vote must have been cast, if the sender's log shows
+   * it. A broken connection must follow the last record of the process at the other end.
    */
   #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [Coming, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
@@ -130,20 +130,20 @@ export class CausalOrder {
   }
 }
 
-/** What leads to another election. */
+/** The entry kinds that lead to a new election. */
 const begins = new Set(["left", "look", "start", "exit"]);
 
 function isDecision(entry: LogRecord["entry"]): boolean {
   return (entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING";
 }
 
-/** What a server says next. */
+/** Returns a server's upcoming records, continuing into its next log file. */
 function aheadOf({ records, at, next }: Coming): readonly LogRecord[] {
   const own = records.slice(at, at + maxAhead);
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
-/** Whether a process has lines left, and none of them is of later than that. */
+/** Checks whether the current process still has records, and its last one is no later than `ms`. */
 function endsWithin(coming: Coming, ms: number): boolean {
   const ahead = aheadOf(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");

@@ -1,29 +1,29 @@
 import type { LogRecord } from "../model/record.ts";
 import { MonotonicClock } from "../time/monotonic-clock.ts";
 
-/** How far a notification's line may stand from the sender's own line about the same vote, in ms. */
+/** The usual maximum time in ms between the sender's and the receiver's log lines for one vote. */
 const nearMs = 300;
-/** Its sender may write of a vote so much later, in ms, than it is heard. */
+/** A sender may log its vote up to this many ms after a receiver logs it. */
 const soonestMs = 20;
-/** Where less than one in so many lines could not have come from its cause by equal clocks, clocks are equal. */
+/** Clocks count as equal if at most one in this many lines contradicts that. */
 const fewest = 10;
-/** A server that looks for a leader repeats its vote sooner than that, in ms. */
+/** A LOOKING server repeats its vote within this time, in ms. */
 const longestMs = 600_000;
-/** Clocks that differ less than this are taken for equal: threads and networks are not faster. */
+/** Differences below this, in ms, are ignored, because thread and network delays can be as large. */
 const leastMs = 100;
-/** So many times a ballot is noted, and so many pairs of lines are compared. */
+/** The maximum number of times recorded per ballot, and of line pairs compared. */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
-/** When each ballot was seen, in ms, by the clock of one server. */
+/** The times at which one server logged each ballot, in ms by its own clock. */
 type Sightings = Map<string, number[]>;
 
 /**
- * How far the clocks of servers are apart, found by holding the times at which votes were heard against those at which
- * their senders noted them.
+ * Estimates the clock differences between servers by comparing when votes were received with when their senders logged
+ * them.
  *
- * @param records of all servers, each server's in its own order
- * @returns by sid, how many ms its clock is ahead of that of the smallest sid; only those that differ
+ * @param records the records of all servers, each server's in log order
+ * @returns by sid, how many ms the clock is ahead of the lowest sid's; equal clocks are omitted
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
@@ -52,7 +52,7 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
 
 const dayMs = 86_400_000;
 
-/** The same by the time of day alone. */
+/** Removes whole days from clock differences, for logs without dates. */
 export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {
   const rest = [...skew].map(([sid, ms]) => [sid, ms - Math.round(ms / dayMs) * dayMs] as const);
   return new Map(rest.filter(([, ms]) => Math.abs(ms) >= leastMs));
@@ -66,7 +66,7 @@ function see(sightings: Map<string, Sightings>, pair: string, ballot: string, ms
   else if (times.length < maxSightings) times.push(ms);
 }
 
-/** Walks from the smallest sid to all that it can be compared with, by way of others where need be. */
+/** Combines pairwise differences into offsets from the lowest sid, going through other servers if necessary. */
 function fromPairs(
   sids: readonly number[],
   compare: (a: number, b: number) => number | undefined,
@@ -88,15 +88,15 @@ function fromPairs(
   return ahead;
 }
 
-/** How many ms the clock of `a` is ahead of that of `b`; undefined where neither heard the other. */
+/** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
 function apart(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
-  // What a heard from b came after b noted it, by as much as a is ahead; what b heard from a, by as much less.
+  // If a's clock is ahead, delays from b to a look longer by that amount, and delays from a to b look shorter.
   const [toA, toB] = [delays(sightings.get(`${b} ${a}`), own(b)), delays(sightings.get(`${a} ${b}`), own(a))];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Votes may come late, but not before they are cast: only that is a sign of clocks that differ; and none where all that are cast
-  // are heard at once. Those before that are of an election that the sender's log does not have.
+  // Votes can arrive late, so only one that arrives before it was cast indicates skew. Even that is ignored if nearly
+  // all cast votes arrive promptly, because the early ones then belong to an election missing from the sender's log.
   const isLikely = (part: number, all: number) => (all - part) * fewest <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) => isLikely(possible, heard) || (answered > 0 && isLikely(answered, cast)),
@@ -107,8 +107,8 @@ function apart(sightings: Map<string, Sightings>, a: number, b: number): number 
 }
 
 /**
- * The largest set of numbers that are near each other; of equally large ones that nearest to 0, for the same election
- * may have been held twice, and the nearer explanation is the likelier one.
+ * Returns the largest cluster of similar numbers. On a tie, the cluster nearest 0 wins, because identical elections can
+ * be repeated and the smaller skew is more likely.
  *
  * @param numbers in ascending order
  */
@@ -125,8 +125,9 @@ function mostAlike(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * By how many ms each line that hears a ballot comes after one in which its sender notes it; how many of those that
- * hear one could have done so if clocks were equal, and how many there are; how many of those that note one are heard at once then.
+ * Compares received ballots with the sender's own log. `all` has the delay in ms for every matching pair of lines.
+ * `possible` counts those of the `heard` lines that fit equal clocks. `answered` counts those of the `cast` votes that
+ * arrived promptly.
  */
 function delays(
   heard: Sightings | undefined,

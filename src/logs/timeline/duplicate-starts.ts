@@ -1,16 +1,19 @@
-/** A server that is started while it runs: the second process finds a port in use, and ends before it takes part in anything. */
+/**
+ * Matches the error of a second process that is started while the server is running, and exits because its port is
+ * taken.
+ */
 import type { Entry, LogRecord } from "../model/record.ts";
 
 const portTaken = /BindException: Address already in use/;
 
 /**
- * The records of a log without those of such processes, for the server goes on as before. Where another program has the port, the
- * server is gone all the same, and others tell that.
+ * Drops the records of processes that exited at startup because a port was in use, as the running server is unaffected.
+ * If another program has the port, the server is really down, and the other servers' logs show that.
  */
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** By stream: the first records of a process, until it shows whether it goes on. */
+  /** By stream: the first records of a process, held back until it is clear whether its start succeeded. */
   const starting = new Map<number, LogRecord[]>();
-  /** Streams of which the next end was that of a second process. */
+  /** The streams whose next exit record belongs to a duplicate process. */
   const ending = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];
@@ -50,7 +53,7 @@ function isAborted(entry: Entry): boolean {
   return entry.kind === "failure" && entry.signature === "aborted";
 }
 
-/** Whether a process says that only after it has its ports, or as it ends. */
+/** Checks whether an entry is logged only after a process has opened its ports, or when it exits. */
 function goesOn({ kind }: Entry): boolean {
   return kind !== "member" && kind !== "interval" && kind !== "failure";
 }

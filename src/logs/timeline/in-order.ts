@@ -1,19 +1,19 @@
 import type { LogRecord } from "../model/record.ts";
 import { MonotonicClock } from "../time/monotonic-clock.ts";
 
-/** A record with its time in ms since 1970, by one clock for all servers. */
+/** A record with its time in ms since 1970, corrected for clock skew. */
 export interface OrderedRecord {
   readonly record: LogRecord;
   readonly ms: number;
 }
 
 /**
- * Records of all servers in the order of time.
+ * Sorts the records of all servers chronologically.
  *
- * @param aheadMs how far the clock of a server is ahead
+ * @param aheadMs returns how far a server's clock is ahead
  */
 export function sortByTime(records: readonly LogRecord[], aheadMs: (sid: number) => number): OrderedRecord[] {
-  // A clock that is put back does not put later lines before earlier ones.
+  // Keep each stream in line order, even if its clock was set back.
   const clocks = new Map<number, MonotonicClock>();
   const timed = records.flatMap((record) => {
     const { sid, stream } = record;

@@ -5,61 +5,64 @@ import { CausalOrder } from "./causal-order.ts";
 import { StreamQueue } from "./stream-queue.ts";
 import type { TimedRecord } from "./timed.ts";
 
-/** How soon after a broken connection others are turned away by a server that is gone. */
+/** A refused connection within this many ms of a broken one shows that the server has died. */
 const soonMs = 5000;
-/** So many records of a server are looked at for whom it finds gone. */
+/** How many of a server's upcoming records are searched for evidence about other servers. */
 const maxAhead = 500;
 
 const nobody: readonly number[] = [];
 
 interface Stream {
-  /** Position among all streams; it decides ties. */
+  /** The position among all streams. It breaks ties. */
   readonly index: number;
   readonly sid: number;
-  /** Index of the log that it is from. */
+  /** The index of the log that contains this stream. */
   readonly log: number;
   records: LogRecord[];
-  /** Of the first record that has not been taken. */
+  /** The index of the next record to take. */
   at: number;
   readonly clock: MonotonicClock;
-  /** When that was written, by the common clock; undefined until somebody asks. */
+  /** The skew-corrected time of the next record. Computed on first use. */
   ms: number | undefined;
   claimant: number | undefined;
-  /** That which goes on where it ends. */
+  /** The stream that continues this one, as with rolled log files. */
   next?: Stream;
 }
 
-/** The records that are held of each stream, and which comes next. */
+/** Buffers the records of all streams and merges them chronologically. It also detects when servers die. */
 export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
-  /** The same without their numbers. */
+  /** All streams, in the order they were added. */
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
   /** By sid: its streams that have not claimed the sid yet. Every sid that has a stream has an entry. */
   readonly #unclaimed = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
-  /** By sid: the stream that speaks for it. */
+  /** By sid: the stream that currently represents that server. */
   readonly #holders = new Map<number, number>();
   readonly #dead = new Set<number>();
-  /** By sid, of those that were seen to start: whom they have heard since, and whether the connection still stands. */
+  /**
+   * For each server whose start is logged: the peers it has heard from since, and whether each connection is still
+   * open.
+   */
   readonly #links = new Map<number, Map<number, boolean>>();
-  /** Who was the last to lead, by its own log. */
+  /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
-  /** Whether some records do not show ms, and when the last one was written then, by the common clock. */
+  /** `#isCoarse` is true if any timestamp lacks milliseconds. `#now` is then the time assigned to the last record. */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
-  /** By sid: the records to come that say that it turned somebody away. */
+  /** By sid: the buffered records in which a connection to that server was refused. */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
-  /** The log that the last record was from which was taken. */
+  /** The index of the log from which the last record was taken. */
   get log(): number {
     return this.#log;
   }
 
-  /** @param aheadMs how far the clock of a server is ahead */
+  /** @param aheadMs returns how far a server's clock is ahead */
   constructor(aheadMs: (sid: number) => number, warn: (warning: LogWarning) => void) {
     this.#aheadMs = aheadMs;
     this.#warn = warn;
@@ -97,13 +100,13 @@ export class MergeQueue {
     else this.#queue.activate(begun);
   }
 
-  /** All records that are held, or those of one log. */
+  /** Returns the buffered records of one log, or of all logs. */
   held(log?: number): LogRecord[] {
     const streams = this.#all.filter((stream) => log === undefined || stream.log === log);
     return streams.flatMap(({ records, at }) => records.slice(at));
   }
 
-  /** The earliest record. */
+  /** Removes and returns the earliest record. */
   take(): TimedRecord | undefined {
     this.#activateDue();
     const first = this.#isCoarse ? this.#firstByCause() : this.#firstByTime();
@@ -112,7 +115,7 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.claimant ??= this.#claim(first, record, firstMs);
-    // Who only claims a sid has no part in what its server does.
+    // A second process that claims the same sid must not affect the real server's state.
     if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -136,7 +139,7 @@ export class MergeQueue {
     } while (this.#queue.activateNext(dueMs));
   }
 
-  /** The stream with the earliest record. */
+  /** Returns the stream with the earliest next record. */
   #firstByTime(): Stream | undefined {
     let first: Stream | undefined;
     let firstMs = Number.POSITIVE_INFINITY;
@@ -150,7 +153,7 @@ export class MergeQueue {
     return first;
   }
 
-  /** The same where clocks show less than ms: of those that may be the earliest, the one that causes the others. It sets `#now`. */
+  /** For coarse timestamps: uses causal order to pick among the streams that may be earliest. Also updates `#now`. */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
@@ -172,14 +175,14 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
     if (!first) return undefined;
-    // Within a tick of its clock nothing was before what is told already; a log without times has those of the others.
+    // Within one tick, never go back before the last record taken. A log without timestamps uses the others' times.
     const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
     return first;
   }
 
-  /** When the stream's next record was written, by the common clock: never before the one that it follows. */
+  /** Returns the skew-corrected time of the stream's next record, which is never before its previous record. */
   #timeOf(stream: Stream): number | undefined {
     if (stream.ms !== undefined) return stream.ms;
     const record = stream.records[stream.at];
@@ -197,7 +200,7 @@ export class MergeQueue {
     stream.at = 0;
   }
 
-  /** Whether it goes on where another file ends: what that still has comes first, for it may be of the same ms. */
+  /** Checks whether a stream continues another file whose remaining records must come first, even in the same ms. */
   #waits(stream: Stream, ms: number): boolean {
     if (stream.claimant !== undefined) return false;
     const holder = this.#holderOf(stream.sid);
@@ -212,8 +215,8 @@ export class MergeQueue {
   }
 
   /**
-   * Whether a stream has no more records, as far as they are held, than such as are about as old as the first of another one, of
-   * which whole seconds tell enough where a process starts.
+   * Checks whether a stream's buffered records end by about `ms`, the time of another stream's record `first`. No
+   * overlap is allowed if `first` is a start with a coarse timestamp.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -223,8 +226,8 @@ export class MergeQueue {
   }
 
   /**
-   * Whether the stream speaks for its server, as the one before it did that has ended, or only claims to: 0, or how
-   * many claim the same sid.
+   * Lets a stream claim its sid. Returns 0 if it is the only stream for that server or continues the previous one. If
+   * it overlaps another, warns and returns its number among the claimants.
    */
   #claim(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -247,11 +250,14 @@ export class MergeQueue {
     else if (entry.kind === "broken") this.#links.get(sid)?.set(entry.to, false);
   }
 
-  /** The servers that a record shows to be gone: others lose them, and their own logs end or begin anew. */
+  /**
+   * Returns the servers that this record shows to have died: others cannot reach them, and their own logs end or
+   * restart.
+   */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // Who starts, or looks for a leader, finds out at once who is gone by then.
+    // A server that starts or begins an election dials every peer at once, and so discovers which ones are down.
     const begins = stream.claimant === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return nobody;
     const missed = isLost ? [entry.to] : this.#turnedAwayBy(stream);
@@ -264,16 +270,19 @@ export class MergeQueue {
     return [...died, ...mute];
   }
 
-  /** Who has never reached a server, as others do, calls it at a wrong place; those that are gone themselves do not count. */
+  /**
+   * Checks whether a failed connection from `by` shows that `sid` is down. It does not if `by` never reached that
+   * server while another running server does, because `by` then has a wrong address.
+   */
   #isMissed(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
     return ![...this.#links].some(([other, links]) => links.get(sid) && this.#nextOf(other)?.entry.kind !== "start");
   }
 
   /**
-   * Whose logs say nothing more when their leader is gone: they are gone as well.
+   * Returns the servers that log nothing more after their leader has died, and so must be down too.
    *
-   * @param isLater whether it must have gone some time ago; else a log that is still being written may say it yet
+   * @param isLater true if the leader died some time ago; otherwise a live log may still get more lines
    */
   #mute(isLater: boolean): number[] {
     return [...this.#holders.keys()].filter((sid) => {
@@ -282,14 +291,14 @@ export class MergeQueue {
     });
   }
 
-  /** Whether others hear it from here on. */
+  /** Checks whether any upcoming record is a notification from this server. */
   #isHeard(sid: number): boolean {
     return this.#all.some(({ records, at }) =>
       records.slice(at, at + maxAhead).some(({ entry }) => entry.kind === "notification" && entry.from === sid),
     );
   }
 
-  /** What a server says next; of a process that begins, that it starts. */
+  /** Returns the server's next record, skipping ahead to the `start` record if only startup messages precede it. */
   #nextOf(sid: number): LogRecord | undefined {
     const { records = [], at = 0 } = this.#holderOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
@@ -300,9 +309,9 @@ export class MergeQueue {
     return records[at];
   }
 
-  /** Of whom the first that a server finds from here on is that nobody is there. */
+  /** Returns the servers that refuse this stream's next attempt to contact them. */
   #turnedAwayBy({ records, at }: Stream): number[] {
-    // As a rule there is nobody of whom it could.
+    // Usually no server has a refused connection pending, so skip the search.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -318,7 +327,7 @@ export class MergeQueue {
     return !this.#dead.has(sid) && this.#isSilent(sid);
   }
 
-  /** Whether its log has nothing more of the same process, or there is none. */
+  /** Checks whether the server has no log, or no more records from its current process. */
   #isSilent(sid: number): boolean {
     if (!this.#holderOf(sid)) return !this.#unclaimed.has(sid);
     const next = this.#nextOf(sid);
@@ -337,12 +346,12 @@ function isTimed(stream: Stream): boolean {
   return tickOf(stream) !== Number.POSITIVE_INFINITY;
 }
 
-/** How finely the time of its next record is known, in ms. */
+/** Returns the timestamp resolution of the stream's next record, in ms. */
 function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/** Whether its next record stands before that of another stream in the same log. */
+/** Checks whether a stream's next record precedes another stream's in the same log file. */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }
@@ -351,7 +360,7 @@ function lastOf({ records }: Stream): LogRecord | undefined {
   return records.at(-1);
 }
 
-/** Whether a record says that somebody was turned away. */
+/** Checks whether a record reports a refused connection. */
 function isRefused({ entry, cause = "" }: LogRecord): boolean {
   return entry.kind === "unreachable" && /refused/i.test(cause);
 }

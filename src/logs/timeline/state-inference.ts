@@ -3,10 +3,10 @@ import type { Entry, LogRecord } from "../model/record.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
-/** Who has a quorum waits so long for a better vote before it decides (FastLeaderElection.finalizeWait), in ms. */
+/** How long a server with a quorum waits for a better vote before deciding, in ms (FastLeaderElection.finalizeWait). */
 const finalizeMs = 200;
 
-/** What servers tell each other, and how long they wait for that. */
+/** The entry kinds about votes and their timeouts. */
 const ofVotes: ReadonlySet<Entry["kind"]> = new Set([
   "notification",
   "timeout",
@@ -16,7 +16,7 @@ const ofVotes: ReadonlySet<Entry["kind"]> = new Set([
   "counted",
 ] as const);
 
-/** What one server does, as far as its log shows it: what is said is followed, and what is not is found out from its votes. */
+/** Tracks one server's state through its log, and infers missing start, election and state records from its votes. */
 export class StateInference {
   readonly #sid: number;
   #saysStart = false;
@@ -24,28 +24,30 @@ export class StateInference {
   #saysState = false;
   #saysMore = false;
   #saysVotes = false;
-  /** The last "New election" that was read, and the round in which each of them votes first. */
+  /** The last "New election" record, and the electionEpoch of the server's first vote after each such record. */
   #latest: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
-  /** Whether the election that goes on has its "New election". */
+  /** True if the current election already has its "New election" record. */
   #isBegun = false;
-  /** Whether it says that it gave up its leader, or its office, since the last election: its process goes on then. */
+  /**
+   * True if the server logged that it stopped following or leading since the last election, so it has not restarted.
+   */
   #hasLeft = false;
-  /** Its own last vote in this election. */
+  /** The server's own last vote in this election. */
   #vote: Notification["vote"] | undefined;
-  /** The last round of its process. */
+  /** The last electionEpoch of the current process. */
   #round = 0;
-  /** By sid: what it heard in this election, itself included. */
+  /** The last notification from each server in this election, including its own. */
   readonly #heard = new Map<number, Notification>();
-  /** The last line of this election. */
+  /** The last record of this election. */
   #last: LogRecord | undefined;
-  /** Heard after a pause in which it may have decided: its own next vote shows to which election they belong. */
+  /** Notifications received after a pause in which the server may have decided. Its next vote shows their election. */
   readonly #held: LogRecord[] = [];
-  /** Who may vote. */
+  /** The known voters. */
   readonly #voters = new Set<number>();
-  /** With so many votes for one server it went on waiting: they are no majority, whoever the others are. */
+  /** The highest vote count after which the server kept waiting. That count cannot be a majority. */
   #tooFew = 1;
 
   constructor(sid: number) {
@@ -53,7 +55,7 @@ export class StateInference {
     this.#voters.add(sid);
   }
 
-  /** Notes what the log says, before any of it is taken. */
+  /** Previews a record to learn which kinds of lines this log has. Call it before `take`. */
   expect(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
@@ -73,9 +75,7 @@ export class StateInference {
   }
 
   /**
-   * The next record, after what the log does not say of the time before it; later, where that is not clear yet.
-   *
-   * @param all to which they are added
+   * Appends a record to `all`, preceded by any inferred records. An ambiguous record is held back until a later call.
    */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
@@ -84,14 +84,16 @@ export class StateInference {
     }
     const unsaid = this.#before(record);
     if (unsaid.length > 0 || this.#held.length > 0) {
-      // It decided before it heard them.
+      // The server decided before it received the held notifications.
       const decided = unsaid.splice(0, unsaid[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...unsaid);
     }
     all.push(record);
   }
 
-  /** Whether it may be of this election or of the next one, which has the same round where servers were started again. */
+  /**
+   * Checks whether a notification could belong to this election or the next, which can share an epoch after restarts.
+   */
   #isUnclear({ entry, ms }: LogRecord): boolean {
     if (this.#saysState || this.#saysLook || !this.#isBegun || !this.#last) return false;
     if (entry.kind !== "notification" || entry.myState !== "LOOKING" || this.#isOwn(entry)) return false;
@@ -108,7 +110,7 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // A process says it once, when it starts.
+        // A process logs this once, at startup.
         return entry.which === "max" || this.#saysStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isAgain = this.#isAgain(this.#rounds.get(record));
@@ -132,29 +134,29 @@ export class StateInference {
     }
   }
 
-  /** Only its states are in the log: what it votes is not known. */
+  /** Infers the start of an election from a LOOKING state, for logs that have only state lines and no votes. */
   #looksMutely(record: LogRecord, state: PeerState): LogRecord[] {
     const looks = state === "LOOKING" && this.#state !== "LOOKING" && !this.#saysLook && !this.#saysVotes;
     this.#state = state;
     return looks ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
-  /** The log has come to its end. */
+  /** Returns the remaining inferred and held records at the end of the log. */
   finish(): LogRecord[] {
-    // Of a leader that others have found already nothing shows that it followed, too.
+    // If the majority is for a server that this one did not vote for, nothing shows that it joined that leader.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
-  /** It hears somebody while it has a leader. */
+  /** Handles a notification received while the server is not LOOKING. */
   #hear(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // Another thread may write so of before it began to look, until its own vote comes.
+    // Until the server's own vote arrives, the receiver thread may still log the state from before the election.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
     return this.#saysState || isLate || !isNews ? [] : [this.#become(myState, record)];
   }
 
-  /** It hears somebody, or itself, while it looks for a leader. */
+  /** Handles a notification, possibly the server's own, received while it is LOOKING. */
   #look(record: LogRecord, heard: Notification): LogRecord[] {
     const { vote } = heard;
     const { leader, electionEpoch } = vote;
@@ -162,10 +164,11 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) unsaid.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // Its writes and its epoch are others after it has had a leader.
+      // An identical vote is a resend, because the zxid or an epoch would have changed if the server had found a
+      // leader.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#wait();
-      // A vote for itself is its first, unless it only follows others into a newer election.
+      // A vote for itself starts an election, unless the server is only following others into a newer one.
       const follows = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !follows;
       if (isFirst && this.#vote && !this.#saysLook) unsaid.push(...this.#decide(record, !this.#isAgain(electionEpoch)));
@@ -178,7 +181,7 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // Where the log says when elections begin and end, nothing is concluded from these.
+    // These votes are needed only if the log does not show when elections begin and end.
     if (!this.#saysState || !this.#saysLook) this.#heard.set(heard.from, heard);
     this.#last = record;
     return unsaid;
@@ -194,15 +197,16 @@ export class StateInference {
     );
   }
 
-  /** Whether another process begins with that round, and the log does not say that it starts: rounds go up. */
+  /** Checks whether an electionEpoch reveals an unlogged restart. Within one process, it only increases. */
   #isAgain(round: number | undefined): boolean {
     return !this.#saysStart && !this.#hasLeft && round !== undefined && round <= this.#round;
   }
 
-  /** Whether its own vote is the first of an election that the log does not begin. */
+  /** Checks whether the server's own vote is the first of an election whose start is not logged. */
   #begins({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A log with other lines may be cut off in the middle of an election; lines pasted without their times are what somebody chose.
+    // A full log may begin in the middle of an election. Lines without timestamps are assumed to be a deliberate
+    // excerpt.
     const isCut = this.#saysMore && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined ? !isCut && leader === this.#sid : !this.#saysLook && !this.#saysState;
   }
@@ -232,15 +236,15 @@ export class StateInference {
     this.#round = 0;
   }
 
-  /** It goes on waiting. */
+  /** Records that the server kept waiting, so its current vote count is not a majority. */
   #wait(): void {
     this.#tooFew = Math.max(this.#tooFew, this.#most()[1]);
   }
 
   /**
-   * It has decided, where it does not say so, if it has heard a majority.
+   * Infers an unlogged decision if the server has received a majority.
    *
-   * @param isSure whether it must have, for it looks for a leader anew
+   * @param isSure true if the server must have decided, because it is starting another election
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#saysState || this.#state !== "LOOKING" || !this.#last) return [];
@@ -250,13 +254,13 @@ export class StateInference {
     return [this.#become(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
   }
 
-  /** For whom it has heard a majority. */
+  /** Returns the candidate that has a majority of the received votes, if any. */
   #majority(): number | undefined {
     const [leader, count] = this.#most();
     return count > this.#tooFew && 2 * count > this.#voters.size ? leader : undefined;
   }
 
-  /** For whom it has heard the most votes, and how many. */
+  /** Returns the candidate with the most received votes, and their number. */
   #most(): [leader: number | undefined, count: number] {
     const counts = new Map<number, number>();
     for (const { vote, from } of this.#heard.values()) {
@@ -265,7 +269,7 @@ export class StateInference {
     return [...counts].sort(([, one], [, other]) => other - one)[0] ?? [undefined, 0];
   }
 
-  /** It has found a leader: after the last line of the election, and before the next. */
+  /** Creates an inferred state record, timed between the election's last record and `next`. */
   #become(state: PeerState, next: LogRecord | undefined): LogRecord {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");

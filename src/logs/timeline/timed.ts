@@ -1,12 +1,14 @@
 import type { LogRecord } from "../model/record.ts";
 
-/** A record in its place among those of all servers. */
+/** A record in the merged timeline of all servers. */
 export interface TimedRecord {
   readonly record: LogRecord;
-  /** ms since 1970 in UTC, by one clock for all servers. */
+  /** The time in ms since 1970 (UTC), corrected for clock skew. */
   readonly ms: number;
-  /** 0 for the server that has the sid; above that for others whose logs claim the same one at the same time. */
+  /**
+   * 0 for the server that owns the sid. Higher numbers identify other logs that claim the same sid at the same time.
+   */
   readonly claimant: number;
-  /** Servers that this record shows to be gone: their logs end here, or begin anew. */
+  /** The servers that this record shows to have died. Their logs end or restart at this point. */
   readonly died?: readonly number[];
 }

@@ -3,39 +3,39 @@ import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./merge-queue.ts";
 import type { TimedRecord } from "./timed.ts";
 
-/** So many records are read ahead, to find out who is who and whose clock is wrong; at most, and of each log. */
+/** How many records are read ahead to identify the servers and their clock skew: in total, and per log. */
 export const windowOfAll = 200_000;
 export const windowOfOne = 20_000;
 /**
- * Later on so many of each are enough; more would outlive the collections of short-lived objects. Half of them wait for the next
- * ones: what a server says next shows whether it is gone.
+ * How many records per log are read ahead later on. More would survive the young-generation garbage collections. Half
+ * of them are held back as lookahead, because a server's next records show whether it has died.
  */
 const laterWindow = 600;
 
-/** A log: its records in the order of its lines, some at a time. */
+/** A log's records in line order, in batches. */
 export type RecordBatches = AsyncGenerator<readonly LogRecord[]>;
 
 interface Log {
   readonly index: number;
   readonly batches: RecordBatches;
   done: boolean;
-  /** How many of its records are held. */
+  /** The number of this log's records that are buffered. */
   held: number;
 }
 
-/**
- * Several logs as one, in the order of time, by one clock. No more than a window of each is held at a time.
- */
+/** Merges several logs chronologically, correcting for clock skew. It buffers only a limited window of each log. */
 export class Timeline {
   readonly #logs: Log[];
   readonly #streams: MergeQueue;
   readonly #warn: (warning: LogWarning) => void;
   #isPaused = false;
-  /** Whether the first records of every log are read. */
+  /** True once the first records of every log have been read. */
   #isOpen = false;
-  /** By sid: how far its clock is ahead, in ms. */
+  /** How far each server's clock is ahead in ms, by sid. */
   skew: ReadonlyMap<number, number> = new Map();
-  /** The same as it is worth telling: of logs without a date, one that begins after midnight only seems to be a day behind. */
+  /**
+   * The skew to report. For logs without dates, whole days are removed, because a log may just begin after midnight.
+   */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
   constructor(logs: readonly RecordBatches[], warn: (warning: LogWarning) => void) {
@@ -45,9 +45,9 @@ export class Timeline {
   }
 
   /**
-   * Reads the first records of every log, and finds out how far the clocks are apart.
+   * Reads the first records of every log and estimates the clock skew.
    *
-   * @returns the records
+   * @returns the records read
    */
   async open(): Promise<readonly LogRecord[]> {
     for (const log of this.#logs) {
@@ -62,9 +62,9 @@ export class Timeline {
   }
 
   /**
-   * Some of these logs by themselves, as long as nothing has been read but the first records.
+   * Returns a timeline for a subset of the logs. Call it only before `read`.
    *
-   * @param logs their places among all
+   * @param logs the indexes of the logs
    */
   part(logs: readonly number[]): Timeline {
     const parts = logs.flatMap((at) => {
@@ -74,7 +74,7 @@ export class Timeline {
     return new Timeline(parts, this.#warn);
   }
 
-  /** All records, in order, some at a time; none where nothing more comes for now. */
+  /** Yields all records chronologically, in batches. An empty batch signals that the input is idle. */
   async *read(): AsyncGenerator<readonly TimedRecord[]> {
     const isShort = ({ done, held }: Log) => !done && held < this.#window;
     // Only these logs can hold up the merge or need more records.
@@ -123,7 +123,7 @@ export class Timeline {
   }
 }
 
-/** A log of which the first records were read already. */
+/** Yields the records that were already read, and then the rest of the log. */
 async function* again(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
   if (first.length > 0) yield first;
   yield* rest;

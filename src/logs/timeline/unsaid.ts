@@ -1,16 +1,13 @@
-/** What the lines of a log show and none of them says, as where somebody kept some of them with grep. */
+/** Infers the state changes that are missing from a log, for example because it was filtered with grep. */
 import type { LogRecord } from "../model/record.ts";
 import { StateInference } from "./state-inference.ts";
 
-/** So many records wait for the next ones: that an election is the first of a process, a vote some lines later shows. */
+/** How many records are held back as lookahead. Only a later vote shows that an election follows a restart. */
 const ahead = 100;
 
-/**
- * The records of a log, with those that say that its server starts, looks for a leader or has found one, where the others show that
- * and the log has no such lines.
- */
+/** Adds inferred start, election and state records to a log that lacks those lines. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** By stream. */
+  /** The inference state of each stream. */
   const courses = new Map<number, StateInference>();
   const courseOf = ({ stream, sid }: LogRecord): StateInference => {
     if (!courses.has(stream)) courses.set(stream, new StateInference(sid));
