@@ -1,6 +1,6 @@
 import type { Header } from "../format/events.ts";
 
-/** The leader that the scenario expects, null for none. */
+/** Returns the leader that the scenario expects, or null if it expects none. */
 export function expectedLeader({ cluster }: Header): number | null {
   const expect = cluster["expect"];
   if (typeof expect !== "object" || expect === null || !("leader" in expect)) return null;

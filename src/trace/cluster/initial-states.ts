@@ -1,6 +1,9 @@
 import type { ServerState, TraceCluster } from "../format/events.ts";
 
-/** What each server is before the first event: all are down, or there is a leader and all that no step starts up. */
+/**
+ * Returns each server's state before the first event. Without an initial leader, all servers are down. With one, all
+ * are up except those that a step starts later. A state given in the header takes precedence.
+ */
 export function initialServerStates({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
   const late = startedLater(steps);
   return new Map(
@@ -13,7 +16,7 @@ export function initialServerStates({ servers, leader, steps }: TraceCluster): M
   );
 }
 
-/** Servers that a description with a leader at the start starts later; all others are up from the beginning. */
+/** Returns the servers that a `start` step names. */
 function startedLater(steps: unknown): Set<number> {
   if (!Array.isArray(steps)) return new Set();
   return new Set(steps.flatMap((step) => (Array.isArray(step?.start) ? step.start : [])));

@@ -1,13 +1,13 @@
-/** Single links of a network, as header and steps of a trace name them: anything may stand there. */
+/** Reads the per-link network settings from a trace's header and steps. These values have not been validated. */
 import type { TraceCluster } from "../format/events.ts";
 
-/** One direction of one link, or of several: what is left out stands for all servers. */
+/** One direction of a link. An omitted end matches every server. */
 export interface Link {
   readonly from?: number;
   readonly to?: number;
 }
 
-/** The links of a list; what is none is left out. */
+/** Parses a list of links, skipping invalid items. */
 export function parseLinks(value: unknown): Link[] {
   return mappingsIn(value).flatMap(({ from, to }) => {
     const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
@@ -15,7 +15,7 @@ export function parseLinks(value: unknown): Link[] {
   });
 }
 
-/** Links over which nothing ever gets. */
+/** Returns the links that are permanently cut or lose every message. */
 export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
   return [...parseLinks(cut), ...parseLinks(mappingsIn(slow).filter(({ loss }) => loss === 1))];
@@ -25,7 +25,7 @@ export function linkConnects(link: Link, from: number, to: number): boolean {
   return (link.from ?? from) === from && (link.to ?? to) === to;
 }
 
-/** How long a message takes from one server to the other, in ms, where that link has a latency of its own. */
+/** Returns a link's minimum and maximum latency in ms, or undefined if it has no latency of its own. */
 export function linkLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
   const slow = mappingsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
   const own = slow.findLast((entry) => parseLinks([entry]).some((link) => linkConnects(link, from, to)));

@@ -2,7 +2,7 @@ import type { MembersEvent, TraceCluster, TraceServer } from "../format/events.t
 
 type Lists = Pick<MembersEvent, "voters" | "observers">;
 
-/** Servers after their membership has changed: whoever is on neither list has no vote, and is no member. */
+/** Applies a membership change to a list of servers. A server on neither list becomes a non-voting non-member. */
 export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
   servers: readonly Server[],
   { voters, observers = [] }: Lists,
@@ -14,7 +14,7 @@ export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" 
   });
 }
 
-/** The ensemble after that. */
+/** Returns the cluster after a membership change. */
 export function applyMembershipToCluster(cluster: TraceCluster, lists: Lists): TraceCluster {
   return { ...cluster, servers: applyMembership(cluster.servers, lists) };
 }

@@ -1,36 +1,36 @@
 import type { TraceCluster } from "../format/events.ts";
 
-/** How near a set of supporters comes to deciding. */
+/** How close a set of supporters is to a quorum. */
 export interface Support {
-  /** Whether votes are counted one by one, or by groups of a hierarchical quorum. */
+  /** Whether the numbers count individual votes or the groups of a hierarchical quorum. */
   readonly unit: "votes" | "groups";
-  /** What the supporters amount to, what a quorum needs, and how many there are to have. */
+  /** `have` is the current support, `need` is the quorum size, and `of` is the total. */
   readonly have: number;
   readonly need: number;
   readonly of: number;
   /**
-   * What nobody knows of a quorum, where logs name the voters and no configuration does: whether there are more `members`,
-   * or which groups and `weights` they have.
+   * Set if the voters were inferred from logs without a configuration. `members`: there may be more voters. `weights`:
+   * their groups and weights are unknown.
    */
   readonly guessed?: "members" | "weights";
 }
 
-/** How far one group of a hierarchical quorum supports something. */
+/** The support within one group of a hierarchical quorum. */
 export interface GroupSupport {
   readonly group: number;
-  /** Weight of the supporters, what the group needs, and the weight it has. */
+  /** `have` is the supporters' weight, `need` is the weight required, and `of` is the group's total weight. */
   readonly have: number;
   readonly need: number;
   readonly of: number;
 }
 
-/** An ensemble whose votes are counted one by one: who has one, and what is not known of that. */
+/** The voters of an ensemble without groups, and what was guessed about them. */
 interface SingleVotes {
   readonly voters: readonly number[];
   readonly guessed: Support["guessed"];
 }
 
-/** Null where there are groups. */
+/** Caches the voters of each cluster. The value is null if the cluster has groups. */
 const singleVotes = new WeakMap<TraceCluster, SingleVotes | null>();
 
 function singleVotesOf({ servers }: TraceCluster): SingleVotes | null {
@@ -47,12 +47,12 @@ export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1;
 }
 
-/** Whether that is enough, as far as it is known what is. */
+/** Checks whether the support reaches the quorum size, which may itself be a guess. */
 export function isQuorum({ have, need }: Support): boolean {
   return have >= need;
 }
 
-/** What these supporters amount to in this ensemble; servers that may not vote count for nothing. */
+/** Counts the support of these servers in the cluster. Non-voters are ignored. */
 export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): Support {
   const supporting = new Set(supporters);
   const known = singleVotes.get(cluster);
@@ -70,7 +70,7 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
   return { unit: "groups", have, need: majorityOf(groups.length), of: groups.length };
 }
 
-/** What they amount to in each group that has any weight, in group order; undefined where votes are counted one by one. */
+/** Returns the support in each group with nonzero weight, in group order. Undefined if the cluster has no groups. */
 export function groupSupportOf(cluster: TraceCluster, supporters: Iterable<number>): GroupSupport[] | undefined {
   const voters = cluster.servers.filter((server) => server.role === "participant");
   if (voters.every((voter) => voter.group === undefined)) return undefined;

@@ -1,9 +1,9 @@
-/** Numbers in ascending order, each once. */
+/** Returns the numbers in ascending order, without duplicates. */
 export function sortUnique(numbers: Iterable<number>): number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
-/** Whose items these are, in sid order. */
+/** Returns the distinct sids of the items, in ascending order. */
 export function sidsOf(items: Iterable<{ readonly sid: number }>): number[] {
   return sortUnique(Array.from(items, ({ sid }) => sid));
 }

@@ -3,16 +3,16 @@ import { hexZxid } from "../../zxid.ts";
 import type { PhaseEvent, TraceEvent, TraceLine, Vote } from "./events.ts";
 import type { AnyLine } from "./protocol-events.ts";
 
-/** One line of a trace of any protocol as NDJSON, with its line end. */
+/** Encodes a trace line of any protocol as NDJSON, including the line break. */
 export function encodeLine(line: TraceLine | AnyLine): string {
   const json = JSON.stringify(toJson(line));
-  // Only what is said of the cluster, and lines of real logs, have texts that somebody else has written.
+  // Only the header and the events from real logs contain untrusted text.
   return `${line.type === "trace" || "log" in line ? escapeJsonForTerminal(json) : json}\n`;
 }
 
-/** A line of a trace of any protocol as plain JSON data: the same fields, zxids as `"0x…"`. */
+/** Converts a trace line of any protocol into plain JSON data, with zxids as `"0x…"`. */
 export function toJson(line: TraceLine | AnyLine): object {
-  // Most lines of a trace of ZooKeeper's are of a few types, and this is twice as fast for them.
+  // A fast path for the most common ZooKeeper events. It is twice as fast as the generic conversion.
   const event = line as TraceEvent;
   switch (event.type) {
     case "vote":
@@ -39,7 +39,7 @@ function phaseJson({ leader, epoch, zxid, mode, ...more }: PhaseEvent["detail"])
   return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(zxidsToHex(more) as object) };
 }
 
-/** The same data, with every zxid in it as text; itself where there is none. */
+/** Converts every bigint in a value into a hexadecimal string. A value without any is returned without copying. */
 export function zxidsToHex(value: unknown): unknown {
   if (typeof value === "bigint") return hexZxid(value);
   if (!holdsBigint(value)) return value;

@@ -1,9 +1,9 @@
 /**
- * The trace, version 1: what an election is told in. Simulations write it, logs of real servers are turned into it,
- * and everything that is shown or explained is made from it alone. In memory zxids are bigint; in JSON `"0x…"`.
+ * The trace format, version 1. Simulations write traces, and real logs are converted into them. All output and
+ * explanations are built from a trace alone. Zxids are bigint in memory and `"0x…"` in JSON.
  */
 
-/** A vote; `leader` is null for a server that may not vote. */
+/** A vote. `leader` is null if the sender cannot vote. */
 export interface Vote {
   readonly leader: number | null;
   readonly zxid: bigint;
@@ -17,11 +17,16 @@ export type ServerState = PeerState | "DOWN";
 export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
 
 /**
- * Why a notification came to its outcome: a rule of the vote order, or
- * `electionEpoch` (of a newer election, or, with outcome "replied", of an older one),
- * `observer` (the sender may not vote), `zxid-unknown` (a zxid of -1), `member` (sender or proposed leader is no
- * voting member), `decided` (neither side is LOOKING), `looking` (only the sender is), `quorum` (too few servers
- * report that leader so far), `leader` (the leader itself has not said that it leads), `established` (both have).
+ * The vote comparison rule that decided how a notification was handled, or one of these reasons:
+ * `electionEpoch`: the notification is from a newer election or, with outcome "replied", an older one.
+ * `observer`: the sender or the receiver cannot vote.
+ * `zxid-unknown`: one of the zxids is -1.
+ * `member`: the sender or the proposed leader is not a voting member.
+ * `decided`: neither server is LOOKING.
+ * `looking`: only the sender is LOOKING.
+ * `quorum`: too few servers have reported that leader so far.
+ * `leader`: the leader itself has not reported that it is leading.
+ * `established`: a quorum and the leader itself report that leader.
  */
 export type Reason =
   | Rule
@@ -40,67 +45,69 @@ export type StateReason =
   | "start"
   | "restart"
   | "crash"
-  /** Its leader's connection broke. */
+  /** The connection to the leader broke. */
   | "leader-lost"
-  /** It heard nothing from its leader for syncLimit ticks. */
+  /** The server received nothing from its leader for syncLimit ticks. */
   | "leader-silent"
-  /** It could not connect to the leader it had decided on. */
+  /** The server could not connect to its chosen leader. */
   | "leader-unreachable"
-  /** A leader that a quorum no longer follows. */
+  /** The leader lost its quorum of followers. */
   | "quorum-lost"
-  /** A leader that no quorum came to follow within initLimit ticks. */
+  /** The leader did not get a quorum of followers within initLimit ticks. */
   | "quorum-never"
-  /** It was not up to date with its leader within the time it has for that. */
+  /** The server did not finish synchronizing with its leader in time. */
   | "sync-timeout"
-  /** Its leader refused it, being behind it, or proposed an epoch lower than one that it has accepted. */
+  /** The leader rejected the server for having newer data, or proposed an epoch below its acceptedEpoch. */
   | "leader-behind"
-  /** It ends as it starts: its currentEpoch is older than its last zxid. */
+  /** The server exited at startup because its currentEpoch is older than its last zxid. */
   | "epoch-behind"
-  /** A leader whose zxid has no counter left: only a new epoch has. */
+  /** The leader used up the zxid counter and needs a new epoch. */
   | "zxid-rollover"
-  /** It decided: by a quorum of votes, or by what an established ensemble reported. */
+  /** `elected`: the server decided with a quorum of votes. `joined`: it joined an established leader. */
   | "elected"
   | "joined"
-  /** In a log: it left its leader, or stopped leading, and the log does not say why. */
+  /** Logs only: the server stopped following or leading, and the log gives no reason. */
   | "left"
-  /** In a log: the members changed, and the leader with them, without an election (QuorumPeer.updateServerState). */
+  /** Logs only: a reconfiguration changed the leader without an election (QuorumPeer.updateServerState). */
   | "reconfigured"
-  /** In a log: the process said that it ends. */
+  /** Logs only: the process logged its exit. */
   | "exited"
-  /** In a log: what it already was when its log begins, or, where there is no log of it, what others heard. */
+  /** Logs only: the state at the start of the server's log, or one inferred from its notifications if it has no log. */
   | "heard";
 
-/** A configured server, as a trace's header has it. */
+/** A configured server in a trace's header. */
 export interface TraceServer {
   readonly sid: number;
   readonly zxid: bigint;
   readonly epoch: number;
   readonly electionEpoch: number;
   readonly acceptedEpoch?: number;
-  /** zxids of the transactions that it has logged since its last snapshot, where the description says so. */
+  /** The zxids of the transactions logged since the last snapshot, if the scenario lists them. */
   readonly log?: readonly bigint[];
-  /** The zxid up to which its last snapshot holds everything. */
+  /** The last zxid in the server's latest snapshot. */
   readonly snapshot?: bigint;
   readonly role: "participant" | "observer";
   readonly weight?: number;
   readonly group?: number;
-  /** In a trace from logs: it is on no list of members, and has no vote; absent of all others. */
+  /** Logs only: false if the server is not a member and so cannot vote. Absent for members. */
   readonly member?: false;
-  /** In a trace from logs: what it is when the trace begins, and which fields no log and no configuration says. */
+  /** Logs only: the server's state at the start of the trace. `inferred` lists the fields that had to be guessed. */
   readonly state?: ServerState;
   readonly inferred?: readonly string[];
 }
 
-/** A text in one language or several. */
+/** A string in one language, or its translations by language code. */
 export type LocalizedText = string | { readonly en: string; readonly [language: string]: string };
 
-/** The ensemble of a trace: a cluster description, which `zk-elect simulate` accepts again. */
+/** The ensemble of a trace, as a scenario that `zk-elect simulate` accepts. */
 export interface TraceCluster {
   readonly title?: LocalizedText;
   readonly servers: readonly TraceServer[];
-  /** Leads when the trace begins; every server that is not in `down` is then up. */
+  /**
+   * The leader at the start of the trace. If there is one, all servers are up except those that a step starts later.
+   */
   readonly leader?: number | null;
-  /** The last zxid that is committed when the trace begins, where the description says so. */
+  /** The last committed zxid at the start of the trace, if the scenario gives it. */
   readonly committed?: bigint;
   readonly [field: string]: unknown;
 }
@@ -109,23 +116,25 @@ export interface Header {
   readonly type: "trace";
   readonly version: 1;
   readonly source: "simulation" | "log";
-  /** `zookeeper`, or one of those that have event types of their own (protocol-events.ts). */
+  /** The protocol's name. Protocols other than `zookeeper` have their own event types. */
   readonly protocol: string;
   readonly cluster: TraceCluster;
-  /** In a trace from logs: the files, and by sid how many ms a server's clock was ahead of that of the first. */
+  /**
+   * Logs only: the files that were read, and how many ms each server's clock was ahead of the first server's, by sid.
+   */
   readonly logs?: { readonly files: readonly string[]; readonly skew?: Readonly<Record<string, number>> };
 }
 
-/** A step of the scenario as a cluster description writes it, such as `{ fail: [3, 5] }`. */
+/** A step as written in the scenario, such as `{ fail: [3, 5] }`. */
 export type StepAction = Readonly<Record<string, unknown>>;
 
 interface At {
-  /** ms since the first event; virtual time in a simulation. */
+  /** The time in ms since the first event. In a simulation, this is virtual time. */
   readonly t: number;
-  /** Where the event is from a log: the log's own timestamp, and `file:line`. */
+  /** Logs only: the timestamp as written in the log. `log` is the event's `file:line`. */
   readonly at?: string;
   readonly log?: string;
-  /** No log says so itself: it was inferred from what others heard. */
+  /** Set if the event was not logged, but inferred from other servers' logs. */
   readonly inferred?: true;
 }
 
@@ -145,9 +154,9 @@ export interface StateEvent extends OfServer {
   readonly from: ServerState;
   readonly to: ServerState;
   readonly reason: StateReason;
-  /** The reason in the words of the log. */
+  /** The reason as written in the log. */
   readonly detail?: string;
-  /** The last on its disk, where it crashes while it is brought up to date, or does not start for it. */
+  /** The last zxid on disk, if the server crashed during synchronization or refused to start because of it. */
   readonly zxid?: bigint;
 }
 
@@ -167,23 +176,23 @@ export interface SendEvent extends OfServer {
   readonly round: number;
   readonly vote: Vote;
   readonly state: PeerState;
-  /** The network loses it. */
+  /** Set if the network drops the notification. */
   readonly lost?: true;
 }
 
 export interface ReceiveEvent extends OfServer {
   readonly type: "receive";
   readonly from: number;
-  /** Of the notification, as are `round`, `vote` and `state`. */
+  /** The notification's electionEpoch. `round`, `vote` and `state` also describe the notification. */
   readonly electionEpoch: number;
   readonly round: number;
   readonly vote: Vote;
   readonly state: PeerState;
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
-  /** With `by` "electionEpoch": what decided between the sender's vote and the receiver's initial one. */
+  /** If `by` is "electionEpoch": the rule that decided between the sender's vote and the receiver's initial vote. */
   readonly rule?: Rule;
-  /** Heard by another process, whose log claims the same sid at the same time. */
+  /** Set if the receiver is a second process whose log claims the same sid at the same time. */
   readonly claimed?: true;
 }
 
@@ -191,16 +200,16 @@ export interface TallyEvent extends OfServer {
   readonly type: "tally";
   readonly electionEpoch: number;
   readonly vote: Vote;
-  /** Sids whose last vote equals this one, in order. */
+  /** The sorted sids of the servers whose last vote equals this one. */
   readonly supporters: readonly number[];
-  /** Whether they are a quorum. */
+  /** True if the supporters form a quorum. */
   readonly quorum: boolean;
 }
 
 export interface TimeoutEvent extends OfServer {
   readonly type: "timeout";
   readonly electionEpoch: number;
-  /** How long it waited in vain, in ms; the next wait is twice that, up to the limit. */
+  /** The length of the expired timeout in ms. The next one is twice as long, up to the maximum. */
   readonly wait: number;
 }
 
@@ -211,124 +220,125 @@ export interface DecideEvent extends OfServer {
   readonly via: "quorum" | "joined";
   readonly vote: Vote;
   readonly round: number;
-  /** Whose votes or reports it had counted when they were a quorum; others may vote so, too, and were not waited for. */
+  /** The servers whose votes had been counted at the decision. Others may have voted for the same leader later. */
   readonly supporters: readonly number[];
 }
 
-/** Transactions with consecutive zxids of one epoch: the first and the last of them. */
+/** An inclusive range of consecutive zxids within one epoch: the first and the last. */
 export type ZxidRange = readonly [bigint, bigint];
 
 /**
- * Why a leader brings a learner up to date in that way (LearnerHandler.syncFollower):
- * `same`: both end with the same zxid (DIFF without content);
- * `behind`: it lacks proposals, all of which the leader has one by one, in memory or in its newest log file (DIFF);
- * `new-epoch`: it ends with the zxid of a snapshot taken when an epoch began, which is no transaction (DIFF);
- * `ahead`: it ends beyond everything that the leader has (TRUNC);
- * `diverged`: it ends with proposals that the leader does not have, where the leader has others (TRUNC, then those);
- * `other-epoch`: the same, but the leader goes on in a later epoch, and no TRUNC crosses epochs (SNAP);
- * `too-far`: it ends before everything that the leader has one by one (SNAP);
- * `unknown`: none of these (SNAP).
+ * Why the leader chose a synchronization mode (LearnerHandler.syncFollower):
+ * `same`: the learner has the same last zxid as the leader (an empty DIFF).
+ * `behind`: the learner lacks proposals that the leader has in memory or in its newest log file (DIFF).
+ * `new-epoch`: the learner's last zxid is from a snapshot at the start of an epoch, not a transaction (DIFF).
+ * `ahead`: the learner's last zxid is higher than any that the leader has (TRUNC).
+ * `diverged`: the learner's last proposals differ from the leader's (TRUNC, then the leader's proposals).
+ * `other-epoch`: like `diverged`, but the leader continues in a later epoch, which TRUNC cannot cross (SNAP).
+ * `too-far`: the learner's last zxid is older than every proposal that the leader can send (SNAP).
+ * `unknown`: none of the above (SNAP).
  */
 export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" | "other-epoch" | "too-far" | "unknown";
 
 /**
- * A server enters a phase of Zab. Simulations say more than logs do.
+ * A server enters a Zab phase. Simulations provide more details than logs.
  *
- * `discovery`: it has decided on a leader and connects to it. `synchronization`: of a leader, a quorum has accepted its
- * epoch; of a learner, it is told how it is brought up to date. `broadcast`: it serves in the epoch.
+ * `discovery`: the server has chosen a leader and connects to it.
+ * `synchronization`: a quorum has accepted the leader's epoch, or a learner has received DIFF, TRUNC or SNAP.
+ * `broadcast`: the server is serving clients in the new epoch.
  */
 export interface PhaseEvent extends OfServer {
   readonly type: "phase";
   readonly phase: "discovery" | "synchronization" | "broadcast";
   readonly detail: {
     readonly leader: number;
-    /** The epoch that is established; absent where a log does not show it, or it is not established yet. */
+    /** The leader's epoch. Absent if it is not established yet, or the log does not show it. */
     readonly epoch?: number;
-    /** The server's last zxid now, where it is known. */
+    /** The server's last zxid at this point, if known. */
     readonly zxid?: bigint;
-    /** In `synchronization`, of a learner: how its leader brings it up to date. */
+    /** For a learner in `synchronization`: how the leader brings it up to date. */
     readonly mode?: "DIFF" | "TRUNC" | "SNAP";
-    /** Why in that way. */
+    /** Why the leader chose that mode. */
     readonly why?: SyncReason;
-    /** Its last zxid before; `zxid` is then the one with which it ends. */
+    /** The learner's last zxid before synchronizing. `zxid` is its last zxid afterwards. */
     readonly from?: bigint;
-    /** What it had that is dropped, and what it gets, in order. */
+    /** The transactions that the learner drops, in order. `received` lists those that it gets. */
     readonly discarded?: readonly ZxidRange[];
     /**
-     * What a TRUNC cuts off its log and leaves in its tree, for good: the snapshot that it reads again has it
-     * (ZOOKEEPER-1549). From logs, told in `broadcast`.
+     * Transactions that a TRUNC removes from the log but that stay in the data tree, because the reloaded snapshot
+     * contains them (ZOOKEEPER-1549). In a trace from logs, they appear in the `broadcast` event.
      */
     readonly inTree?: readonly ZxidRange[];
     readonly received?: readonly ZxidRange[];
   };
 }
 
-/** A server writes an epoch to its disk: one it accepts in discovery, or the one it serves in from now on. */
+/** A server writes an epoch to disk: acceptedEpoch during discovery, or currentEpoch during synchronization. */
 export interface EpochEvent extends OfServer {
   readonly type: "epoch";
   readonly leader: number;
   readonly file: "acceptedEpoch" | "currentEpoch";
   readonly epoch: number;
   readonly was: number;
-  /** A leader's new acceptedEpoch is the highest of these servers' acceptedEpoch, plus one; itself among them. */
+  /** Leader only: the acceptedEpoch of itself and each connected server. The new epoch is the highest plus one. */
   readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
 }
 
-/** A leader, in discovery, closes the connection of a follower that is ahead of it. */
+/** During discovery, a leader disconnects a follower that has newer data. */
 export interface RefuseEvent extends OfServer {
   readonly type: "refuse";
   readonly from: number;
-  /** Of the follower. */
+  /** The follower's currentEpoch. `zxid` is the follower's last zxid. */
   readonly currentEpoch: number;
   readonly zxid: bigint;
 }
 
-/** The leader proposes transactions: it has logged them and sends them to those who follow. */
+/** The leader logs transactions and proposes them to its followers. */
 export interface ProposeEvent extends OfServer {
   readonly type: "propose";
   readonly count: number;
-  /** The last of them. */
+  /** The zxid of the last proposed transaction. */
   readonly zxid: bigint;
-  /** Where the scenario says so: who gets them before the next step, beside the leader. */
+  /** The only followers that receive the proposals before the next step, if the scenario restricts them. */
   readonly reach?: readonly number[];
 }
 
-/** A follower has logged proposals and acknowledges them; an observer has logged committed transactions. */
+/** A follower logs and acknowledges proposals, or an observer logs committed transactions. */
 export interface LoggedEvent extends OfServer {
   readonly type: "logged";
   readonly leader: number;
   readonly count: number;
-  /** The last of them. */
+  /** The zxid of the last logged transaction. */
   readonly zxid: bigint;
 }
 
-/** The leader commits transactions: a quorum has logged them. */
+/** The leader commits transactions that a quorum has logged. */
 export interface CommitEvent extends OfServer {
   readonly type: "commit";
   readonly count: number;
   /** The last zxid committed. */
   readonly zxid: bigint;
-  /** Sids that have acknowledged them so far, in order, the leader among them. */
+  /** The sorted sids of the servers that have acknowledged the transactions so far, including the leader. */
   readonly servers: readonly number[];
 }
 
 export interface SettledEvent extends At {
   readonly type: "settled";
   readonly leader: number | null;
-  /** It comes to no end: from here on the same happens again, every so many ms. */
+  /** Set if the step never settles: the same events repeat with this period, in ms. */
   readonly repeats?: number;
 }
 
-/** In a log: a reconfiguration changes the members, without an election. */
+/** Logs only: a reconfiguration changes the membership without an election. */
 export interface MembersEvent extends At {
   readonly type: "members";
-  /** Sids of those who vote from now on, in order. */
+  /** The sorted sids of the voters from now on. */
   readonly voters: readonly number[];
-  /** The same of members without a vote, where there are any. */
+  /** The sorted sids of the observers from now on, if there are any. */
   readonly observers?: readonly number[];
 }
 
-/** What a server came to. */
+/** A server's final state. */
 export interface ServerResult {
   readonly sid: number;
   readonly state: ServerState;
@@ -338,9 +348,9 @@ export interface ServerResult {
   readonly electionEpoch: number;
   readonly currentEpoch: number;
   readonly acceptedEpoch?: number;
-  /** The last zxid that it has logged, now. */
+  /** The server's last logged zxid at the end of the trace. */
   readonly lastZxid?: bigint;
-  /** In a trace from logs: it is no member any more, or not yet. */
+  /** Logs only: false if the server is not a member at the end of the trace. */
   readonly member?: false;
 }
 
@@ -372,5 +382,5 @@ export type TraceEvent =
   | MembersEvent
   | SettledEvent;
 
-/** A line of a trace: the header first, the result last. */
+/** A line of a trace. The header comes first and the result last. */
 export type TraceLine = Header | TraceEvent | ResultEvent;

@@ -2,9 +2,9 @@ import * as v from "valibot";
 import { type LineSchema, sharedSchemas } from "./schema.ts";
 
 /**
- * JSON Schema (draft 2020-12) of one line of a trace.
+ * Builds the JSON Schema (draft 2020-12) for one line of a trace.
  *
- * @param own the schemas of the lines that protocols have of their own
+ * @param own the schemas of the protocol-specific lines
  */
 export async function traceJsonSchema(own: readonly LineSchema[]): Promise<object> {
   const { toJsonSchema } = await import("@valibot/to-json-schema");

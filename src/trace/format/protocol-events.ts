@@ -1,37 +1,37 @@
 /**
- * Traces of other protocols than ZooKeeper's: the same envelope (header, `t`, `sid`, `step`, `settled`, a result last),
- * a few types that all of them share, and beside them each protocol's own.
+ * The trace types for protocols other than ZooKeeper's. They share its envelope (header, `t`, `sid`, `step`, `settled`
+ * and a final result) and a few common event types. Each protocol adds its own events.
  */
 import type { Header, ServerState, SettledEvent, StepEvent } from "./events.ts";
 
-/** A server, or the ZooKeeper service of which the servers are clients. */
+/** A server's sid, or the ZooKeeper service that the servers use as clients. */
 export type Party = number | "zookeeper";
 
-/** A server becomes something else in the protocol's terms: LEADING is whoever believes to lead. */
+/** A server changes its role. Every server that considers itself the leader is LEADING. */
 export interface RoleEvent {
   readonly type: "state";
   readonly t: number;
   readonly sid: number;
   readonly from: ServerState;
   readonly to: ServerState;
-  /** start, restart, crash, or the protocol's own word. */
+  /** start, restart, crash, or a protocol-specific reason. */
   readonly reason: string;
-  /** The number of the leadership, where the protocol has one: Raft's term, the controller epoch. */
+  /** The number of the leadership, if the protocol has one, such as Raft's term or the controller epoch. */
   readonly term?: number;
 }
 
-/** A message leaves. */
+/** A message is sent. */
 export interface MessageEvent {
   readonly type: "message";
   readonly t: number;
   readonly from: Party;
   readonly to: Party;
   readonly kind: string;
-  /** What it says, as the protocol has it. */
+  /** The message's protocol-specific fields. */
   readonly content?: Readonly<Record<string, unknown>>;
 }
 
-/** An event of a protocol's own. */
+/** The fields that every protocol-specific event has. */
 export interface OwnEvent {
   readonly type: string;
   readonly t: number;
@@ -47,9 +47,9 @@ export interface PartyResult {
 export interface ProtocolResult {
   readonly type: "result";
   readonly leader: number | null;
-  /** Who could lead as things are at the end, the leader among them. */
+  /** The servers that could lead at the end of the run, including the leader. */
   readonly eligible: readonly number[];
-  /** Messages sent, signs of life not counted. */
+  /** The number of messages sent, excluding heartbeats. */
   readonly messages: number;
   readonly t: number;
   readonly expect?: "met" | "failed";
@@ -57,13 +57,13 @@ export interface ProtocolResult {
   readonly [field: string]: unknown;
 }
 
-/** What any protocol's trace has between its header and its result; `E` are the protocol's own events. */
+/** An event in any protocol's trace. `E` is the type of the protocol-specific events. */
 export type ProtocolEvent<E extends OwnEvent = OwnEvent> = StepEvent | SettledEvent | RoleEvent | MessageEvent | E;
 
-/** What an event of any protocol has. */
+/** The fields common to the events of all protocols. */
 export type AnyEvent = OwnEvent;
 
-/** What a result of any protocol has. */
+/** The fields common to the results of all protocols. */
 export interface AnyResult {
   readonly type: "result";
   readonly leader: number | null;
@@ -72,24 +72,22 @@ export interface AnyResult {
   readonly expect?: "met" | "failed";
 }
 
-/** A line of any protocol's trace: the header first, the result last. */
+/** A line of any protocol's trace. The header comes first and the result last. */
 export type AnyLine = Header | AnyEvent | AnyResult;
 
-/** Whether a line is the first of a trace. */
 export function isHeader(line: AnyLine): line is Header {
   return line.type === "trace";
 }
 
-/** Whether a line is the last of a trace. */
 export function isResult(line: AnyLine): line is AnyResult {
   return line.type === "result";
 }
 
-/** A whole trace. */
+/** A complete trace in memory. */
 export interface ProtocolTrace<E extends OwnEvent = OwnEvent> {
   readonly header: Header;
-  /** Event n stands on line n + 2. */
+  /** The event with index n is on line n + 2. */
   readonly events: readonly ProtocolEvent<E>[];
-  /** Absent when the trace is cut short. */
+  /** Undefined if the trace is truncated. */
   readonly result: ProtocolResult | undefined;
 }

@@ -1,19 +1,18 @@
-/** The fields that schemas of trace lines are made of, those of every protocol. */
+/** A non-negative integer. This file has the field schemas that the trace lines of all protocols share. */
 import * as v from "valibot";
 
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** An integer from `least` up. */
+/** Creates the schema for an integer that is at least `least`. */
 export const integerFrom = (least: number, description: string) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.description(description));
-/** An integer from 0 up. */
 export const nonNegativeInteger = (description: string) => integerFrom(0, description);
 
 export const sid = nonNegativeInteger("server id (myid)");
 export const sids = v.array(sid);
 export const time = v.pipe(v.number(), v.minValue(0), v.description("ms since the first event"));
-/** What makes a zxid of its text. */
+/** Converts a zxid string into a bigint. */
 export const zxidTransform = v.transform((text: string) => BigInt(text));
-/** `"0x…"` in a trace, bigint in memory. */
+/** A zxid: `"0x…"` in a trace, and a bigint in memory. */
 export const zxid = v.pipe(
   v.string(),
   v.regex(/^0x[0-9a-f]{1,16}$/),
@@ -23,7 +22,7 @@ export const zxid = v.pipe(
 export const notMember = v.pipe(v.literal(false), v.description("it is on no list of members, and has no vote"));
 export const serverState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"]);
 
-/** Fields of every event; only traces from logs have them. */
+/** Optional fields of every event, present only in traces from logs. */
 export const logOnlyFields = {
   inferred: v.optional(v.pipe(v.literal(true), v.description("no log says so itself"))),
   at: v.optional(v.pipe(v.string(), v.description("the log's own timestamp"))),

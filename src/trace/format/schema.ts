@@ -1,11 +1,11 @@
 /**
- * The schemas of the lines that traces of all protocols have. They validate a trace, and its JSON Schema is made from
- * them. Objects are loose: within version 1 fields may be added. Fields stand in the order in which they are written.
+ * The schemas of the lines that all protocols share. They validate traces and generate the JSON Schema. Objects are
+ * loose, because version 1 may gain fields. Fields are listed in the order in which they are written.
  */
 import * as v from "valibot";
 import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
 
-/** The schema of one type of line: a loose object, its `type` a literal. */
+/** The schema for one type of line: a loose object with a literal `type`. */
 export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };
 
 const header = v.looseObject({
@@ -94,13 +94,13 @@ const result = v.looseObject({
   servers: v.array(v.looseObject({ sid, state: serverState, leader: v.nullable(sid) })),
 });
 
-/** The lines of every trace. */
+/** The schemas of the lines that every protocol uses. */
 export const sharedSchemas: readonly LineSchema[] = [header, step, settled, stateEventSchema, message, result];
 
 /**
- * The schema of each type of line in a trace of one protocol; a reader skips other types.
+ * Maps each line type in a protocol's trace to its schema. Readers skip other types.
  *
- * @param own those of the protocol's own lines, among them any that stand in place of a shared one
+ * @param own the protocol-specific schemas, which override shared ones of the same type
  */
 export function lineSchemas(own: readonly LineSchema[]): ReadonlyMap<string, LineSchema> {
   return new Map([...sharedSchemas, ...own].map((schema) => [schema.entries.type.literal, schema]));

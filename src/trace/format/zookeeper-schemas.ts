@@ -1,4 +1,4 @@
-/** The schemas of the events in traces of ZooKeeper's; the header and what every protocol has are in schema.ts. */
+/** The schemas of ZooKeeper's trace events. The header and the shared lines are in schema.ts. */
 import * as v from "valibot";
 import type { LineSchema } from "./schema.ts";
 import {
@@ -14,7 +14,7 @@ import {
 } from "./schema-fields.ts";
 
 const electionEpoch = nonNegativeInteger("logical clock: which election this is");
-/** As a notification has it. */
+/** The electionEpoch in a notification, which can be -1. */
 const itsElectionEpoch = integerFrom(-1, "logical clock of the sender: which election this is; -1 before it knows any");
 const round = nonNegativeInteger("causal depth of the vote in its election; an initial vote is 1");
 
@@ -223,7 +223,7 @@ const result = v.looseObject({
   ),
 });
 
-/** ZooKeeper's own lines; its states and results say more than those of other protocols. */
+/** ZooKeeper's own line types. Its `state` and `result` lines have more fields than those of other protocols. */
 export const zookeeperSchemas: readonly LineSchema[] = [
   ...[state, voteEvent, send, receive, tally, timeout, decide, phase],
   ...[epochEvent, refuse, propose, loggedEvent, commit, members, result],

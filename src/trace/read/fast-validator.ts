@@ -1,32 +1,32 @@
 /**
- * Reads the lines of long traces, which valibot takes twice as long for: it keeps account of all that may be wrong. A
- * check is a plain function made of the JSON Schema of a line. It knows what lines usually look like; what it does not
- * know, and what is wrong, is left to valibot.
+ * A fast validator for long traces. Valibot takes twice as long, because it collects details for every possible error.
+ * Each check is a plain function built from a line's JSON Schema. It accepts typical lines, and leaves unusual and
+ * invalid ones to valibot.
  */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import type { LineSchema } from "../format/schema.ts";
 import { zxidTransform } from "../format/schema-fields.ts";
 
 /**
- * Gives what the schema makes of a value that JSON.parse has made; undefined when it is left to valibot. It may change the
- * value even then.
+ * Validates and transforms a parsed JSON value, or returns undefined to leave it to valibot. It may modify the value in
+ * either case.
  */
 export type FastValidator = (value: unknown) => unknown;
 
 const leave: FastValidator = () => undefined;
 
-/** The check for the lines of a schema. */
+/** Builds the fast validator for a line schema. */
 export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
-    // Any other transformation is an error: no JSON Schema tells of it.
+    // Any other transformation throws, because JSON Schema cannot express it.
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
   return checkOf(json);
 }
 
-/** The keywords that checks know; where there are others, valibot has to do it. */
+/** The supported JSON Schema keywords. A schema with any other keyword is left to valibot. */
 const keywords = new Set([
   ...["$schema", "description", "type", "const", "enum", "anyOf", "minimum", "maximum", "pattern", "format"],
   ...["items", "properties", "required", "propertyNames", "additionalProperties"],
@@ -57,7 +57,7 @@ function checkOf(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // A value that one check has changed must not get to another.
+  // Checks modify objects and arrays, so a second check must not see a value that the first has changed.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return leave;
   const checks = schemas.map(checkOf);
   return (value) => {
@@ -102,7 +102,7 @@ function array(check: FastValidator): FastValidator {
   };
 }
 
-/** An object with no other fields than those that the schema names. */
+/** Builds a check for an object that has only the fields named in the schema. */
 function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   const fields = Object.entries(properties).map(([key, schema]) => {
     return { key, isRequired: required.includes(key), check: checkOf(schema as JsonSchema) };
@@ -126,7 +126,9 @@ function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   };
 }
 
-/** Any fields, but for names that mean something to every object: valibot leaves those out. */
+/**
+ * Builds a check for an object with arbitrary fields. Names such as `__proto__` are left to valibot, which drops them.
+ */
 function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];

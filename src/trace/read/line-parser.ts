@@ -10,7 +10,7 @@ import type { LineSchema } from "../format/schema.ts";
 import type { FastValidator } from "./fast-validator.ts";
 import type { JsonFragment } from "./split-json.ts";
 
-/** Reads the lines of a trace, each by the schema of its type. */
+/** Parses trace lines and validates each against the schema for its type. */
 export class LineParser {
   readonly #schemas: ReadonlyMap<string, LineSchema>;
   #checks: ReadonlyMap<string, FastValidator> = new Map();
@@ -19,7 +19,7 @@ export class LineParser {
     this.#schemas = schemas;
   }
 
-  /** Takes a few ms, after which lines are read in half the time. */
+  /** Builds the fast validators. This takes a few ms, and halves the time per line. */
   async hurry(): Promise<void> {
     if (this.#checks.size > 0) return;
     const { createFastValidator } = await import("./fast-validator.ts");
@@ -27,9 +27,11 @@ export class LineParser {
   }
 
   /**
-   * @param mayBeCut whether text that is not JSON is the end of a trace that is cut short
-   * @returns undefined for a type without a schema: a later version may have it
-   * @throws TraceError when the line is not valid
+   * Parses and validates one line.
+   *
+   * @param mayBeCut if true, invalid JSON is reported as a truncated trace
+   * @returns undefined for an unknown type, which a later version may have added
+   * @throws TraceError if the line is invalid
    */
   parse(piece: JsonFragment, mayBeCut: boolean): TraceLine | undefined {
     const value = parseJson(piece, mayBeCut);
@@ -39,7 +41,7 @@ export class LineParser {
     if (!schema) return undefined;
     const check = this.#checks.get(type);
     if (!check) return maskDetail(validated(schema, value, piece.line));
-    // The check may have changed a value that it leaves.
+    // The fast check may have modified the value before giving up, so parse the text again.
     return maskDetail((check(value) as TraceLine | undefined) ?? validated(schema, JSON.parse(piece.text), piece.line));
   }
 }
@@ -66,7 +68,7 @@ function validated(schema: LineSchema, value: unknown, line: number): TraceLine 
   return inOrder(output, value) as TraceLine;
 }
 
-/** What a schema made of a value, with the fields in the order in which they were written: valibot puts known ones first. */
+/** Restores the original field order of a validated value, because valibot puts the known fields first. */
 function inOrder(read: unknown, written: unknown): unknown {
   if (read === written || typeof read !== "object" || read === null) return read;
   const [made, before] = [read as Record<string, unknown>, written as Record<string, unknown>];
@@ -75,7 +77,7 @@ function inOrder(read: unknown, written: unknown): unknown {
   return Object.fromEntries(keys.map((key) => [key, inOrder(made[key], before[key])]));
 }
 
-/** `cluster.servers[0].zxid` */
+/** Formats the path of an issue, such as `cluster.servers[0].zxid`. */
 function fieldPath(issue: v.BaseIssue<unknown>): string {
   const keys = (issue.path ?? []).map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${key}`));
   return keys.join("").replace(/^\./, "");

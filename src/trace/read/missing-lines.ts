@@ -2,14 +2,14 @@ import { initialServerStates } from "../cluster/initial-states.ts";
 import type { ServerState } from "../format/events.ts";
 import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
-/** Where lines are missing that tell of a server. */
+/** A position at which lines about a server are missing. */
 interface ServerGap {
   readonly sid: number;
-  /** As `place` was for the line before which they are missing. */
+  /** The `place` of the first line after the gap. */
   readonly place: number;
 }
 
-/** How many received votes a trace has, of those that its last line counts. */
+/** Missing `receive` events: the trace has `votes` of them, but its result counts `of`. */
 interface VoteGap {
   readonly votes: number;
   readonly of: number;
@@ -18,36 +18,37 @@ interface VoteGap {
 export type Gap = ServerGap | VoteGap;
 
 /**
- * Finds out whether somebody has taken lines out of a trace, as grep does: each server is what the last line about that made of
- * it, a server that elects as ZooKeeper's do votes before it decides, and the last line counts the votes that were received.
+ * Detects lines that were removed from a trace, for example by grep. It checks that each state change continues from
+ * the previous one, that a ZooKeeper server votes before it decides, and that the received votes match the count in the
+ * result.
  */
 export class GapFinder {
   #states = new Map<number, ServerState>();
   readonly #voteless = new Set<number>();
   #votes = false;
-  /** What logs do not say is missing from the beginning, and is told by who shows them. */
+  /** True for a simulation. A trace from logs is never complete, and its gaps are reported elsewhere. */
   #isWhole = false;
   #received = 0;
   #first: Gap | undefined;
 
-  /** The first, once all lines were added; undefined where nothing seems to be missing. */
+  /** The first gap, or undefined if none was found. Valid after all lines have been added. */
   get first(): Gap | undefined {
     return this.#first;
   }
 
-  /** @param place of the line, as it is to be told */
+  /** @param place the line number to report */
   add(line: AnyLine, place: number): void {
     if (isHeader(line)) {
       this.#states = initialServerStates(line.cluster);
       this.#isWhole = line.source === "simulation";
       this.#votes = line.protocol === "zookeeper";
-      // To some protocols an observer is a server like any other.
+      // Some protocols treat an observer like any other server, so its initial state is unknown.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#votes && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#expect(sid, this.#mayBe(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // Without any, all were left out on purpose.
+      // If there are no `receive` events at all, they were omitted on purpose.
       if (this.#isWhole && this.#received > 0 && this.#received < count)
         this.#first ??= { votes: this.#received, of: count };
     } else if (line.type === "receive") {
@@ -73,7 +74,7 @@ export class GapFinder {
   }
 }
 
-/** The same lines; `found` is called behind the last of them where some are missing. */
+/** Passes the lines through, and calls `found` at the end if any are missing. */
 export async function* watchForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
   batches: AsyncIterable<readonly Line[]>,
   found: (gap: Gap) => void,

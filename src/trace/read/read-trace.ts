@@ -16,38 +16,33 @@ import {
   type Splitter,
 } from "./split-json.ts";
 
-/** For fewer, making quick checks takes longer than they save. */
+/** Below this many lines, building the fast validators costs more than it saves. */
 const fewLines = 5000;
 
-/** A line of a trace and its place. */
+/** A trace line and its position in the input. */
 export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly line: Line;
-  /** 1-based line of the text on which it begins; of several in one line the next counts on, for places tell their order. */
+  /** The 1-based line on which the value begins. If several share a line, it counts upwards to keep them in order. */
   readonly place: number;
 }
 
-/**
- * What a reader must be told of a protocol: the schemas of the lines that it has beside those that all share, or what is
- * wrong with its name.
- */
+/** Looks up the schemas of a protocol's own line types. Returns an error code if the protocol is unknown. */
 export type EventSchemas = (protocol: string) => Promise<{ own: readonly LineSchema[] } | { fault: ErrorCode }>;
 
-/** Knows no other protocol. */
+/** The default schema lookup, which accepts only ZooKeeper traces. */
 const onlyZooKeeper: EventSchemas = async (protocol) =>
   protocol === "zookeeper"
     ? { own: zookeeperSchemas }
     : { fault: ["expected", ["written", '"zookeeper"'], describeValue(protocol)] };
 
 /**
- * Reads a trace, NDJSON or a JSON array, as it comes in. Lines of unknown type are skipped. The lines of a chunk are
- * handed out together: for a million of them, waiting for each would take longer than reading it.
+ * Streams a trace in NDJSON or as a JSON array, skipping lines of unknown type. Lines are yielded in batches, because
+ * awaiting each one would take longer than parsing it.
  *
- * @param unwanted types of events that are validated, but not handed out: a third of a ZooKeeper trace are notifications
- *   sent
- * @param schemasOf tells what lines a protocol has; without it, there is none but ZooKeeper's
- * @returns the lines in order, some at a time, with their places; a batch may be empty
- * @throws TraceError at the first line that is no part of a trace, and at the end of one that is cut short; all lines
- *   before it have been handed out then
+ * @param unwanted event types to validate but not yield; a third of a ZooKeeper trace is `send` events
+ * @param schemasOf looks up a protocol's schemas; by default, only ZooKeeper traces are accepted
+ * @returns the numbered lines in order; a batch may be empty
+ * @throws TraceError at the first invalid line or at the end of a truncated trace, after yielding all earlier lines
  */
 export function readTraceInBatches(
   chunks: AsyncIterable<string> | Iterable<string>,
@@ -90,24 +85,24 @@ export async function* readTraceInBatches(
   reader.end();
 }
 
-/** Reads line by line, and sees to it that they are one trace: a header, events, a result. */
+/** Parses lines and checks that they form one trace: a header, then events, then a result. */
 class LineReader {
   #parser = new LineParser(lineSchemas([]));
-  /** Type of the last line that is part of the trace. */
+  /** The type of the last recognized line. */
   #previous: TraceLine["type"] | undefined = undefined;
   #last = 0;
 
-  /** After the header: the trace is of a protocol that has these lines of its own. */
+  /** Adds the protocol's own schemas, once the header has named the protocol. */
   expect(own: readonly LineSchema[]): void {
     this.#parser = new LineParser(lineSchemas(own));
   }
 
-  /** Many more lines are to come. */
+  /** Switches to the fast validators, because many more lines are expected. */
   async hurry(): Promise<void> {
     await this.#parser.hurry();
   }
 
-  /** Undefined for a type that this version does not know. */
+  /** Parses the next line. Returns undefined for a type that this version does not know. */
   read(piece: JsonFragment): TraceLine | undefined {
     this.#last = piece.line;
     const previous = this.#previous;
@@ -123,7 +118,7 @@ class LineReader {
     return line;
   }
 
-  /** The text has come to its end. */
+  /** Throws at the end of the input if the trace is empty or has no result. */
   end(): void {
     if (this.#previous === undefined) {
       throw new TraceError(1, "", ["emptyTrace"]);
@@ -133,13 +128,15 @@ class LineReader {
     }
   }
 
-  /** Whether a trace that is cut short could end like this: not in its header, and after its result not in a line. */
+  /**
+   * Checks whether a fragment could be the end of a truncated trace. It cannot be the header, or text after the result.
+   */
   #endsBy({ text, open }: JsonFragment): boolean {
     return open && this.#previous !== undefined && (this.#previous !== "result" || text === "");
   }
 }
 
-/** What a header has in it, even one that is cut short. */
+/** Matches the start of a header, even a truncated one. */
 const headerStart = /^\s*\{.*"type"\s*:\s*"trace"/s;
 
 const header = '{"type":"trace","version":1,…}';
@@ -148,14 +145,14 @@ function notATrace(line: number): TraceError {
   return new TraceError(line, "", ["notTrace", header]);
 }
 
-/** What begins with something else: other lines of a trace, another document, or anything. */
+/** Builds the error for input that starts with an event, another JSON document or anything else but a header. */
 function withoutHeader({ text, line }: JsonFragment): TraceError {
   try {
     const { t, type } = JSON.parse(text) as { readonly t?: unknown; readonly type?: unknown };
     if (typeof t === "number") return new TraceError(line, "", ["headless", header]);
     if (typeof type === "string") return new TraceError(line, "", ["otherDocument", quote(type)]);
   } catch {
-    // Not even JSON.
+    // The input is not JSON.
   }
   return notATrace(line);
 }
@@ -172,7 +169,7 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
     if (begin.trim() === "") continue;
     const isObject = /^\s*\{/.test(begin);
     if (!/^\s*[{[]/.test(begin) && begin.length < marginLength) continue;
-    // The first line tells how the rest is laid out.
+    // Wait for the whole first line, which shows how the rest is laid out.
     if (isObject && !begin.trimStart().includes("\n") && begin.length < longLine) continue;
     splitter = splitterOf(withoutMark(begin));
     yield* splitter.take(withoutMark(begin));
@@ -185,9 +182,9 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
   if (splitter) yield* splitter.end();
 }
 
-/** Within so many UTF-16 units of a text that begins with something else the trace must begin. */
+/** If the input starts with other text, the trace must begin within this many UTF-16 units. */
 const marginLength = 4096;
-/** As long as a line may be that is waited for, in UTF-16 units. */
+/** The maximum length of first line to wait for, in UTF-16 units. */
 const longLine = 1 << 16;
 
 function withoutMark(begin: string): string {
@@ -201,13 +198,13 @@ function splitterOf(begin: string): Splitter {
 }
 
 function plainSplitterOf(begin: string): Splitter {
-  // Whatever else it is may have no lines, or no end.
+  // Reject other input at once, because it may be endless or have no line breaks.
   if (!/^\s*[{[]/.test(begin)) throw notATrace(1);
   if (begin.trimStart().startsWith("[")) return arraySplitter();
   return isWhole(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
 }
 
-/** Whether a line has one object and nothing else; one that is longer than what is here is taken for such a line. */
+/** Checks whether a line is one complete JSON value. A line longer than `longLine` is assumed to be one. */
 function isWhole(line: string): boolean {
   if (line.length >= longLine) return true;
   try {

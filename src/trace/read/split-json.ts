@@ -1,24 +1,24 @@
 import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts";
 
-/** A top-level JSON value as it stands in a text, and the line it begins on. */
+/** The text of one top-level JSON value, and the line on which it begins. */
 export interface JsonFragment {
   readonly text: string;
   readonly line: number;
-  /** Whether the text ends with it, before anything says that the value is whole. */
+  /** True if the input ends with this value before any terminator, so it may be truncated. */
   readonly open: boolean;
 }
 
-/** Takes a text in arbitrary chunks and hands out its pieces, many at a time. */
+/** Splits text that arrives in arbitrary chunks into batches of JSON fragments. */
 export interface Splitter {
   take(chunk: string): Iterable<JsonFragment[]>;
-  /** What is left at the end of the text. */
+  /** Returns the remaining fragments at the end of the input. */
   end(): Iterable<JsonFragment[]>;
 }
 
-/** Pieces handed out at a time at most: a chunk may be a whole trace. */
+/** The maximum number of fragments per batch, because one chunk may hold a whole trace. */
 const maxPieces = 1000;
 
-/** The non-empty lines of NDJSON. */
+/** Splits NDJSON into its non-empty lines. */
 export class LineSplitter implements Splitter {
   #rest = "";
   #line = 1;
@@ -51,7 +51,7 @@ export class LineSplitter implements Splitter {
   }
 }
 
-/** Gathers a text until its end, and splits it then. */
+/** Buffers the whole input and splits it at the end. */
 class WholeSplitter implements Splitter {
   readonly #split: (text: string) => JsonFragment[];
   #text = "";
@@ -71,19 +71,20 @@ class WholeSplitter implements Splitter {
   }
 }
 
-/** The elements of a JSON array. */
+/** Creates a splitter for the elements of a JSON array. */
 export const arraySplitter = (): Splitter => new WholeSplitter(splitArray);
 
 /**
- * JSON objects that follow each other, however they are laid out: each over several lines, as `jq .` writes them, all in one line,
- * with commas between them, or broken at the width of a terminal.
+ * Creates a splitter for consecutive JSON objects in any layout: pretty-printed by `jq .`, all on one line, separated
+ * by commas, or wrapped by a terminal.
  */
 export const objectSplitter = (): Splitter => new WholeSplitter(splitObjects);
 
 /**
- * What was copied from a page or a mail, split once it is whole and nothing else is left of it.
+ * Creates a splitter for a trace copied from a web page or an email. It buffers the input and removes the paste
+ * artifacts first.
  *
- * @param splitterOf gives the splitter for a text by its beginning
+ * @param splitterOf chooses the splitter for the cleaned text
  */
 export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Splitter =>
   new WholeSplitter((copied) => {
@@ -92,7 +93,7 @@ export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Spli
     return [...splitter.take(text), ...splitter.end()].flat();
   });
 
-/** Without line ends, which JSON needs nowhere: a terminal may have broken a line in the middle of a word. */
+/** Removes line breaks, which JSON never needs. A terminal may have wrapped a line in the middle of a word. */
 function joined(text: string): string {
   return text.replace(/\r?\n/g, "");
 }
@@ -103,9 +104,9 @@ function splitObjects(text: string): JsonFragment[] {
   let depth = 0;
   let begin = -1;
   let beginLine = 1;
-  // Of an object nothing else than its brackets, its texts and its lines matters here.
+  // Only brackets, strings and line breaks are needed to find the end of an object.
   for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"?|[{}[\]\n]|[^\s"{}[\]]+/gs)) {
-    // They may stand in a list that has lost its brackets.
+    // Skip commas, because the objects may come from a list that has lost its brackets.
     if (begin < 0 && token !== "\n" && token !== ",") [begin, beginLine] = [index, line];
     if (token === "{" || token === "[") depth++;
     else if (token === "}" || token === "]") depth--;
@@ -119,8 +120,8 @@ function splitObjects(text: string): JsonFragment[] {
 }
 
 /**
- * The elements of a JSON array, split at the commas between them. What is wrong inside an element, or left over after
- * the array, is handed out as it stands and shows when it is parsed.
+ * Splits a JSON array at its top-level commas. Invalid elements and text after the array are returned unchanged, so
+ * that the parser reports them.
  */
 function splitArray(text: string): JsonFragment[] {
   const pieces: JsonFragment[] = [];
@@ -156,7 +157,7 @@ function splitArray(text: string): JsonFragment[] {
     }
   }
   end(text.length, depth > 0);
-  // Without its closing bracket, an array whose elements are whole is cut short all the same.
+  // An array without its closing bracket is truncated, even if all its elements are complete.
   if (depth > 0) pieces.push({ text: "", line, open: true });
   return pieces;
 }

@@ -2,27 +2,27 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent } from "../format/protocol-events.ts";
 
 /**
- * Counts the time of a trace without the quiet end of each step.
+ * Measures the elapsed time of a trace, excluding the quiet period at the end of each step.
  *
- * The time between a step's last event and `settled` is no part of the story: in it a simulation only makes sure that
- * nothing more comes, each protocol for as long as it must. What a `wait` step lets pass counts.
+ * Between a step's last event and `settled`, the simulation only confirms that nothing more happens, and that takes a
+ * different time in each protocol. The time of a `wait` step does count.
  */
 export class ActiveTimeClock {
   #now = 0;
-  /** Up to when, in the trace's own time, everything is counted. */
+  /** The trace time up to which the clock has counted. */
   #counted = 0;
-  /** When the `wait` of this step is over. */
+  /** The time at which the current step's `wait` ends. */
   #waitUntil = 0;
 
-  /** Counted so far, in ms. */
+  /** The active time so far, in ms. */
   get now(): number {
     return this.#now;
   }
 
   /**
-   * Goes on to an event; to those that come at the same moment, or out of order, no time passes.
+   * Advances the clock to an event. No time passes for simultaneous or out-of-order events.
    *
-   * @returns the ms that have passed since the last one
+   * @returns the active time in ms since the previous event
    */
   add(event: AnyEvent): number {
     const { t, type } = event;
@@ -35,7 +35,7 @@ export class ActiveTimeClock {
     return passed;
   }
 
-  /** Goes on to that time of the trace: its end, say. Returns the ms that have passed. */
+  /** Advances the clock to trace time `t`, such as the end of the trace, and returns the elapsed ms. */
   to(t: number): number {
     const passed = Math.max(0, t - this.#counted);
     this.#counted = Math.max(t, this.#counted);

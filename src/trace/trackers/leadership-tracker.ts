@@ -2,35 +2,35 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
 /**
- * Follows who leads while the events of a trace of any protocol go by. A server leads from the `state` event that makes
- * it LEADING to the one that makes it something else. While it is paused it does not lead: it sends nothing and answers
- * nobody. When it goes on it leads again, until it learns that another has taken its place.
+ * Tracks the leaders in a trace of any protocol. A server leads from the `state` event that makes it LEADING until its
+ * next state. A paused server does not count as a leader, because it neither sends nor answers. After resuming, it
+ * counts again until it learns that it has been replaced.
  */
 export class LeadershipTracker {
-  /** LEADING by their last `state` event, paused or not. */
+  /** The servers whose last state is LEADING, including paused ones. */
   readonly #appointed: Set<number>;
   readonly #paused = new Set<number>();
   readonly #leaders: Set<number>;
   #expected: boolean;
 
-  /** @param initial who leads before the first event */
+  /** @param initial the leaders before the first event */
   constructor(initial: Iterable<number>) {
     this.#appointed = new Set(initial);
     this.#leaders = new Set(this.#appointed);
     this.#expected = this.#leaders.size > 0;
   }
 
-  /** How many lead now. */
+  /** The current number of leaders. */
   get count(): number {
     return this.#leaders.size;
   }
 
-  /** Who leads now, in sid order. */
+  /** The current leaders, in sid order. */
   get leaders(): number[] {
     return [...this.#leaders].sort((a, b) => a - b);
   }
 
-  /** Whether nobody leads now, and somebody should: one has led, or a server has started. */
+  /** True if there is no leader although one is expected, because there was one before or a server has started. */
   get isVacant(): boolean {
     return this.#expected && this.#leaders.size === 0;
   }
@@ -66,7 +66,7 @@ export class LeadershipTracker {
   }
 }
 
-/** The sids that a step's action names; none where it names none, or a trace has something else there. */
+/** Returns the sids in a field of a step's action, or an empty list if the value is not a list. */
 export function parseSidList(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }

@@ -3,17 +3,17 @@ import { sortUnique } from "../cluster/sids.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 
-/** Of the sides of a partition the largest reaches a ZooKeeper that runs elsewhere, of equals the first. */
+/** Returns the side of a partition that can reach the external ZooKeeper: the largest, or the first on a tie. */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
 }
 
-/** Who reaches whom, as far as header and steps say: by the sides of a partition, and by single links. Immutable. */
+/** Describes which servers can reach each other, given a trace's partitions and cut links. Immutable. */
 export class NetworkSplit {
   readonly #cluster: TraceCluster;
   readonly #groups: readonly (readonly number[])[] | undefined;
   readonly #cut: readonly Link[];
-  /** Servers of the same sides share one list. */
+  /** Caches the results of `sideOf`, so that servers on the same sides share one list. */
   readonly #sides = new Map<string, readonly number[]>();
 
   private constructor(cluster: TraceCluster, groups: readonly (readonly number[])[] | undefined, cut: readonly Link[]) {
@@ -26,7 +26,7 @@ export class NetworkSplit {
     return new NetworkSplit(cluster, undefined, initiallyCutLinks(cluster));
   }
 
-  /** After a step: the same object where that changes nothing. */
+  /** Returns the network after a step, or this same object if the step does not affect it. */
   after({ partition, heal, cut }: StepAction): NetworkSplit {
     if (heal) return NetworkSplit.atFirst(this.#cluster);
     if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
@@ -34,12 +34,12 @@ export class NetworkSplit {
     return links.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...links]);
   }
 
-  /** Whether everybody reaches everybody. */
+  /** True if there is no partition and no cut link. */
   get isWhole(): boolean {
     return this.#groups === undefined && this.#cut.length === 0;
   }
 
-  /** The servers on the sides of a partition that it is on, itself among them, in sid order; undefined: there is none. */
+  /** Returns the sorted servers that share a side with `sid`, including itself. Undefined if there is no partition. */
   sideOf(sid: number): readonly number[] | undefined {
     const groups = this.#groups;
     if (!groups) return undefined;
@@ -49,12 +49,12 @@ export class NetworkSplit {
     return side;
   }
 
-  /** Whether it reaches a ZooKeeper that runs elsewhere. */
+  /** Checks whether a server can reach the external ZooKeeper. */
   reachesZooKeeper(sid: number): boolean {
     return this.#groups === undefined || findZooKeeperSide(this.#groups).includes(sid);
   }
 
-  /** Those with whom it exchanges messages in both directions, itself among them; undefined: all. */
+  /** Returns the servers that `sid` can reach in both directions, including itself. Undefined means all servers. */
   reachedBy(sid: number): readonly number[] | undefined {
     const side = this.sideOf(sid);
     if (this.#cut.length === 0) return side;
@@ -62,7 +62,7 @@ export class NetworkSplit {
     return others.filter((other) => other === sid || (this.#carries(sid, other) && this.#carries(other, sid)));
   }
 
-  /** Whether the link that leads from one to the other is cut by itself, whatever sides they are on. */
+  /** Checks whether the link in this direction is cut, regardless of any partition. */
   isCut(from: number, to: number): boolean {
     return !this.#carries(from, to);
   }

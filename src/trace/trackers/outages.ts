@@ -1,4 +1,4 @@
-/** When nobody could commit a write, in a trace of ZooKeeper's own protocol. */
+/** Finds the periods in a ZooKeeper trace in which no write could be committed. */
 
 import { applyMembershipToCluster } from "../cluster/members.ts";
 import { supportOf } from "../cluster/quorum.ts";
@@ -16,34 +16,35 @@ import { ActiveTimeClock } from "./active-time.ts";
 import { Reachability } from "./reachability.ts";
 
 /**
- * A time in which nobody could commit a write: from the failure to the moment when a leader serves. Lengths are in ms,
- * without the quiet end of a step. The parts follow each other, and add up to the whole, or to what came after `revival`.
+ * A period in which no write could be committed, from a failure until a leader serves again. Durations are in ms and
+ * exclude the quiet end of each step. The phases are consecutive, and add up to `ms`, or to `revival.ms` if that is
+ * set.
  */
 export interface Outage {
-  /** Who serves after it. */
+  /** The leader that serves after the outage. */
   readonly leader: number;
-  /** When that one was elected, in the trace's own time; undefined when it was the leader still. */
+  /** The trace time at which that leader was elected. Undefined if it was already the leader. */
   readonly decided: number | undefined;
-  /** From when to when it was, in the trace's own time. */
+  /** The start and end of the outage, in trace time. */
   readonly began: number;
   readonly ended: number;
   readonly ms: number;
-  /** The step that ended it, the first is 1, where nothing more would have happened before; null: it ended by itself. */
+  /** The 1-based step that ended an outage which would otherwise have continued. Null if it ended by itself. */
   readonly endedBy: number | null;
   /**
-   * That step, and how long it took from there: nothing says how long it was in coming. Absent where a `wait` says how much
-   * time passes.
+   * The action of step `endedBy`, and the time from that step to the end of the outage. The scenario does not say how
+   * long the step took to arrive. Absent if a `wait` step specifies that time.
    */
   readonly revival?: Revival;
-  /** Until the first server looked for a leader. */
+  /** The time until the first server started an election. */
   readonly noticedMs: number;
-  /** Why it did. */
+  /** Why that server started the election. */
   readonly reason: StateEvent["reason"] | undefined;
-  /** Until enough servers ran, and reached each other, for a quorum. */
+  /** The time until enough servers for a quorum were running and could reach each other. */
   readonly tooFewMs: number;
-  /** For those who were elected and did not come to serve. */
+  /** The time lost on leaders that were elected but never served. */
   readonly vainMs: number;
-  /** Until the new leader had a quorum of votes, then until it decided, and until it served. */
+  /** The times until the new leader had a quorum of votes, then until it decided, and then until it served. */
   readonly votesMs: number;
   readonly waitMs: number;
   readonly servingMs: number;
@@ -54,19 +55,18 @@ export interface Revival {
   readonly ms: number;
 }
 
-/** What one server did last, by the clock that leaves out quiet time. */
+/** A server's progress in its latest election, in active time (see `ActiveTimeClock`). */
 interface Candidacy {
-  /** Its votes had a quorum. */
+  /** When its vote reached a quorum. */
   readonly quorum?: number;
   readonly decided?: number;
-  /** The same in the trace's own time. */
+  /** The time of the decision, in trace time. */
   readonly decidedAt?: number;
 }
 
 /**
- * Finds the times without service while the events of a trace go by. A leader serves from its `broadcast` phase on, for as
- * long as a quorum follows it that it reaches, itself among them, and none of them is paused. Where elections are followed
- * no further than to the decisions nobody comes to serve, and there are none.
+ * Finds the outages in a stream of trace events. A leader serves from its `broadcast` phase for as long as it and its
+ * reachable, unpaused followers form a quorum. If Zab is not simulated, no leader ever serves, so there are no outages.
  */
 export class OutageTracker {
   #cluster: TraceCluster;
@@ -75,30 +75,30 @@ export class OutageTracker {
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
   readonly #candidacies = new Map<number, Candidacy>();
-  /** Whom servers decided on while there was no service, and in which election. */
+  /** The leader and election that each server chose during the outage, by sid. */
   readonly #choices = new Map<number, string>();
   readonly #failed = new Set<string>();
-  /** When those who were elected failed, each once. */
+  /** The time at which each elected leader failed. */
   #failures: number[] = [];
   #noticed: { readonly at: number; readonly reason: StateEvent["reason"] } | undefined;
   #enoughAt: number | undefined;
   #isEnough = true;
   readonly #outages: Outage[] = [];
   #served: number | undefined;
-  /** When service was lost, by the clock and in the trace's own time. */
+  /** The start of the current outage, in active time (`at`) and in trace time (`t`). */
   #lost: { readonly at: number; readonly t: number } | undefined;
-  /** The moment whose events are coming in; what happens at one moment counts together. */
+  /** The time of the current events. All events with the same time are evaluated together. */
   #t = Number.NEGATIVE_INFINITY;
-  /** The step that goes on, its number from 1, and when it began. */
+  /** The current step, with its 1-based number and its start time. */
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
-  /** The step before it ended without service, and nothing more would have happened. */
+  /** True if the previous step settled during the outage. */
   #isStuck = false;
-  /** There was a `wait` while nobody served. */
+  /** True if there was a `wait` step during the outage. */
   #isTimed = false;
   #changed = true;
   #reachChanged = false;
 
-  /** @param states what the servers are before the first event, by sid */
+  /** @param states each server's state before the first event, by sid */
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
     this.#cluster = cluster;
     this.#reachability = new Reachability(cluster, states);
@@ -109,28 +109,28 @@ export class OutageTracker {
     this.#review();
   }
 
-  /** Those that are over, in their order. */
+  /** The finished outages, in order. */
   get outages(): readonly Outage[] {
     return this.#outages;
   }
 
-  /** The same, which are then kept no longer. */
+  /** Removes and returns the finished outages. */
   take(): Outage[] {
     return this.#outages.splice(0);
   }
 
-  /** Whether nobody serves now, though somebody did. */
+  /** True during an outage: a leader has served before, but none does now. */
   get isLost(): boolean {
     return this.#lost !== undefined;
   }
 
-  /** Whether somebody serves now. */
+  /** True if a leader is serving now. */
   get isServed(): boolean {
     return this.#served !== undefined;
   }
 
   add(event: TraceEvent): void {
-    // Votes that are sent again while nobody can be elected are no news, and some who show a trace leave them out.
+    // Resent votes do not affect an outage, and some callers omit them, so they must not advance the clock.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -164,13 +164,13 @@ export class OutageTracker {
     }
   }
 
-  /** From the last event on the others hear nothing from a server, until it changes its state. */
+  /** Marks a server as unreachable from the last event until its next state change. */
   silence(sid: number): void {
     this.#reachability.silence(sid);
     this.#reachChanged = true;
   }
 
-  /** The trace is at its end: what the last events changed counts. */
+  /** Evaluates the last events at the end of the trace. */
   finish(): void {
     this.#review();
   }
@@ -181,7 +181,7 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#candidacies.delete(sid);
-    // In a trace of one election among several, whoever leads at first may never have come to serve.
+    // If the trace is an excerpt of longer logs, its initial leader may never have served.
     if (reason === "quorum-never" && sid === this.#served) this.#served = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
@@ -198,7 +198,7 @@ export class OutageTracker {
   }
 
   #decided({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // One more who follows ends no service.
+    // An additional follower cannot start an outage, so re-evaluate only if no leader is serving.
     if (this.#served === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -213,7 +213,7 @@ export class OutageTracker {
     this.#serving.add(sid);
   }
 
-  /** Sees what the events of a moment have come to. */
+  /** Updates the service state after all events with the same time have been added. */
   #review(): void {
     const { now } = this.#clock;
     if (this.#changed || this.#reachChanged) {
@@ -238,7 +238,7 @@ export class OutageTracker {
     return have >= need;
   }
 
-  /** Whether those who run could elect a leader, and since when. */
+  /** Records whether the running servers could form a quorum, and since when. */
   #countServers(now: number, isNew: boolean): void {
     const isEnough = this.#reachability.sides.some((sids) => this.#isQuorum(sids));
     if (isNew) this.#enoughAt = undefined;
@@ -255,7 +255,7 @@ export class OutageTracker {
     ];
     const step = this.#isStuck ? this.#step : undefined;
     const revived = this.#isTimed ? undefined : step;
-    // Each part begins where the one before it ends; what did not happen takes no time.
+    // Each phase begins where the previous one ends. A phase that did not occur has length 0.
     let { at } = revived ?? lost;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = moments.map((moment = at) => {
       const begun = at;
@@ -283,7 +283,7 @@ export class OutageTracker {
     this.#isTimed = false;
   }
 
-  /** Of the time before a failure nothing counts. */
+  /** Discards the election data while a leader is serving, so that it does not affect the next outage. */
   #forget(): void {
     this.#noticed = undefined;
     this.#enoughAt = undefined;

@@ -3,47 +3,47 @@ import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 import { NetworkSplit } from "./network-split.ts";
 
-/** Follows which servers run, and which of them reach each other, while the events of a trace of any protocol go by. */
+/** Tracks which servers are running and can reach each other, in a trace of any protocol. */
 export class Reachability {
   readonly #up: Set<number>;
   readonly #paused = new Set<number>();
   readonly #silent = new Set<number>();
   #split: NetworkSplit;
 
-  /** @param states what the servers are before the first event, by sid */
+  /** @param states each server's state before the first event, by sid */
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
     this.#split = NetworkSplit.atFirst(cluster);
     this.#up = new Set([...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid])));
   }
 
-  /** Returns whether it may have changed who reaches whom. */
+  /** Applies an event, and returns true if it may have changed the reachability. */
   add(event: AnyEvent): boolean {
     if (event.type === "state") return this.#became(event as RoleEvent);
     return event.type === "step" && this.#stepped(event as StepEvent);
   }
 
-  /** The others hear nothing from it until it changes its state: in a log, where no step says so. */
+  /** Marks a server as unreachable until its next state change. Used for logs, which have no steps. */
   silence(sid: number): void {
     this.#silent.add(sid);
   }
 
-  /** Whether its process goes on: it is up, and neither paused nor silent. */
+  /** Checks whether a server is up and neither paused nor silent. */
   runs(sid: number): boolean {
     return this.#up.has(sid) && !this.#paused.has(sid) && !this.#silent.has(sid);
   }
 
-  /** Who runs and is reached by a server, itself among them; nobody when it does not run. */
+  /** Returns the running servers that `sid` can reach, including itself. Empty if it is not running. */
   reachedBy(sid: number): number[] {
     if (!this.runs(sid)) return [];
     return (this.#split.reachedBy(sid) ?? [...this.#up]).filter((other) => this.runs(other));
   }
 
-  /** Whether it runs, and reaches a ZooKeeper that is none of these servers. */
+  /** Checks whether a server is running and can reach the external ZooKeeper. */
   reachesZooKeeper(sid: number): boolean {
     return this.runs(sid) && this.#split.reachesZooKeeper(sid);
   }
 
-  /** Those that run, by the side of the network that they are on; one side while it is whole. */
+  /** The running servers, grouped by their side of the network. There is one group if the network is intact. */
   get sides(): number[][] {
     const running = [...this.#up].filter((sid) => this.runs(sid));
     if (this.#split.isWhole) return [running];

@@ -1,4 +1,4 @@
-/** What every server is while the events of a trace go by: running or not, and what it can reach. */
+/** Tracks each server's status through a trace: whether it is running, its state, and which servers it can reach. */
 
 import { initialServerStates } from "../cluster/initial-states.ts";
 import { supportOf } from "../cluster/quorum.ts";
@@ -10,31 +10,31 @@ import { ServerTimeline } from "./server-timeline.ts";
 import { findSilentServers } from "./silent-servers.ts";
 
 /**
- * Whether a server's process runs. `off`: it has not started yet; `stopped`: it was shut down, or ended by itself;
- * `failed`: it crashed; `paused`: it does nothing until it is resumed, and its connections stay open.
+ * The status of a server's process. `off`: not started yet. `stopped`: shut down, or exited by itself. `failed`:
+ * crashed. `paused`: frozen until it is resumed, with its connections still open.
  */
 export type Presence = "off" | "stopped" | "failed" | "paused" | "up";
 
 export interface ServerStatus {
   readonly presence: Presence;
-  /** By its last `state` event. Of a paused server: what it was, and takes itself for when it goes on. */
+  /** The state in the server's last `state` event. A paused server keeps the state that it had. */
   readonly state: ServerState;
-  /** Why it came to that state, in the protocol's own word; absent of what it was before the first event. */
+  /** The protocol's reason for that state. Absent for the initial state. */
   readonly reason?: string;
-  /** The number of the leadership that it takes part in, where its `state` events name one: a term, a controller epoch. */
+  /** The server's current term or controller epoch, if its `state` events have one. */
   readonly term?: number;
-  /** The servers on its side while the network is split, itself among them, in sid order; absent: it is not. */
+  /** The sorted servers on its side of a partition, including itself. Absent if there is no partition. */
   readonly reaches?: readonly number[];
-  /** Whether those that it reaches are too few for a quorum, whoever of them is up. */
+  /** True if the servers that it can reach are too few for a quorum, even if all of them are up. */
   readonly isCutOff: boolean;
-  /** In a log: it goes on as it was, and the others hear nothing from it: it is frozen, or cut off. */
+  /** Logs only: the server keeps its state, but the others receive nothing from it. It is frozen or cut off. */
   readonly isUnheard?: true;
 }
 
 /**
- * What each server of a trace is, at any moment.
+ * Builds the timeline of every server's status in a trace.
  *
- * @param end when the trace ends, in ms; undefined where it is cut short
+ * @param end the end time of the trace in ms, or undefined if it is truncated
  */
 export function trackServerStatuses(
   header: Header,
@@ -48,7 +48,7 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // A part of a log may begin when the others have a new leader, and the old one has not noticed.
+      // A log excerpt may begin when there is already a new leader and the old one has not noticed.
       const isOld = header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
       return [sid, { presence, state, ...reachAtFirst(sid), ...(isOld && { isUnheard: true }) }];
@@ -87,7 +87,7 @@ export function trackServerStatuses(
   return timeline;
 }
 
-/** As the header has it; who starts later is down, also where the header does not list the steps. */
+/** Returns the initial states from the header. A server that starts later is DOWN, even if the header has no steps. */
 function statesAtFirst(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
   const told = new Set<number>();
@@ -119,13 +119,13 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
   return presence === "paused" ? "paused" : "up";
 }
 
-/** What each server reaches. */
+/** Returns a function that computes a server's `reaches` and `isCutOff` fields. */
 function reachIn(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Servers of the same sides reach the same.
+  // Servers on the same sides share one list, so cache the result by list.
   const known = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

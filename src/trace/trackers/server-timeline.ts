@@ -1,17 +1,13 @@
-/** Something about each server that changes with the events of a trace, as it was at any moment. */
+/** Stores a per-server value that changes during a trace, and looks it up at any event index. */
 export class ServerTimeline<T> {
   readonly #changes: Map<number, { readonly from: number; readonly value: T }[]>;
 
-  /** @param before by sid, before the first event */
+  /** @param before the initial values, by sid */
   constructor(before: Iterable<readonly [number, T]>) {
     this.#changes = new Map([...before].map(([sid, value]) => [sid, [{ from: 0, value }]]));
   }
 
-  /**
-   * Notes what the event at `index` made of a server. Indexes must not decrease.
-   *
-   * @param index into the events of the trace
-   */
+  /** Records a server's new value after the event at `index`. Indexes must not decrease. */
   change(sid: number, index: number, value: T): void {
     const changes = this.#changes.get(sid);
     if (changes) changes.push({ from: index + 1, value });
@@ -19,9 +15,9 @@ export class ServerTimeline<T> {
   }
 
   /**
-   * What holds of a server just before the event at `index`; undefined for a server of which nothing is known yet.
+   * Returns a server's value just before the event at `index`, or undefined if it has none yet.
    *
-   * @param index up to the number of events, which is the end of the trace
+   * @param index from 0 up to the number of events, which means the end of the trace
    */
   of(sid: number, index: number): T | undefined {
     const changes = this.#changes.get(sid) ?? [];
@@ -35,7 +31,7 @@ export class ServerTimeline<T> {
     return changes[low - 1]?.value;
   }
 
-  /** What holds of every server just before the event at `index`, by sid, in the order in which they became known. */
+  /** Returns every server's value just before the event at `index`, by sid, in the order the servers first appeared. */
   at(index: number): Map<number, T> {
     const now = new Map<number, T>();
     for (const [sid, [first]] of this.#changes) {

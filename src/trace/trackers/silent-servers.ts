@@ -1,30 +1,30 @@
-/** Which servers of real logs the others heard nothing from, though no log says that they were down. */
+/** Finds the servers in real logs that went silent, although no log says that they were down. */
 
 import { applyMembershipToCluster } from "../cluster/members.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
-/** Up to the next event that changes its state. */
+/** A period in which a server is silent. It lasts until the server's next state change. */
 export interface Silence {
   readonly sid: number;
-  /** `unheard`: it was frozen, or cut off, and went on later; `gone`: the next that is known of it is that it had crashed. */
+  /** `unheard`: the server was frozen or cut off, and continued later. `gone`: its next known state is a crash. */
   readonly kind: "unheard" | "gone";
 }
 
 /**
- * Whoever is well notices within this time that its leader is gone, or leads nobody, and before another is elected:
+ * A healthy server notices a lost leader or quorum within this time, and before a new leader is elected, because
  * connections break at once.
  */
 const noticedMs = 1000;
 
 /**
- * A simulation says who is paused or cut off. In logs it shows in what a server does not do: a leader goes on when a
- * quorum has left it, and a follower when its leader is none any more.
+ * Infers from logs which servers were paused or cut off. A silent leader keeps leading after losing its quorum, and a
+ * silent follower keeps following a former leader. Simulations have steps for this, so their result is empty.
  *
- * @param states what the servers are before the first event, by sid
- * @param end when the trace ends, in ms
- * @returns the index of an event, and what begins there
+ * @param states each server's state before the first event, by sid
+ * @param end the end time of the trace, in ms
+ * @returns the silences, keyed by the index of the event at which they begin
  */
 export function findSilentServers(
   { source, cluster }: Header,
@@ -66,15 +66,15 @@ export function findSilentServers(
   return found;
 }
 
-/** Who follows whom. */
+/** Tracks which leader each server follows. */
 class Sides {
   #cluster: TraceCluster;
   readonly #states: Map<number, ServerState>;
   readonly #leaders = new Map<number, number>();
-  /** Leaders that a quorum has followed, and of these, those that somebody has given up. */
+  /** The leaders that have had a quorum, and those that a follower has left. */
   readonly #followed = new Set<number>();
   readonly #deserted = new Set<number>();
-  /** Who followed a leader when that ceased to lead, and has not noticed. */
+  /** The followers that have not noticed that their leader stopped leading. */
   readonly #behind = new Set<number>();
 
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
@@ -85,7 +85,7 @@ class Sides {
     this.#noteFollowed();
   }
 
-  /** Returns whether it may have changed who follows whom. */
+  /** Applies an event, and returns true if it may have changed which server follows which. */
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#follow(event);
@@ -97,7 +97,7 @@ class Sides {
     return true;
   }
 
-  /** Who stays with a leader that is none any more. */
+  /** Returns the servers that are still with a leader that has stepped down or lost its quorum. */
   left(): number[] {
     const deserted = [...this.#followed].flatMap((leader) => {
       const side = this.#sideOf(leader);
@@ -124,7 +124,7 @@ class Sides {
     this.#leaders.set(sid, sid);
     this.#followed.delete(sid);
     this.#deserted.delete(sid);
-    // Then the others follow it without having decided on it.
+    // After a reconfiguration, the others follow the new leader without a `decide` event.
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }
 

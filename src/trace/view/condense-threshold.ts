@@ -1,2 +1,2 @@
-/** In a larger ensemble tables tell of groups of servers, and single notifications are not kept. */
+/** Above this many servers, tables show groups of servers, and individual notifications are not kept. */
 export const condenseThreshold = 9;

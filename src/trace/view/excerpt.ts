@@ -3,22 +3,22 @@ import { sidsOf } from "../cluster/sids.ts";
 import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
 import { TraceView } from "./trace-view.ts";
 
-/** Part of a story: a step, and what was before it. */
+/** Two views of a trace that isolate one step. */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
-  /** Up to the end of the step, as if nothing came after it. */
+  /** The trace up to the end of the step. */
   readonly view: TraceView<E>;
-  /** Up to its beginning: what holds there is no news of the step. */
+  /** The trace up to the start of the step. Anything already true here was not caused by the step. */
   readonly before: TraceView<E>;
 }
 
-/** @param number of the step, which the trace must have; the first is 1 */
+/** @param number the 1-based number of a step in the trace */
 export function excerptStep<E extends AnyEvent>(view: TraceView<E>, number: number): Excerpt<E> {
   const step = view.steps[number - 1];
   if (!step) throw new RangeError(`no step ${number} of ${view.steps.length}`);
   return { view: viewUntil(view, step.to), before: viewUntil(view, step.from) };
 }
 
-/** The trace as if it ended just before the event at `index`, where a step begins. */
+/** Returns a view of the trace that ends just before the step event at `index`. */
 function viewUntil<E extends AnyEvent>(view: TraceView<E>, index: number): TraceView<E> {
   const { header, events, result } = view.trace;
   if (index === events.length) return view;
@@ -31,7 +31,7 @@ function viewUntil<E extends AnyEvent>(view: TraceView<E>, index: number): Trace
   );
 }
 
-/** Who leads, and reaches a quorum. */
+/** Returns the leader that can reach a quorum just before the event at `index`, or null. */
 function leaderAt<E extends AnyEvent>(view: TraceView<E>, index: number): number | null {
   const settled = view.segments.find(({ to }) => to === index)?.settled;
   if (settled) return settled.event.leader;

@@ -1,44 +1,46 @@
-/** Who led from when to when, when several did at once, and when nobody. */
+/** Finds the periods in which each server led, in which several led at once, and in which none did. */
 
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { LeadershipTracker } from "../trackers/leadership-tracker.ts";
 import type { Occurrence } from "./occurrence.ts";
 
-/** From one event to another. */
+/** A period between two events. */
 export interface Span {
-  /** Absent: from before the first event. */
+  /** Undefined if the period began before the first event. */
   readonly began: Occurrence | undefined;
-  /** Absent: to the end of the trace. */
+  /** Undefined if the period lasts until the end of the trace. */
   readonly ended: Occurrence | undefined;
 }
 
 /**
- * A server leads. A pause ends that, and another leadership begins when the server goes on and still takes itself for
- * the leader: `ended` and `began` are then `step` events.
+ * A period in which one server leads. A pause ends it, and a new one begins if the server still considers itself the
+ * leader after resuming. In that case, `ended` and `began` are `step` events.
  */
 export interface Leadership extends Span {
   readonly sid: number;
-  /** Its number, where `state` events name one: Raft's term, the controller epoch. */
+  /** The Raft term or controller epoch, if the `state` events have one. */
   readonly term: number | undefined;
 }
 
-/** The same servers, two or more, lead at once, for 1 ms or longer. */
+/** A period of at least 1 ms in which the same two or more servers lead at once. */
 export interface Overlap extends Span {
-  /** The one that began first comes first. */
+  /** The overlapping leaderships, oldest first. */
   readonly leaderships: readonly Leadership[];
 }
 
 export interface Leaderships {
-  /** In the order in which they began. */
+  /** All leaderships, in the order they began. */
   readonly all: readonly Leadership[];
   readonly overlaps: readonly Overlap[];
-  /** When nobody led for 1 ms or longer, though a leader had been there, or a server that could become one. */
+  /** The periods of at least 1 ms without a leader, after there has been a leader or a running server. */
   readonly vacancies: readonly Span[];
 }
 
 /**
- * @param initial who leads before the first event
- * @param occurrence an event of the trace with its place, by its index
+ * Finds the leaderships, overlaps and vacancies in a trace.
+ *
+ * @param initial the leaders before the first event
+ * @param occurrence returns the event at an index, with its position
  */
 export function findLeaderships(
   events: readonly AnyEvent[],
@@ -59,7 +61,7 @@ export function findLeaderships(
     all.push(leadership);
     return leadership;
   };
-  /** Notes for how long it has been as it is. */
+  /** Ends the current period, and records it if it was an overlap or a vacancy. */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
     if (now.length > 1) overlaps.push({ leaderships: now, began, ended });
@@ -89,5 +91,5 @@ export function findLeaderships(
   return { all, overlaps, vacancies };
 }
 
-/** One of which the end may still come. */
+/** A span whose end can still be set. */
 type Open<T extends Span> = Omit<T, "ended"> & { ended: Occurrence | undefined };

@@ -1,10 +1,10 @@
 import type { AnyEvent } from "../format/protocol-events.ts";
 
-/** An event of a trace, and where it stands. */
+/** A trace event and its position. */
 export interface Occurrence<E extends AnyEvent = AnyEvent> {
   readonly event: E;
-  /** Into the events of the trace. */
+  /** The index in the trace's events. */
   readonly index: number;
-  /** 1-based; the header is line 1. */
+  /** The 1-based line number. The header is line 1. */
   readonly line: number;
 }

@@ -1,9 +1,9 @@
 /**
- * One view of a whole trace, of any protocol: its steps, who led when, its events by type, what every server was, and on
- * which line everything stands. Each of these is made once, when it is first asked for.
+ * An indexed view of a complete trace of any protocol: its steps, leaders, events by type, server statuses and line
+ * numbers. Each index is built on first use.
  *
- * A moment is an index into the events: what holds "at" one holds just before that event, and at `events.length` what
- * holds at the end.
+ * A point in time is given as an event index. The state "at" an index is the state just before that event, and
+ * `events.length` means the end of the trace.
  */
 
 import { applyMembershipToCluster } from "../cluster/members.ts";
@@ -14,44 +14,44 @@ import { ServerTimeline } from "../trackers/server-timeline.ts";
 import { findLeaderships, type Leadership, type Leaderships, type Overlap, type Span } from "./leaderships.ts";
 import type { Occurrence } from "./occurrence.ts";
 
-/** A trace of any protocol, read to its end. */
+/** A trace of any protocol that has been read into memory. */
 export interface WholeTrace<E extends AnyEvent = AnyEvent> {
   readonly header: Header;
   readonly events: readonly E[];
-  /** Absent when the trace is cut short. */
+  /** Undefined if the trace is truncated. */
   readonly result: AnyResult | undefined;
 }
 
-/** Some events that follow each other: from one index up to another, which is no longer part of it. */
+/** A range of event indexes. `to` is exclusive. */
 export interface Range {
   readonly from: number;
   readonly to: number;
 }
 
-/** A step, and what happens until the next one begins; or what comes before the first step. */
+/** The events from one step up to the next, or those before the first step. */
 export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
-  /** Absent for what comes before the first step, and in a trace of real logs, which has no steps. */
+  /** Undefined for the events before the first step, and in a trace from logs, which has no steps. */
   readonly step: StepEvent | undefined;
-  /** Of the step, from 1; 0 without one. */
+  /** The 1-based step number, or 0 if there is no step. */
   readonly number: number;
   readonly events: readonly E[];
-  /** The line of each of its events, by its place in `events`. */
+  /** Returns the line number of the event at this index in `events`. */
   readonly lineOf: (at: number) => number;
-  /** When it begins, and when the next one does or the trace ends, in ms. */
+  /** The start time in ms. `end` is the start of the next segment, or the end of the trace. */
   readonly start: number;
   readonly end: number;
-  /** Where it came to rest; absent when it ran for a given time only, or is cut short. */
+  /** The `settled` event. Undefined if the step ran for a fixed time or the trace is truncated. */
   readonly settled: Occurrence<SettledEvent> | undefined;
 }
 
-/** A segment that a step begins. */
+/** A segment that begins with a step. */
 export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
   readonly step: StepEvent;
 }
 
 type EventOf<E extends AnyEvent, T extends string> = Extract<E, { readonly type: T }>;
 
-/** The line on which the event at `index` stands; at `events.length`, that of the result. */
+/** Returns the line number of the event at `index`, or of the result for `events.length`. */
 export function lineOf(index: number): number {
   return index + 2;
 }
@@ -63,14 +63,14 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   readonly #byType = new Map<string, readonly Occurrence<E>[]>();
   #led: Leaderships | undefined = undefined;
   #servers: ServerTimeline<ServerStatus> | undefined = undefined;
-  /** The ensemble since each change of its members, with the place of that among the events. */
+  /** The cluster after each membership change, with the index of that event. */
   #clusters: readonly { readonly index: number; readonly cluster: TraceCluster }[] | undefined = undefined;
   readonly #lines: readonly number[] | undefined;
 
   /**
-   * `viewOf` gives the one that a trace has already.
+   * Prefer `viewOf`, which reuses a trace's existing view.
    *
-   * @param lines of each event, where some events of the trace were left out
+   * @param lines the line number of each event, if some events were omitted
    */
   constructor(trace: WholeTrace<E>, lines?: readonly number[]) {
     this.trace = trace;
@@ -81,30 +81,30 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#lines?.[index] ?? lineOf(index);
   }
 
-  /** Up to which line something is told that holds at a moment; the header is line 1. */
+  /** Returns the last line number before the event at `index`. The header is line 1. */
   lineBefore(index: number): number {
     return index === 0 ? 1 : this.lineOf(index - 1);
   }
 
-  /** The event at `index` with its place. */
+  /** Returns the event at `index` with its position. */
   occurrence(index: number): Occurrence<E> {
     const event = this.trace.events[index];
     if (!event) throw new RangeError(`no event ${index} of ${this.trace.events.length}`);
     return { event, index, line: this.lineOf(index) };
   }
 
-  /** All events, cut where a step begins. */
+  /** All events, split at each step. */
   get segments(): readonly Segment<E>[] {
     this.#segments ??= this.#cut();
     return this.#segments;
   }
 
-  /** The segments that a step begins. */
+  /** The segments that begin with a step. */
   get steps(): readonly Step<E>[] {
     return this.segments.filter((segment): segment is Step<E> => segment.step !== undefined);
   }
 
-  /** Events of one type, in their order. */
+  /** Returns the events of one type in order, optionally within a range. */
   ofType<T extends E["type"]>(
     type: T,
     { from, to }: Range = { from: 0, to: this.trace.events.length },
@@ -115,39 +115,39 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return (first === 0 && end === all.length ? all : all.slice(first, end)) as readonly Occurrence<EventOf<E, T>>[];
   }
 
-  /** Every leadership, in the order in which they began. */
+  /** Every leadership, in the order they began. */
   get leaderships(): readonly Leadership[] {
     return this.#leaderships.all;
   }
 
-  /** When more than one server led, for 1 ms or longer. */
+  /** The periods of at least 1 ms with more than one leader. */
   get overlaps(): readonly Overlap[] {
     return this.#leaderships.overlaps;
   }
 
-  /** When nobody led, for 1 ms or longer, since there was a leader or a server that could become it. */
+  /** The periods of at least 1 ms without a leader, after there has been a leader or a running server. */
   get vacancies(): readonly Span[] {
     return this.#leaderships.vacancies;
   }
 
-  /** Who leads at a moment; the one that has led for longest first. */
+  /** Returns the leaderships just before the event at `index`, oldest first. */
   leadersAt(index: number): Leadership[] {
     return this.leaderships.filter(
       ({ began, ended }) => (began?.index ?? -1) < index && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
     );
   }
 
-  /** What every server is, at any moment. */
+  /** The status of every server over time. */
   get servers(): ServerTimeline<ServerStatus> {
     this.#servers ??= trackServerStatuses(this.trace.header, this.trace.events, this.trace.result?.t);
     return this.#servers;
   }
 
   /**
-   * Follows something about each server that only its protocol's own events tell, such as the end of its log.
+   * Builds a timeline of protocol-specific data about each server, such as the end of its log.
    *
-   * @param before by sid, before the first event
-   * @param change what an event of a server changes of it; undefined: nothing
+   * @param before the initial values, by sid
+   * @param change returns the fields that a server's event changes, or undefined for no change
    */
   follow<T extends object>(
     before: ReadonlyMap<number, T>,
@@ -168,7 +168,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return timeline;
   }
 
-  /** The ensemble with those who are its members at a moment: a reconfiguration changes them. */
+  /** Returns the cluster with its membership just before the event at `index`. */
   clusterAt(index: number): TraceCluster {
     if (!this.#clusters) {
       let { cluster } = this.trace.header;
@@ -217,7 +217,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   }
 }
 
-/** Makes something of a trace once, however often it is asked for. Nothing may be added to the trace after that. */
+/** Caches a function's result per trace. The trace must not change after the first call. */
 export function oncePerTrace<T extends WholeTrace, R>(make: (trace: T) => R): (trace: T) => R {
   const made = new WeakMap<T, R>();
   return (trace) => {
@@ -228,7 +228,7 @@ export function oncePerTrace<T extends WholeTrace, R>(make: (trace: T) => R): (t
 
 const views = oncePerTrace((trace) => new TraceView(trace));
 
-/** The view of a trace, always the same one. */
+/** Returns the cached view of a trace. */
 export function viewOf<E extends AnyEvent>(trace: WholeTrace<E>): TraceView<E> {
   return views(trace) as unknown as TraceView<E>;
 }
@@ -243,7 +243,7 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
   return indexes;
 }
 
-/** Where the first of them stands whose index is not below `index`. */
+/** Returns the position of the first occurrence whose event index is at least `index`. */
 function firstAt(all: readonly Occurrence[], index: number): number {
   let low = 0;
   let high = all.length;
