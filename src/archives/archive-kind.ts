@@ -5,9 +5,9 @@ import { decompress } from "./decompress.ts";
 import { type ArchiveKind, detectCompression, documentOf, hex, isCompressed } from "./sniff.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
-/** Which kind of archive begins so, of those that are read; undefined for anything else. */
+/** Detects a supported archive format from a file's first bytes. Returns undefined for any other file. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
-  // One that is empty has only its end.
+  // An empty zip archive consists only of its end record.
   if (hex(head).startsWith("504b0506") || detectCompression(head)?.[0] === "zip")
     return documentOf(head) === undefined ? "zip" : undefined;
   if (looksLikeTar(head)) return "tar";
@@ -22,7 +22,7 @@ async function unpackedHead(head: Uint8Array): Promise<Uint8Array> {
   try {
     for await (const part of decompress(all())) parts.push(part);
   } catch (error) {
-    // Its end is not there.
+    // `head` is only the start of the file, so an unexpected end is normal.
     if (!(error instanceof BrokenArchiveError)) throw error;
   }
   return Buffer.concat(parts);

@@ -1,4 +1,4 @@
-/** What an archive has in it, as a directory would show it. Nothing of it is ever written to disk. */
+/** Presents the contents of an archive as a directory tree. Nothing is extracted to disk. */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -10,55 +10,55 @@ import { detectCompression } from "./sniff.ts";
 
 /** A file in an archive. */
 export interface ArchiveEntry {
-  /** As it was written. */
+  /** The raw bytes of the file name. */
   readonly name: Uint8Array;
-  /** In bytes. */
+  /** The unpacked size in bytes. */
   readonly length: number;
-  /** Its first bytes, or all of them. */
+  /** Returns the first bytes of the file, or all of a short file. */
   head(): Uint8Array;
-  /** Those behind these, of which there are so many. */
+  /** Streams the bytes after the head. `from` is the length of the head. */
   rest(from: number): AsyncIterable<Uint8Array>;
-  /** Why it cannot be read. */
+  /** The reason why the file cannot be read, if any. */
   readonly fault?: ErrorCode;
-  /** Whether the archive ends before it does. */
+  /** True if the archive is truncated in the middle of this file. */
   readonly isCut?: boolean;
 }
 
-/** The files of an archive as far as it can be read. */
+/** The files in the readable part of an archive. */
 export interface ArchiveListing {
   readonly files: readonly ArchiveEntry[];
-  /** Whether it ends too early or is damaged. */
+  /** True if the archive is truncated or damaged. */
   readonly isBroken: boolean;
 }
 
 type Kind = "file" | "directory";
 
-/** So many bytes tell what a file is. */
+/** The number of leading bytes used to detect a file's type. */
 export const headBytes = 1 << 16;
-/** Directories within each other, as no system has them. */
+/** The maximum directory depth. Deeper entries are skipped. */
 export const deepest = 64;
 
-/** Programs, pages and pictures, of which nobody wants to know how they begin. */
+/** Matches programs, web pages and images, whose contents are never needed. */
 const ofNoUse = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;
 
-/** How many of the first bytes of a file are wanted. */
+/** Returns how many leading bytes to read from a file with this name. */
 export function headLengthFor(name: Uint8Array): number {
   return ofNoUse.test(Buffer.from(name.subarray(-8)).toString("latin1")) ? 0 : headBytes;
 }
 
-/** The files of an archive by their paths in it. */
+/** The files of an archive, indexed by path. */
 export class Archive {
   readonly #files = new Map<string, ArchiveEntry>();
   readonly #folders = new Map<string, Map<string, Kind>>([["", new Map()]]);
 
-  /** What unpacks the archive. */
+  /** The shell command that unpacks the archive. */
   readonly command: string;
   readonly #isBroken: boolean;
 
   /**
-   * @param stored in their order: of two with one name the later one counts
-   * @param command what unpacks the archive
-   * @param isBroken whether it is damaged, which the user is told once
+   * @param stored the entries in archive order; if two have the same name, the later one wins
+   * @param command the shell command that unpacks the archive
+   * @param isBroken true if the archive is damaged, which is reported to the user only once
    */
   constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;
@@ -82,7 +82,7 @@ export class Archive {
     return [...this.#files.keys()];
   }
 
-  /** The paths of those that go on behind the end of the archive. */
+  /** The paths of the files that are truncated by the end of the archive. */
   get cut(): string[] {
     return this.paths.filter((path) => this.#files.get(path)?.isCut);
   }
@@ -91,7 +91,7 @@ export class Archive {
     return this.#files.get(path)?.length ?? 0;
   }
 
-  /** Leaves out some of its files. */
+  /** Removes these files from the listing. */
   remove(paths: Iterable<string>): void {
     for (const path of paths) {
       const at = path.lastIndexOf("/");
@@ -108,27 +108,27 @@ export class Archive {
     return Array.from(this.#folders.get(folder) ?? [], ([name, kind]) => ({ name, kind }));
   }
 
-  /** The first bytes of a file. */
+  /** Returns the first bytes of a file. */
   head(path: string): Uint8Array {
     return this.#files.get(path)?.head().subarray(0, headBytes) ?? new Uint8Array(0);
   }
 
-  /** How a file begins, as text. */
+  /** Returns the start of a file, decoded as text. */
   beginning(path: string): string {
     return decodeBytes(this.head(path));
   }
 
-  /** The bytes of a file as they are, packed or not; none of what cannot be read. */
+  /** Streams a file's bytes without gunzipping them. Yields nothing if the file cannot be read. */
   async *bytes(path: string): AsyncGenerator<Uint8Array> {
     const file = this.#files.get(path);
     if (file && !file.fault) yield* bytesOf(file);
   }
 
   /**
-   * The bytes of a file, unpacked where it is gzip.
+   * Streams a file's bytes, decompressing them if they are gzip.
    *
-   * @param shown its path for messages
-   * @throws {BrokenArchive} behind what there is of one that was cut off
+   * @param shown the path to show in messages
+   * @throws {BrokenArchiveError} if the file is truncated, after yielding the readable part
    */
   async *read(path: string, shown: string): AsyncGenerator<Uint8Array> {
     const file = this.#files.get(path);
@@ -138,7 +138,7 @@ export class Archive {
     const bytes = decompressWithLimit(bytesOf(file), shown, ["unpacksToMore", this.command]);
     try {
       for await (const piece of withMinFirstChunk(bytes, 512)) {
-        // It would have to be unpacked out of this one first.
+        // A nested archive cannot be read until the user unpacks the outer one.
         if (isFirst && detectCompression(piece))
           throw new InputError([{ file: shown, fault: ["innerArchive", this.command] }]);
         isFirst = false;
@@ -151,20 +151,24 @@ export class Archive {
   }
 }
 
-/** The rest is not sought before it is asked for: many files may be looked at, and then read one after the other. */
+/**
+ * Streams the head, then the rest. The rest is opened lazily, because many files may be inspected before one is read.
+ */
 async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   const head = file.head();
   if (head.length > 0) yield head;
   yield* file.rest(head.length);
 }
 
-/** As tar and unzip have it: nothing lies above the archive, or at a place of its own. */
+/** Splits a path. Like tar and unzip, it drops ".." and leading slashes, so no entry is outside the archive. */
 function partsOf(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");
   return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(escapeControlCharacters);
 }
 
-/** Names as texts: all are in the encoding of the system that made the archive, which together they tell better. */
+/**
+ * Decodes file names. They all use the encoding of one system, and detection is more reliable on all of them together.
+ */
 function textsOf(names: readonly Uint8Array[]): string[] {
   const others = names.filter((name) => !isUtf8(name));
   const encoding = others.length === 0 ? undefined : detectChineseEncoding(Buffer.concat(others));

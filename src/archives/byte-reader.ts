@@ -1,17 +1,17 @@
-/** Reads what is longer than a memory should hold, from any place on. */
+/** Readers for byte sources that are too large to hold in memory. */
 import { BrokenArchiveError, type ByteSource } from "./byte-source.ts";
 
-/** A copy of the bytes from one place to another. */
+/** Returns a copy of the bytes from offset `from` up to, but not including, `to`. */
 export async function readByteRange(raw: ByteSource, from: number, to: number): Promise<Buffer> {
   const parts: Uint8Array[] = [];
   for await (const part of raw.part(from, to)) parts.push(new Uint8Array(part));
   return Buffer.concat(parts);
 }
 
-/** To read on is as fast as to begin anew behind so many bytes. */
+/** The read block size. Reading through this many bytes costs about as much as reopening at a later offset. */
 const fewBytes = 1 << 18;
 
-/** Reads small parts that lie near each other, many at once. */
+/** Buffers a byte source, so that many small reads at nearby offsets need only one real read. */
 export class BufferedReader {
   readonly #raw: ByteSource;
   #from = 0;
@@ -21,12 +21,12 @@ export class BufferedReader {
     this.#raw = raw;
   }
 
-  /** Those from one place to another, or as many of them as there are. */
+  /** Returns the bytes from `from` up to `to`, or fewer if the source ends. */
   async part(from: number, to: number): Promise<Buffer> {
     return (await this.behind(from, to - from)).subarray(0, to - from);
   }
 
-  /** Those from a place on: so many, if there are, and maybe more. */
+  /** Returns at least `least` bytes starting at `from`, or fewer if the source ends. */
   async behind(from: number, least: number): Promise<Buffer> {
     const end = Math.min(from + least, this.#raw.length ?? Number.POSITIVE_INFINITY);
     if (from < this.#from || end > this.#from + this.#bytes.length) {
@@ -37,7 +37,7 @@ export class BufferedReader {
   }
 }
 
-/** Takes bytes out of pieces, in their order; where these break off, there are fewer. */
+/** Reads bytes from a stream in order. If the stream is truncated or damaged, reads return fewer bytes. */
 export class SequentialReader {
   at = 0;
   isBroken = false;
@@ -45,13 +45,13 @@ export class SequentialReader {
   #pieces: AsyncIterator<Uint8Array>;
   #piece: Uint8Array = new Uint8Array(0);
 
-  /** @param from what can be read from any place on; pieces can only be read to where something lies */
+  /** @param from a seekable source, or a stream of chunks, in which skipping has to read every byte */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#pieces = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
   }
 
-  /** A copy of the next ones, which a slice of a Buffer would not be. */
+  /** Returns a copy of the next `count` bytes. `Buffer.slice` would not copy them. */
   async take(count: number): Promise<Uint8Array> {
     const parts: Uint8Array[] = [];
     for await (const part of this.next(count)) parts.push(new Uint8Array(part));
@@ -72,7 +72,7 @@ export class SequentialReader {
     await this.#pieces.return?.();
   }
 
-  /** The next ones as they come: each piece is good only until the next is asked for. */
+  /** Streams the next `count` bytes. Each chunk is valid only until the next one is requested. */
   async *next(count: number): AsyncGenerator<Uint8Array> {
     for (let left = count; left > 0; ) {
       if (this.#piece.length === 0 && !(await this.#fill())) return;
@@ -100,22 +100,22 @@ export class SequentialReader {
   }
 }
 
-/** All bytes. The file is not open while nobody asks for more, which may be for ever. */
+/** Streams a source in blocks. The file is closed between blocks, because the consumer may never ask for the next. */
 async function* inSteps(raw: ByteSource): AsyncGenerator<Uint8Array> {
   const { length = 0 } = raw;
   for (let at = 0; at < length; at += fewBytes) yield await readByteRange(raw, at, Math.min(length, at + fewBytes));
 }
 
-/** So many places are remembered at which somebody stopped: each takes as much memory as it takes to unpack. */
+/** The maximum number of suspended readers to keep. Each one holds a decompressor's memory. */
 const mostStops = 8;
 
-/** Parts of what can only be unpacked from its beginning: who wants one goes on where another one ended. */
+/** Reads ranges of a stream that can only be decompressed from its start. Each read resumes the nearest earlier one. */
 export class RestartableReader {
   readonly #begin: () => AsyncIterable<Uint8Array>;
-  /** In the order of their places. */
+  /** The suspended readers, sorted by offset. */
   #stopped: SequentialReader[] = [];
 
-  /** @param unpack gives them, of packed bytes */
+  /** @param unpack decompresses the source's bytes */
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
     this.#begin = () => unpack(inSteps(raw));
   }
@@ -127,7 +127,7 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#stopped, bytes].sort((a, b) => a.at - b.at);
-    // The furthest one is of use to the fewest.
+    // Drop the readers with the highest offsets, because they can serve the fewest later reads.
     this.#stopped = stopped.slice(0, mostStops);
     for (const one of stopped.slice(mostStops)) await one.close();
   }

@@ -1,14 +1,14 @@
-/** Bytes as they are, packed or not. */
+/** A source of raw bytes, which may be compressed. */
 export interface ByteSource {
-  /** Undefined for a pipe or a device, which can be read once alone. */
+  /** The size in bytes. Undefined for a pipe or a device, which can be read only once. */
   readonly length: number | undefined;
-  /** Those from one place to another, or to the end. Each piece is good only until the next is asked for. */
+  /** Streams the bytes from `from` up to `to` or the end. Each chunk is valid only until the next one is requested. */
   part(from: number, to?: number): AsyncIterable<Uint8Array>;
 }
 
-/** Compressed data end too early or are damaged. */
+/** Thrown if compressed data is truncated or damaged. */
 export class BrokenArchiveError extends Error {
-  /** @param isTold whether the user knows already, of an archive in which they lie */
+  /** @param isTold true if the damage has already been reported for the enclosing archive */
   constructor(readonly isTold = false) {
     super();
   }

@@ -3,7 +3,7 @@ import { withMinFirstChunk } from "../text/encoding.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
 import { looksLikeGzip } from "./sniff.ts";
 
-/** The bytes, unpacked when they begin as gzip does. */
+/** Decompresses a stream if it starts with the gzip signature, and otherwise passes it through. */
 export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let gunzip: Gunzip | undefined;
   let isFirst = true;
@@ -20,7 +20,7 @@ export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGener
   }
 }
 
-/** Unpacks bytes that are deflated and have nothing around them, as in a zip archive. */
+/** Decompresses raw deflate data, as stored in a zip archive. */
 export async function* inflateRawStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const { createInflateRaw } = await import("node:zlib");
   const inflate = unpacking(createInflateRaw({ chunkSize }));
@@ -38,9 +38,9 @@ interface Gunzip {
   stop(): void;
 }
 
-/** Little enough that the bytes it unpacks to, at most a thousand times as many, can be held. */
+/** The input size per write. Deflate expands at most about 1,000 times, so the output still fits in memory. */
 const packedBytes = 16 << 10;
-/** How much node:zlib unpacks at a time, in bytes: each time costs as much as unpacking some ten thousand. */
+/** The output chunk size for node:zlib, in bytes. Each chunk has the overhead of decompressing about 10,000 bytes. */
 const chunkSize = 128 << 10;
 
 async function startGunzip(): Promise<Gunzip> {
@@ -48,11 +48,13 @@ async function startGunzip(): Promise<Gunzip> {
   return unpacking(createGunzip({ chunkSize }));
 }
 
-/** Gives all that was unpacked before it throws, which reading node:zlib as a stream does not. */
+/**
+ * Wraps a zlib stream so that all output is delivered before an error is thrown. Iterating the stream would lose it.
+ */
 function unpacking(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
-  // A write that fails is not answered.
+  // A failed write never calls its callback, so the error handler must resume the writer.
   let goOn = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {

@@ -1,12 +1,12 @@
-/** What is held of archives in memory. */
+/** Limits how much archive data is kept in memory. */
 import { InputError } from "../errors/input-error.ts";
 import type { ByteSource } from "./byte-source.ts";
 
-/** So much at the most, packed: of logs that is some gigabytes. */
+/** The maximum amount of compressed data in memory, in MB. For logs, this is several GB uncompressed. */
 export const maxMegabytes = 256;
 const mostBytes = maxMegabytes * 1e6;
 
-/** Room for how each file begins, and for all of some. */
+/** A memory budget for the first bytes of every archived file, and for the whole contents of some. */
 export class MemoryBudget {
   readonly #most: number;
   #bytes = 0;
@@ -15,12 +15,14 @@ export class MemoryBudget {
     this.#most = most;
   }
 
-  /** Whether there is some beyond that for beginnings. */
+  /** True while there is room for whole files. The last quarter of the budget is reserved for first bytes. */
   get isWide(): boolean {
     return this.#bytes < this.#most * 0.75;
   }
 
-  /** A copy: what packs bytes, or reads them, gives parts of something larger. Without room there is nothing in it. */
+  /**
+   * Returns a copy of the bytes, or an empty array if the budget is used up. A view would keep a larger buffer alive.
+   */
   keep(packed: Uint8Array): Uint8Array {
     if (this.#bytes >= this.#most) return new Uint8Array(0);
     this.#bytes += packed.length;
@@ -28,7 +30,7 @@ export class MemoryBudget {
   }
 }
 
-/** All bytes of a pipe, which gives them only once, in memory. */
+/** Buffers a pipe in memory, so that it can be read at any offset. */
 export async function bufferInMemory(file: string, pieces: AsyncIterable<Uint8Array>): Promise<ByteSource> {
   const parts: Uint8Array[] = [];
   let length = 0;

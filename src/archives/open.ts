@@ -1,4 +1,4 @@
-/** Opens archives: finds what is in them, and how to read it. */
+/** The shell command that unpacks each kind of archive. */
 import { InputError } from "../errors/input-error.ts";
 import { Archive } from "./archive.ts";
 import type { ByteSource } from "./byte-source.ts";
@@ -10,9 +10,11 @@ import { readZipEntries } from "./zip-entries.ts";
 const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 
 /**
- * @param source a file, or what comes through a pipe
- * @param outerCommand the command that unpacks the archive around this one, if there is one
- * @throws {InputError} where nothing of it can be read, or it unpacks to more than logs do
+ * Opens an archive and lists its files.
+ *
+ * @param source a file or a pipe
+ * @param outerCommand the command that unpacks the enclosing archive, if there is one
+ * @throws {InputError} if nothing can be read, or the unpacked size exceeds the limit
  */
 export async function openArchive(
   file: string,

@@ -1,4 +1,4 @@
-/** Keeps from unpacking without end what was made to fill memories and disks. */
+/** Protects against decompression bombs by limiting the unpacked size. */
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
@@ -15,10 +15,10 @@ const maxHeldBytes = 16 << 20;
 const decidingBytes = harmless / mostTimes;
 
 /**
- * The bytes, unpacked.
+ * Decompresses a stream and enforces the limit on its unpacked size.
  *
- * @param fault of what unpacks to more than logs do, of a file of that name
- * @throws {InputError} as soon as it does
+ * @param fault the error to report for `file` if the limit is exceeded
+ * @throws {InputError} as soon as the limit is exceeded
  */
 export async function* decompressWithLimit(
   packed: AsyncIterable<Uint8Array>,

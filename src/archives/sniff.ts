@@ -1,4 +1,4 @@
-/** Files that are no text, told by how they begin. */
+/** Detects binary file formats from their first bytes. */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -7,7 +7,7 @@ import { shellQuote } from "../text/shell-quote.ts";
 import { unpackCommandForName } from "./file-names.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
-/** What files begin with that are packed in a way that is not read here, and the command that unpacks them. */
+/** The signatures of compression formats other than gzip, each with the command that unpacks it. */
 const packed: readonly (readonly [magic: string, kind: string, command: string])[] = [
   ["fd377a585a00", "xz", "xz -dk"],
   ["425a68", "bzip2", "bzip2 -dk"],
@@ -22,7 +22,7 @@ const packed: readonly (readonly [magic: string, kind: string, command: string])
   ["1f9d", "compress", "uncompress -k"],
 ];
 
-/** Documents of other programs: what they begin with, or which of their parts a packed one has first. */
+/** The signatures of document formats. Zip-based ones are recognized by the name of their first entry. */
 const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|word\/)/s, "Office"],
   [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, "LibreOffice"],
@@ -31,7 +31,7 @@ const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^\{\\rtf/, "RTF"],
 ];
 
-/** Pictures, as of a slide or a screen. */
+/** The signatures of image formats, such as screenshots. */
 const images: readonly (readonly [begin: RegExp, kind: string])[] = [
   [/^\x89PNG/, "PNG"],
   [/^\xff\xd8\xff/, "JPEG"],
@@ -39,13 +39,13 @@ const images: readonly (readonly [begin: RegExp, kind: string])[] = [
   [/^RIFF.{4}WEBP/s, "WebP"],
 ];
 
-/** ZooKeeper's own: FileTxnLog.TXNLOG_MAGIC and FileSnap.SNAP_MAGIC; and Snappy, in which it can pack snapshots. */
+/** ZooKeeper's data files: FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed snapshots. */
 const data: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
   [/^ZKLG/, "log"],
   [/^ZKSN|^\x82SNAPPY\0/, "snapshot"],
 ];
 
-/** Enough to tell all of them by, in bytes. */
+/** The number of leading bytes needed to recognize any of these formats. */
 const headLength = 512;
 
 export type ArchiveKind = "tar" | "tar.gz" | "zip";
@@ -54,7 +54,7 @@ export function looksLikeGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** Whether it begins as gzip or zip. */
+/** Checks for a gzip or zip signature. */
 export function isCompressed(head: Uint8Array): boolean {
   return /^(?:1f8b|504b)/.test(hex(head));
 }
@@ -72,10 +72,10 @@ export function documentOf(head: Uint8Array): string | undefined {
 }
 
 /**
- * The same bytes.
+ * Passes a byte stream through after checking its format.
  *
  * @param file its name for messages, `-` for standard input
- * @throws {InputError} before the first where they are packed, a document of another program, or ZooKeeper's data
+ * @throws {InputError} before yielding anything, if it is compressed, a document, an image or a ZooKeeper data file
  */
 export async function* rejectUnreadableFormats(
   file: string,
@@ -102,7 +102,7 @@ function unreadable(file: string, bytes: Uint8Array): ErrorCode | undefined {
   return kind === undefined || command === undefined ? undefined : ["packed", kind, formatUnpackCommand(command, file)];
 }
 
-/** What a file is packed with that begins so, and what unpacks it; undefined for gzip, too. */
+/** Returns the archive or compression format of a file and its unpack command. Undefined for gzip and plain files. */
 export function detectCompression(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
   if (looksLikeTar(bytes)) return ["tar", "tar xf"];
   const start = hex(bytes);
@@ -110,7 +110,7 @@ export function detectCompression(bytes: Uint8Array): readonly [kind: string, co
   return kind === undefined || command === undefined ? undefined : [kind, command];
 }
 
-/** The command that unpacks a file, which its name may tell better. */
+/** Formats the command that unpacks a file. A command implied by the file's extension takes precedence. */
 export function formatUnpackCommand(command: string, file: string): string {
   return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();
 }

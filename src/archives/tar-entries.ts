@@ -1,4 +1,3 @@
-/** The files of a tar archive, and how to read them. */
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { InputError } from "../errors/input-error.ts";
 import { looksLikeText } from "../text/encoding.ts";
@@ -11,7 +10,12 @@ import { looksLikeGzip } from "./sniff.ts";
 import { readTarMembers } from "./tar-headers.ts";
 import { exceedsSizeLimit } from "./unpack-limit.ts";
 
-/** @param room for what is packed, or comes through a pipe: logs are read side by side, and not in the order in which they lie there */
+/**
+ * Lists the files of a tar archive, each with a way to read it.
+ *
+ * @param room the budget for buffering a compressed or piped archive, as logs are read in parallel and not in archive
+ * order
+ */
 export async function readTarEntries(
   file: string,
   source: ByteSource | AsyncIterable<Uint8Array>,
@@ -35,7 +39,7 @@ export async function readTarEntries(
   for (;;) {
     const next = await members.next();
     if (next.done) {
-      // Where what comes next is no header, the last one may have lost some bytes, too.
+      // If no valid header follows, the last file may be incomplete too.
       const last = next.value ? undefined : files.pop();
       return { files: last ? [...files, { ...last, isCut: true }] : files, isBroken: !next.value };
     }
@@ -71,18 +75,22 @@ function keyOf(name: Uint8Array): string {
   return Buffer.from(name).toString("latin1");
 }
 
-/** What is held of a file: each part is packed by itself. */
+/** The buffered part of a file. Each chunk is compressed separately. */
 interface Held {
   readonly head: Uint8Array;
   readonly more: readonly Uint8Array[];
-  /** How long they are in all, unpacked. */
+  /** The total uncompressed length of the buffered chunks. */
   readonly length: number;
 }
 
 const nothing = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
 
-/** @param isAll whether more than its beginning is held where it may be a log */
+/**
+ * Buffers the start of a file.
+ *
+ * @param isAll if true, also buffers the rest of a file that may be a log, as far as the budget allows
+ */
 async function heldOf(
   name: Uint8Array,
   all: number,

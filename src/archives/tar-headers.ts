@@ -1,16 +1,16 @@
-/** Finds the members of a tar archive. */
+/** Parses the headers of a tar archive. */
 import type { SequentialReader } from "./byte-reader.ts";
 
-/** A member as it lies in the archive. */
+/** A regular file in a tar archive. */
 export interface TarMember<Taken> {
-  /** As it was written: the encoding is that of the system which made it. */
+  /** The raw name, in the encoding of the system that created the archive. */
   readonly name: Uint8Array;
-  /** Where its bytes begin, unpacked; holes of a sparse file are left out. */
+  /** The offset of the file's data in the uncompressed archive. The holes of a sparse file are not included. */
   readonly from: number;
   readonly length: number;
-  /** What was made of its bytes as they came by. */
+  /** The value that the `take` callback returned for this file. */
   readonly taken: Taken;
-  /** Whether the archive ends before it does. */
+  /** True if the archive is truncated in the middle of this file. */
   readonly isCut: boolean;
 }
 
@@ -21,19 +21,19 @@ export interface TarLink {
 }
 
 const blockBytes = 512;
-/** More of a member's names and sizes is no archive that somebody made. */
+/** The maximum size of an extended header or a sparse map, in bytes. Real archives stay far below it. */
 const mostOfHeader = 1 << 20;
 
-/** Whether a text begins as a tar archive does: by the sum of its first block, which the oldest ones have, too. */
+/** Checks whether the first block has a valid tar checksum, which even the oldest tar formats have. */
 export function looksLikeTar(bytes: Uint8Array): boolean {
   return bytes.length >= blockBytes && bytes[0] !== 0 && isHeader(bytes.subarray(0, blockBytes));
 }
 
 /**
- * The ordinary files and hard links in an archive, in their order.
+ * Yields the regular files and hard links of an archive in order. A truncated last file is yielded too.
  *
- * @param take may take as many of these bytes as a member has
- * @returns whether the archive is whole; what there is of its last member is told in any case
+ * @param take called for each file; it may read up to `length` bytes from `bytes`
+ * @returns true if the archive is complete
  */
 export async function* readTarMembers<Taken>(
   bytes: SequentialReader,
@@ -41,7 +41,7 @@ export async function* readTarMembers<Taken>(
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
     let said: Said = {};
-    /** How many bytes the last member may have, or not. */
+    /** The size declared by the previous link or directory, whose data may or may not follow. */
     let unsure = 0;
     for (;;) {
       const header = await bytes.take(blockBytes);
@@ -68,7 +68,7 @@ export async function* readTarMembers<Taken>(
         await bytes.skip(stored + padding(stored));
         continue;
       }
-      // A sparse file of GNU tar has the rest of its map behind the header.
+      // GNU tar continues the map of a sparse file in blocks after the header.
       let hasMore = type === "S" && header[482] === 1;
       while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
       const length = said.length ?? stored;
@@ -76,7 +76,8 @@ export async function* readTarMembers<Taken>(
       const { isMapped } = said;
       if (type === "1") yield { name, target: said.target ?? untilZero(header.subarray(157, 257)) };
       said = {};
-      // Links and directories have no bytes. Some programs say all the same how long that is to which a link leads, and few write it.
+      // Links and directories have no data. Some programs still record the target's size, and a few also write its
+      // data.
       unsure = /[1-6]/.test(type) ? length : 0;
       if (unsure > 0) continue;
       const end = bytes.at + length;
@@ -95,20 +96,20 @@ export async function* readTarMembers<Taken>(
   }
 }
 
-/** What stands before a header, for what has no room in it. */
+/** Values from extended headers, which hold what does not fit in the regular header that follows. */
 interface Said {
   readonly name?: Uint8Array;
   /** The name that a link points to. */
   readonly target?: Uint8Array;
   readonly length?: number;
-  /** Whether the bytes begin with the map of a sparse file. */
+  /** True if the data starts with the map of a sparse file. */
   readonly isMapped?: boolean;
 }
 
 const slash = 0x2f;
 const latin = new TextDecoder("latin1");
 
-/** Records of the pax format: `27 path=zk1/zookeeper.log`, the length first. */
+/** Parses pax records such as `27 path=zk1/zookeeper.log`, each of which starts with its length. */
 function saidIn(text: Uint8Array): Said {
   const said: { -readonly [Key in keyof Said]: Said[Key] } = {};
   for (let at = 0; at < text.length; ) {
@@ -127,7 +128,9 @@ function saidIn(text: Uint8Array): Said {
   return said;
 }
 
-/** The map of a sparse file: a number of parts, where each begins and how long it is, a line each, in whole blocks. */
+/**
+ * Skips a sparse file's map: a count, then each part's offset and length, one number per line, padded to whole blocks.
+ */
 async function skipMap(bytes: SequentialReader): Promise<void> {
   let text = "";
   for (let lines = 1; text.split("\n").length <= lines && text.length < mostOfHeader; ) {
@@ -140,7 +143,7 @@ async function skipMap(bytes: SequentialReader): Promise<void> {
 
 function nameIn(header: Uint8Array): Uint8Array {
   const name = untilZero(header.subarray(0, 100));
-  // GNU tar has times there.
+  // Only POSIX archives have a name prefix here. GNU tar stores timestamps in this field.
   const isPosix = latin.decode(header.subarray(257, 263)) === "ustar\0";
   const prefix = isPosix ? untilZero(header.subarray(345, 500)) : new Uint8Array(0);
   return prefix.length === 0 ? name : Uint8Array.from([...prefix, slash, ...name]);
@@ -151,7 +154,9 @@ function untilZero(bytes: Uint8Array): Uint8Array {
   return end < 0 ? bytes : bytes.subarray(0, end);
 }
 
-/** The sum of all bytes, its own place counted as blanks; some old programs took them as signed. */
+/**
+ * Verifies the checksum: the sum of all bytes, with the checksum field read as spaces. Some old tars sum signed bytes.
+ */
 function isHeader(header: Uint8Array): boolean {
   let [sum, signed] = [0, 0];
   for (const [at, byte] of header.entries()) {
@@ -163,7 +168,7 @@ function isHeader(header: Uint8Array): boolean {
   return said > 0 && (said === sum || said === signed);
 }
 
-/** Octal digits, or for what is too long for them a number in base 256. */
+/** Parses a numeric header field: octal digits, or base 256 for large values. */
 function numberIn(header: Uint8Array, from: number, length: number): number {
   const field = header.subarray(from, from + length);
   const [first = 0] = field;

@@ -1,27 +1,29 @@
 /**
- * Archives that came through a terminal, as `kubectl exec -it zk-0 -- tar cz /logs > logs.tgz` gives them: it puts a return before
- * each line feed, and what tar says stands before its bytes. Both can be taken back.
+ * Repairs archives that passed through a terminal, as with `kubectl exec -it zk-0 -- tar cz /logs > logs.tgz`. The
+ * terminal adds a carriage return before each line feed, and tar's messages precede the data. Both changes are
+ * reversible.
  */
 import { isCompressed } from "./sniff.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
-/** Of as many line feeds one has no return before it, unless they were put there. */
+/** If this many line feeds all follow a carriage return, a terminal must have added the returns. */
 const fewLines = 4;
-/** A tar archive has no other lengths than multiples of it. */
+/** The length of a tar archive is always a multiple of this. */
 const blockBytes = 512;
 
 interface Changes {
-  /** How long the messages are. */
+  /** The length of tar's messages before the data, in bytes. */
   readonly said: number;
   readonly hasReturns: boolean;
 }
 
 /**
- * What a terminal changed in an archive; undefined for any other file.
+ * Detects the changes that a terminal made to an archive. Returns undefined if there are none, or for other files.
  *
- * @param head its first bytes, of so many in all
+ * @param head the first bytes of the file
+ * @param length the size of the whole file
  */
 export function detectTtyChanges(head: Uint8Array, length: number): Changes | undefined {
   const text = Buffer.from(head).toString("latin1");
@@ -30,13 +32,13 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(said).split("\n");
-  // Texts in a tar archive may have such ends of their own.
+  // Text files in an uncompressed tar may have CRLF line ends of their own, so also require a wrong length.
   const isOdd = !isTar || (length - said) % blockBytes !== 0;
   const hasReturns = isOdd && lines.length > fewLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
   return said > 0 || hasReturns ? { said, hasReturns } : undefined;
 }
 
-/** The bytes as they were before. */
+/** Restores the original bytes of an archive that a terminal has changed. */
 export async function* undoTtyChanges(
   pieces: AsyncIterable<Uint8Array>,
   { said, hasReturns }: Changes,

@@ -1,11 +1,11 @@
 /** The limit on how much a compressed file may unpack to. */
 
-/** So much, in bytes, may come of anything that is packed. */
+/** Any compressed file may unpack to this many bytes. */
 export const harmless = 256 << 20;
-/** Beyond that no more than so many times what it is packed: logs become 10 to 50 times as much. */
+/** The maximum compression ratio for larger output. Logs compress by a factor of 10 to 50. */
 export const mostTimes = 250;
 
-/** Whether something unpacks to more than logs do. */
+/** Checks whether the unpacked size `made` is implausibly large for logs of `packed` compressed bytes. */
 export function exceedsSizeLimit(made: number, packed: number): boolean {
   return made > harmless && made > packed * mostTimes;
 }

@@ -1,30 +1,32 @@
-/** Finds the members of a zip archive: by the list at its end or, where that was cut off, one after the other. */
+/** Lists the members of a zip archive from its central directory, or from the local headers if it is truncated. */
 import { type BufferedReader, readByteRange } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-source.ts";
 
-/** A member as it lies in the archive. */
+/** A regular file in a zip archive. */
 export interface ZipMember {
   readonly name: Uint8Array;
-  /** Where its own header begins. */
+  /** The offset of the member's local header. */
   readonly at: number;
-  /** Lengths in bytes, packed and not. */
+  /** The compressed and uncompressed sizes, in bytes. */
   readonly packed: number;
   readonly length: number;
-  /** 0 is as it was, 8 is deflate. */
+  /** The compression method: 0 is stored, and 8 is deflate. */
   readonly method: number;
   readonly isEncrypted: boolean;
-  /** Whether the archive ends before it does. */
+  /** True if the archive is truncated in the middle of this file. */
   readonly isCut: boolean;
 }
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
-/** The end of the list, and before it that of a longer one, as some programs have it for short ones, too, with what says where it is. */
+/**
+ * The sizes of the end record, the Zip64 end record and its locator. Some programs use Zip64 for small archives too.
+ */
 const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
-/** Behind it there may be a comment. */
+/** The maximum length of the comment after the end record. */
 const longestComment = 0xffff;
 const unsaid = 0xffffffff;
 
-/** The ordinary files in an archive, and whether it is whole. */
+/** Returns the regular files in a zip archive, and whether the archive is complete. */
 export async function readZipDirectory(
   raw: ByteSource,
   near: BufferedReader,
@@ -40,12 +42,15 @@ export async function readZipDirectory(
   return { members: await oneByOne(near, length), isWhole: false };
 }
 
-/** The list that an end belongs to; undefined where it is none. What stands before the archive moves all places in it. */
+/**
+ * Reads the central directory for the end record at `at`, or returns undefined if it is invalid. `shift` is the length
+ * of any data before the archive, which must be added to all offsets.
+ */
 async function listAt(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // Something may stand before the archive.
+    // The recorded offset is wrong if other data precedes the archive, so also look just before the locator.
     for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
       const longer = await readByteRange(raw, place, place + end64Bytes);
       if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
@@ -84,7 +89,7 @@ function listedIn(list: Buffer, shift: number): ZipMember[] {
 
 type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 
-/** What a header has no room for: numbers of more than 32 bits, and the name in UTF-8 beside one in another encoding. */
+/** Parses the extra fields: Zip64 sizes and offsets, and the UTF-8 version of a name in another encoding. */
 function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
   for (let at = 0; at + 4 <= more.length; ) {
@@ -99,7 +104,7 @@ function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
   return found;
 }
 
-/** Members of an archive without its list, by their own headers. */
+/** Lists the members from their local headers, for an archive without a central directory. */
 async function oneByOne(near: BufferedReader, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
   // The first member follows a marker of 4 bytes if the archive was written by `zip -s`.
@@ -112,7 +117,7 @@ async function oneByOne(near: BufferedReader, end: number): Promise<ZipMember[]>
     const name = new Uint8Array(await near.part(at + 30, nameEnd));
     const said = { length: header.readUInt32LE(22), packed: header.readUInt32LE(18), at: 0 };
     const sizes = { ...said, ...saidIn(await near.part(nameEnd, start), said) };
-    // What writes to a pipe knows sizes only when it has written.
+    // A program that writes to a pipe records the sizes after the data, in a data descriptor.
     const isLater = (flags & 8) !== 0 && sizes.packed === 0;
     const { length, packed } = isLater ? await sizesBehind(near, start, end) : sizes;
     const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isCut: start + packed > end };
@@ -122,16 +127,18 @@ async function oneByOne(near: BufferedReader, end: number): Promise<ZipMember[]>
   return members;
 }
 
-/** The sizes behind a member take so many bytes, of 32 or 64 bits each, with a signature or without. */
+/** The possible lengths of a data descriptor: with 32-bit or 64-bit sizes, and with or without a signature. */
 const gaps = [16, 24, 12, 20];
 
-/** Where the next header begins behind the bytes of a member. */
+/** Returns the offset of the next header after a member's data, skipping any data descriptor. */
 async function nextFrom(near: BufferedReader, end: number): Promise<number> {
   for (const gap of gaps) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
   return end;
 }
 
-/** How long a member is whose sizes stand behind it, before the next header: they say how far away its beginning is. */
+/**
+ * Finds a member's sizes by searching for a header that follows a data descriptor with the matching compressed size.
+ */
 async function sizesBehind(
   near: BufferedReader,
   start: number,
@@ -167,7 +174,7 @@ function isHeader(found: number): boolean {
   return found === signature.member || found === signature.listed;
 }
 
-/** Where the packed bytes of a member begin: how long its own header is only that says. Undefined where there is none. */
+/** Returns the offset of a member's data, which depends on its local header. Undefined if that header is missing. */
 export async function findDataOffset(near: BufferedReader, { at }: ZipMember): Promise<number | undefined> {
   const header = await near.part(at, at + 30);
   if (header.length < 30 || header.readUInt32LE(0) !== signature.member) return undefined;

@@ -1,4 +1,4 @@
-/** The files of a zip archive, and how to read them. */
+/** Lists the files of a zip archive, each with a way to read it. */
 import { constants, inflateRawSync } from "node:zlib";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -11,7 +11,7 @@ import { decompressWithLimit } from "./size-limit.ts";
 import { exceedsSizeLimit } from "./unpack-limit.ts";
 import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-directory.ts";
 
-/** What else members can be packed with: Windows does so with those of more than 2 GB. */
+/** The names of unsupported compression methods. Windows uses Deflate64 for files over 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
 
 /** The methods that `unzip` reads: stored, deflate, Deflate64 and bzip2. The others, and AES encryption, need 7-Zip. */
@@ -29,7 +29,7 @@ export async function readZipEntries(
   const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
   const tooMuch: ErrorCode = ["unpacksToMore", command];
   const all = members.reduce((sum, { length }) => sum + length, 0);
-  // Members may share their bytes.
+  // Members can overlap in a zip bomb, so check their total size.
   if (exceedsSizeLimit(all, raw.length ?? 0)) throw new InputError([{ file, fault: tooMuch }]);
   if (members.length > 0 && members.every(({ isEncrypted }) => isEncrypted))
     throw new InputError([{ file, fault: ["encrypted", command] }]);

@@ -3,14 +3,14 @@ import type { ErrorCode } from "./error-codes.ts";
 let word = (fault: ErrorCode): string => JSON.stringify(fault);
 
 /**
- * Hands in the words that the messages of errors are made of. Nothing here has any: without them a message is the
- * fault's kind and data. The library sets English ones; the program words each fault itself, in the language asked for.
+ * Sets the function that turns an error code into `Error.message`. By default, the message is the code as JSON. The
+ * library installs English messages. The CLI formats each error itself, in the user's language.
  */
 export function setErrorFormatter(wording: (fault: ErrorCode) => string): void {
   word = wording;
 }
 
-/** What is wrong, as the message of an error. */
+/** Formats an error code with the formatter set by {@link setErrorFormatter}. */
 export function defaultErrorMessage(fault: ErrorCode): string {
   return word(fault);
 }

@@ -1,10 +1,11 @@
-/** What a mistyped word was probably meant to be. */
+/** Suggests corrections for mistyped names. */
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
 import { quote } from "./quote.ts";
 
 /**
- * The known word nearest to `word`, when it is near enough to be a slip: at most one edit in three letters
- * (an insertion, a deletion, a substitution or two neighbours swapped), case aside. The first of equals wins.
+ * Returns the known word closest to `word` if it is close enough to be a typo: at most one edit per three letters,
+ * ignoring case. An edit is an insertion, a deletion, a substitution or a swap of two neighbours. On a tie, the first
+ * word wins.
  */
 export function findClosestWord(word: string, known: readonly string[]): string | undefined {
   const typed = word.slice(0, 100).toLowerCase();
@@ -17,7 +18,7 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   return best;
 }
 
-/** What has another name in other programs, and in texts on the subject. */
+/** For each name, the words that other programs and articles use for the same thing. */
 const synonyms: Readonly<Record<string, string>> = {
   fail: "crash crashes kill stop down die dead shutdown terminate failure fault",
   start: "up boot launch begin",
@@ -47,10 +48,10 @@ const synonyms: Readonly<Record<string, string>> = {
   messages: "verbose details debug",
 };
 
-/** Systems that elect by the protocol of another name. */
+/** Maps systems that are not simulated to the protocol they use for elections. */
 const electsBy: Readonly<Record<string, string>> = { kraft: "raft", etcd: "raft", consul: "raft" };
 
-/** What protocols are called for short. */
+/** Abbreviations of protocol names. */
 const shortNames: Readonly<Record<string, string>> = {
   zk: "zookeeper",
   zab: "zookeeper",
@@ -59,13 +60,13 @@ const shortNames: Readonly<Record<string, string>> = {
   elastic: "elasticsearch",
 };
 
-/** The protocol of that name, or by which the system of that name elects. */
+/** Resolves an abbreviation or a system's name to a protocol name. Other words are returned unchanged. */
 export function resolveProtocolAlias(word: string): string {
   const name = word.trim().toLowerCase();
   return electsBy[name] ?? shortNames[name] ?? word;
 }
 
-/** `unknown field "zxidd"; did you mean zxid?`, or the known words when none is near. */
+/** Builds the error for an unknown name. It suggests similar names, or lists the known ones if none is similar. */
 export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
   const protocol = kind === "protocol" ? electsBy[word.toLowerCase()] : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
@@ -78,12 +79,12 @@ function isSynonym(word: string, name: string): boolean {
   return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
 }
 
-/** A part of a word that is shorter says too little. */
+/** The minimum length of a partial word that gets suggestions. */
 const shortest = 2;
-/** More are no suggestion. */
+/** The maximum number of suggestions. If more words match, none is suggested. */
 const most = 3;
 
-/** The known words of which `word` is the beginning, or else some other part; none when there are many. */
+/** Returns the known words that start with `word`, or else those that contain it. Returns none if too many match. */
 function partly(word: string, known: readonly string[]): string[] {
   const typed = word.toLowerCase();
   if (typed.length < shortest) return [];
@@ -93,7 +94,7 @@ function partly(word: string, known: readonly string[]): string[] {
   return found.length > most ? [] : found;
 }
 
-/** Optimal string alignment distance, row by row; a swap looks back two rows. */
+/** Computes the optimal string alignment distance row by row. A swap needs the row before the previous one. */
 function distance(a: string, b: string): number {
   let before: number[] = [];
   let above = Array.from({ length: b.length + 1 }, (_, column) => column);

@@ -1,6 +1,6 @@
 import type { MessagePart } from "./message-parts.ts";
 
-/** What can be unknown. */
+/** The kinds of name that an "unknown …" error can be about. */
 export type UnknownNameKind =
   | "command"
   | "field"
@@ -14,15 +14,15 @@ export type UnknownNameKind =
   | "step"
   | "term";
 
-/** Sids in ascending order: the ends of a run without gaps, or the first of them, and whether there are more. */
+/** A short form of a sorted sid list: a range without gaps, or the first few sids and whether more follow. */
 export type SidSummary = { from: number; to: number } | { first: readonly number[]; more: boolean };
 
 /**
- * Everything that can be wrong with what the user gave: its kind, and what it tells of. Plain data, in no language and in
- * JSON too; the words are in `errors.ts` of each language. A word of the user comes in the quotes that it needs.
+ * Every kind of input error, as a tuple of a code and its parameters. It is plain, language-neutral data. The messages
+ * are in each language's `errors.ts`. Parameters taken from the user's input are already quoted.
  */
 export type ErrorCode = Readonly<
-  // A file as a whole.
+  // Errors about a whole file.
   | ["empty"]
   | ["ownMessage"]
   | ["notUtf8"]
@@ -30,34 +30,31 @@ export type ErrorCode = Readonly<
   | ["notLog"]
   | ["emptyFile"]
   | ["isLog"]
-  /** What a server answers to srvr, stat or mntr. */
+  /** The input is a server's reply to srvr, stat or mntr. */
   | ["isStatus"]
-  /** Settings of a Kafka that has no ZooKeeper; with the command that shows how it elects. */
+  /** The input configures Kafka without ZooKeeper (KRaft). `command` shows how Raft elects. */
   | ["isKraft", command: string]
-  /** A docker-compose file whose list of servers comes from a variable. */
+  /** A docker-compose file takes its server list from a variable that has no value. */
   | ["unfilledVariable", name: string]
-  /** A zoo.cfg that is still to be filled in, by the first place where. */
+  /** The input is a zoo.cfg template. `place` is its first unfilled placeholder. */
   | ["isTemplate", place: string]
-  /** Settings of ClickHouse Keeper, which takes ZooKeeper's place; with such a command. */
+  /** The input configures ClickHouse Keeper, a ZooKeeper replacement. `command` shows how it elects. */
   | ["isKeeper", command: string]
   | ["isDescription"]
   | ["isMarkup"]
-  /**
-   * A text in none of the formats, by its first line; with the command that asks what is understood of it, and the flags, or the
-   * fields of servers, for the rest.
-   */
+  /** The input is in none of the scenario formats. `line` is its first line. */
   | ["noDescription", line: string]
-  /** The picture of an election that the program prints for people. */
+  /** The input is the election board that this program prints. */
   | ["isBoard"]
-  /** Of another program, or in another format. */
+  /** The input is a document such as a PDF or an Office file. */
   | ["isDocument", kind: string]
   | ["isImage", kind: string]
-  /** ZooKeeper's own data: what is in them is for the server, and says nothing of it. */
+  /** The input is a ZooKeeper snapshot or transaction log, not a text log. */
   | ["isData", which: "snapshot" | "log"]
   | ["notText"]
   | ["tooLong", max: number]
   | ["refused", reason: MessagePart]
-  /** Its end cannot be unpacked. */
+  /** The archive is truncated or damaged. */
   | ["brokenArchive"]
   | ["notWritten", reason: MessagePart]
   | ["cannotWrite", reason: MessagePart]
@@ -66,14 +63,14 @@ export type ErrorCode = Readonly<
   | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
   | ["deepJson", max: number]
-  /** So many are not told one by one. */
+  /** `count` further problems are not listed. */
   | ["moreProblems", count: string]
   | ["yamlUnexpected", found: MessagePart]
-  /** Fields of one line, which could only stand so in braces. */
+  /** A line has several fields, which YAML allows only inside braces. */
   | ["severalFields"]
-  /** Between two fields, or items of a list. */
+  /** A comma is missing between two fields or list items. */
   | ["yamlComma"]
-  /** A sign of a Chinese keyboard, and what YAML needs in its place. */
+  /** A full-width character from a Chinese input method. `plain` is the ASCII character that YAML needs. */
   | ["fullWidthSign", found: string, plain: string]
   | ["noBlankBehindColon", field: string]
   | ["noBlankBehindDash"]
@@ -88,21 +85,21 @@ export type ErrorCode = Readonly<
   | ["aliasesForTooMuch"]
   | ["deepYaml", max: number]
   | ["secondDocument"]
-  /** Of servers. */
+  /** The file has more than one table of servers. */
   | ["secondTable"]
-  /** A table row such as `#3,9`. */
+  /** A table row such as `#3,9` could be a comment or a server. */
   | ["commentOrServer", row: string]
   | ["givenTwice", field: string]
-  /** A column of numbers in a table that has no zxids. */
+  /** A table has no zxid column, but has an unknown column of numbers. */
   | ["maybeZxids", column: string]
 
   // Fields and values.
   | ["unknown", kind: UnknownNameKind, word: string]
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
-  /** A system that has no protocol of its own here, and the one by which it elects. */
+  /** The system is not simulated, but it elects with `protocol`. */
   | ["electsBy", system: string, protocol: string]
-  /** It belongs within another one. */
+  /** The field belongs inside the field `owner`. */
   | ["fieldOf", field: string, owner: string]
   | ["missing"]
   | ["missingField", expected: MessagePart]
@@ -154,9 +151,9 @@ export type ErrorCode = Readonly<
 
   // zoo.cfg.
   | ["noServerLine"]
-  /** A field of a cluster description. */
+  /** A scenario field appears in a zoo.cfg. */
   | ["notInZooCfg"]
-  /** Behind a value, of which it is a part then. */
+  /** A comment follows a value, so ZooKeeper reads it as part of the value. */
   | ["commentBehind"]
   | ["serversElsewhere", file: string]
   | ["sidAfterDot", max: number]
@@ -168,16 +165,16 @@ export type ErrorCode = Readonly<
   | ["weightAgain", sid: number]
 
   // Containers.
-  /** `isUnset`: one of them has it since nothing gives it another. */
+  /** Several containers have the same id. `isUnset` is true if one of them has it only by default. */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
-  /** What two containers are told of these servers. */
+  /** The containers' server lists differ in these sids. */
   | ["listsDiffer", containers: readonly string[], sids: readonly number[]]
   | ["podsUnlisted", replicas: number, listed: number]
 
-  // Steps, and who leads.
+  // Steps and the initial leader.
   | ["listedTwice", sid: number]
-  /** Sids as a text. */
+  /** A `start` step gives its sids as a string, which could mean together or one after another. */
   | ["startUnclear", found: MessagePart]
   | ["alreadyUp", sid: number]
   | ["alreadyDown", sid: number]
@@ -186,11 +183,11 @@ export type ErrorCode = Readonly<
   | ["isDown", sid: number]
   | ["isUp", sid: number]
   | ["isNotPaused", sid: number]
-  /** With the word for what to use, where that is a flag. */
+  /** `word` is the flag to use instead, if the step came from a flag. */
   | ["startInstead", sid: number, word?: string]
   | ["resumeInstead", sid: number, word?: string]
   | ["restartCrashed", sid: number, word?: string]
-  /** With the flags that do it. */
+  /** The servers must be stopped first. `flags` shows how. */
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
   | ["reachObserver", sid: number, participants: SidSummary]
@@ -200,11 +197,11 @@ export type ErrorCode = Readonly<
   | ["leaderWeightless", sid: number]
   | ["leaderStarts", sid: number, by: MessagePart]
   | ["leaderDown", sid: number]
-  /** Something happens to the leader, and nothing says who that is. */
+  /** A step refers to the leader, but the input does not say which server that is. */
   | ["leaderUnsaid"]
   /** A sentence says that something happens to a number of servers, without naming them. */
   | ["whichUnsaid", found: string]
-  /** Sentences say more of the servers than is read. */
+  /** The sentences state more than `max` facts about the servers. */
   | ["tooMuchSaid", max: number]
   | ["tooWordy", max: number]
   /** A sentence, or a part of one, that is not understood. */
@@ -219,18 +216,18 @@ export type ErrorCode = Readonly<
   | ["flagTwice", first: string, second: string]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
   | ["noScenario", name: string]
-  /** A field that only a written description has. */
+  /** An option was given that exists only as a field in scenario files. */
   | ["fieldAsOption", option: string, field: string, example: string]
   | ["noScenarioTerm", name: string, command: string]
-  /** A number of servers, or their zxids, and the option that takes them. */
+  /** The scenario name looks like a server count or a list of zxids. `option` is the option that takes it. */
   | ["noScenarioNumber", name: string, option: string]
   | ["noScenarioNear", name: string, meant: readonly string[]]
   | ["noBuiltin", name: string]
   | ["noBuiltinNear", name: string, meant: string]
   | ["noTrace"]
-  /** With the command that draws it. */
+  /** A built-in scenario was given instead of a trace. `command` runs it. */
   | ["scenarioAsTrace", name: string, command: string]
-  /** With the command that reads it. */
+  /** A scenario or a log was given instead of a trace. `command` reads it. */
   | ["otherThanTrace", kind: "description" | "log", command: string]
   | ["wholeTrace", format: string]
   | ["onlyScenario"]
@@ -240,56 +237,55 @@ export type ErrorCode = Readonly<
   | ["nobodyStarts", leader: number]
   | ["nobodyToStart"]
   | ["noLogFiles"]
-  /** With a command for each. */
+  /** The logs come from several ensembles. There is one command for each. */
   | ["severalEnsembles", commands: readonly string[]]
   | ["packed", kind: string, command: string]
-  /** In an archive; with the command that unpacks the outer one. */
+  /** An archive is inside another archive. `command` unpacks the outer one. */
   | ["innerArchive", command: string]
   | ["encrypted", command: string]
-  /** Of an archive that was split; with the command that puts it together. */
+  /** The file is one part of a split archive. `command` joins the parts. */
   | ["archivePart", command: string]
-  /** Than logs do, and perhaps than there is room for. */
+  /** A log has the newest line first and is too large to reverse in memory. */
   | ["newestFirstTooLarge", maxMiB: number]
   | ["unpacksToMore", command: string]
-  /** An archive that comes through a pipe, and has to be held. */
+  /** A piped archive is too large to buffer in memory. */
   | ["longPipe", megabytes: number]
   | ["notServerLog"]
-  /** So many more have the problem that was told before. */
+  /** `count` more files have the same problem as the previous one. */
   | ["moreFiles", count: string]
   | ["noLogs"]
-  /** There is no file of that name, and another one that may be meant. */
+  /** The file does not exist, but `meant` has a similar name. */
   | ["noFileNear", meant: string]
   | ["noElectionThen", of: number]
-  /** `first` and `last` are times as the logs write them. */
+  /** No log lines are in the requested period. `first` and `last` are timestamps as written in the logs. */
   | ["noLinesThen", first: string, last: string]
   | ["noElection", number: number, of: number]
   | ["onlySimulated"]
   | ["goesNotWith", option: string]
   | ["goesOnlyWith", option: string]
-  /** Of the name of an output file: how it ends, and the format that is printed. */
+  /** The output file's extension does not match the output format. */
   | ["otherFormat", ending: string, format: string]
-  /** A picture of pixels, where the command draws in other formats. */
+  /** The output file has a bitmap extension, which the command cannot write. */
   | ["pixels", ending: string]
-  /** Of an output file. */
+  /** The output file is also an input file. */
   | ["outputIsInput"]
   | ["noCommand", name: string]
-  /** A file or a scenario, and the command that runs it. */
+  /** A file or scenario name was given as the command. `command` runs it. */
   | ["inputAsCommand", name: string, command: string]
-  /** A question, or a word that has a meaning here, and the command that answers. */
+  /** A question or a glossary term was given as the command. `command` answers it. */
   | ["questionAsCommand", text: string, command: string]
-  /** With the command that reads the file. */
+  /** A file was given as the value of an option. `command` is the corrected command line. */
   | ["fileBehindOption", command: string]
-  /** With the command that saves what stands there. */
+  /** The input is a URL. `command` downloads it. */
   | ["isAddress", command: string]
-  /** The arguments in their order. */
+  /** Options were given before the command. `command` is the corrected command line. */
   | ["commandFirst", command: string]
-  /** An option that takes none. */
+  /** A value was given to an option that takes none. */
   | ["flagWithValue", option: string, value: string]
-  /** Of the commands that have it. */
-  /** The option as it is to be given: its values stood apart. */
+  /** An option's values were separated by spaces. `option` is the corrected form. */
   | ["valuesApart", option: string]
   | ["optionOf", option: string, commands: readonly string[]]
-  /** Of an output file. */
+  /** The output file's name is the name of a format. */
   | ["formatAsFile", name: string, format: string]
   | ["noArgument", name: string]
   | ["noOptionArgument", option: string]
@@ -298,9 +294,9 @@ export type ErrorCode = Readonly<
 
   // Traces.
   | ["notTrace", header: string]
-  /** An event comes first. */
+  /** The trace starts with an event instead of its header. */
   | ["headless", header: string]
-  /** By its type. */
+  /** The input is another JSON document of this program, with this `type`. */
   | ["otherDocument", type: string]
   | ["emptyTrace"]
   | ["cutTrace"]

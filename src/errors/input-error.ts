@@ -3,36 +3,36 @@ import type { ErrorCode } from "./error-codes.ts";
 import { maskFault } from "./mask-errors.ts";
 import { escapeControlCharacters } from "./quote.ts";
 
-/** Where something was written. */
+/** A position in the user's input. */
 export interface InputLocation {
-  /** The file as the user named it, `-` for standard input; absent for flags. */
+  /** The file as the user named it, or `-` for standard input. Absent for command-line flags. */
   file?: string;
-  /** 1-based; absent where the input has no lines. */
+  /** The 1-based line number. Absent if the input has no lines. */
   line?: number;
-  /** 1-based, in UTF-16 units. */
+  /** The 1-based column, in UTF-16 units. */
   column?: number;
-  /** Path of the field, as `servers[2].zxid`. */
+  /** The path of the field, such as `servers[2].zxid`. */
   path?: string;
 }
 
-/** One thing wrong with what the user gave: where, what was found, what was expected. */
+/** One problem in the user's input: its location, what was found and what was expected. */
 export interface Problem extends InputLocation {
-  /** In English. */
+  /** The description of the problem, in English. */
   message: string;
 }
 
-/** The same before it is put into words, which may be those of another language. */
+/** A problem as an error code and a location, before it is formatted in the user's language. */
 export interface LocatedError extends InputLocation {
   fault: ErrorCode;
 }
 
-/** Keeps an error from being empty if a bug leaves it without a fault. */
+/** The fallback if a bug creates an `InputError` without any problems. */
 const noReason: LocatedError = { fault: ["internalError", "the input was rejected without a reason"] };
 
-/** Bad input (exit code 2). Holds every problem found, in the order they stand in the input. */
+/** Invalid input (exit code 2). Holds every problem found, in input order. */
 export class InputError extends Error {
   readonly problems: readonly Problem[];
-  /** What the problems say, in no language. */
+  /** The problems as language-neutral error codes. */
   readonly faults: readonly LocatedError[];
 
   constructor(found: readonly LocatedError[]) {
@@ -45,7 +45,7 @@ export class InputError extends Error {
   }
 }
 
-/** `file:line:column: path: message`, leaving out what is not known. One line, whatever the input has in it. */
+/** Formats a problem as `file:line:column: path: message`, omitting unknown parts. The result is always one line. */
 export function formatProblem(problem: Problem): string {
   const { file, line, column, path, message } = problem;
   const place = [file, line, column].filter((part) => part !== undefined).join(":");

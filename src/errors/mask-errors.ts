@@ -2,7 +2,7 @@
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
 import { escapeControlCharacters } from "./quote.ts";
 
-/** Returns a copy of a fault, with or without its place, in which secrets are masked. */
+/** Returns a copy of an error code or a located error with its secrets masked. */
 export function maskFault<T>(fault: T): T {
   return maskSecretsIn(fault, (text) => withinQuotes(text, maskSecrets) ?? maskSecrets(text));
 }

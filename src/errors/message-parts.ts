@@ -1,14 +1,14 @@
-/** The parts of what a fault tells of: what was expected, what was found, what the system said. In no language either. */
+/** Language-neutral phrases used inside error messages: the expected value, the value found, or a system error. */
 export type MessagePart = Readonly<
-  /** As the user, a parser or the system wrote it. */
+  /** Literal text from the user, a parser or the operating system. */
   | ["written", text: string]
-  /** Of a text, 1-based. */
+  /** A 1-based line number. */
   | ["line", number: number]
   | ["nothing"]
   | ["emptyList"]
   | ["list"]
   | ["object"]
-  /** Names of its fields, and whether there are more. */
+  /** An object, described by its first field names. `more` is true if it has others. */
   | ["objectWith", fields: readonly string[], more: boolean]
   /** A type or a value of JSON by its name, such as `number` or `null`. */
   | ["json", name: string]
@@ -17,7 +17,7 @@ export type MessagePart = Readonly<
   | ["commaOr", close: string]
   | ["end"]
   | ["clusterDescription"]
-  /** Of YAML, with its value. */
+  /** A YAML field with its value. */
   | ["field", example: string]
   | ["columnNames", example: string]
   | ["tableRow"]
@@ -71,7 +71,7 @@ export type MessagePart = Readonly<
   | ["hexZxid"]
   | ["fromZero"]
 
-  /** Of an error that has no name here. */
+  /** A system error that has no code of its own in this list. */
   | ["system", text: string]
   | ["ENOENT"]
   | ["EISDIR"]

@@ -1,4 +1,4 @@
-/** Values and lists as error messages quote them: one line, no control characters, no secrets, never long. */
+/** Formats values for error messages: short, on one line, and without control characters or secrets. */
 import { maskSecrets } from "../text/mask-secrets.ts";
 import type { SidSummary } from "./error-codes.ts";
 import type { MessagePart } from "./message-parts.ts";
@@ -6,7 +6,7 @@ import type { MessagePart } from "./message-parts.ts";
 const maxQuoted = 60;
 const maxShown = 20;
 
-/** A value as the user wrote it, near enough: text in quotes, numbers as they are, the kind of anything larger. */
+/** Describes a value for an error message. Strings are quoted, numbers are literal, and lists and objects are named. */
 export function describeValue(value: unknown): MessagePart {
   if (value === null || value === undefined) return ["nothing"];
   if (Array.isArray(value)) return value.length === 0 ? ["emptyList"] : ["list"];
@@ -14,17 +14,17 @@ export function describeValue(value: unknown): MessagePart {
   return ["written", formatScalar(value)];
 }
 
-/** Text in quotes, anything else as it is. */
+/** Formats a scalar value, quoting it if it is a string. */
 export function formatScalar(value: unknown): string {
   return typeof value === "string" ? quote(value) : shorten(String(value));
 }
 
-/** Text in double quotes, as JSON has it; of very long text the beginning. */
+/** Quotes a string as JSON does, shortening it if it is very long. */
 export function quote(text: string): string {
   return escapeControlCharacters(JSON.stringify(shorten(text)));
 }
 
-/** The text with every character that could move a cursor, break or reverse the line written as `\uXXXX`. */
+/** Escapes as `\uXXXX` every character that could move the cursor, break the line or reverse the text direction. */
 export function escapeControlCharacters(text: string): string {
   return text.replace(
     /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu,
@@ -35,7 +35,7 @@ export function escapeControlCharacters(text: string): string {
 const steering = /[\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/;
 const eachSteering = new RegExp(steering, "g");
 
-/** The same JSON, with every character that could steer a terminal escaped: JSON.stringify does so up to U+001F alone. */
+/** Escapes the remaining terminal control characters in JSON. JSON.stringify escapes only those up to U+001F. */
 export function escapeJsonForTerminal(json: string): string {
   return steering.test(json) ? json.replace(eachSteering, (char) => escapeControlCharacters(char)) : json;
 }
@@ -45,7 +45,7 @@ function shorten(written: string): string {
   return text.length > maxQuoted ? `${text.slice(0, maxQuoted)}…` : text;
 }
 
-/** Sids in ascending order; of very many only the first. */
+/** Summarizes sorted sids as a range if they are consecutive, and otherwise as the first few. */
 export function summarizeSids(sids: readonly number[]): SidSummary {
   const [first, last] = [sids[0], sids.at(-1)];
   if (first !== undefined && last !== undefined && sids.length > 2 && last - first === sids.length - 1) {
@@ -54,7 +54,7 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
   return { first: sids.slice(0, maxShown), more: sids.length > maxShown };
 }
 
-/** A document as `--json` had it before documents said what they are. */
+/** Removes `type` and `version` from a document, giving the form that `--json` printed before they were added. */
 export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
   type,
   version,

@@ -1,10 +1,10 @@
 import type { LocatedError } from "./input-error.ts";
 
-/** So many files with the same problem are told one by one; of more, only the first ones. */
+/** If more than this many files have the same problem, only the first few are listed. */
 const mostAlike = 10;
 const firstOnes = 3;
 
-/** Of many files with the same problem the first few, and how many more there are. */
+/** Shortens a list of errors: if many files have the same problem, keeps the first few and adds a count of the rest. */
 export function summarizeErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   const kindOf = ({ file, line, path, fault }: LocatedError) =>
     file === undefined || line !== undefined || path !== undefined ? undefined : JSON.stringify(fault);

@@ -2,15 +2,15 @@ import { defaultErrorMessage } from "./default-messages.ts";
 import type { ErrorCode } from "./error-codes.ts";
 import { InputError } from "./input-error.ts";
 
-/** What is wrong with a trace, and where. */
+/** An error in a trace, with its location. */
 export class TraceError extends Error {
-  /** 1-based line. */
+  /** The 1-based line number. */
   readonly line: number;
-  /** Path of the field, as `vote.zxid`; empty when the line as a whole is meant. */
+  /** The path of the field, such as `vote.zxid`. Empty if the error concerns the whole line. */
   readonly path: string;
-  /** What the message says, in no language. */
+  /** The error as a language-neutral code. */
   readonly fault: ErrorCode;
-  /** Whether nothing is wrong but that the text ends too early, after a header: what stands before that holds. */
+  /** True if the trace is only truncated after its header. The lines before the error are valid. */
   readonly cut: boolean;
 
   constructor(line: number, path: string, fault: ErrorCode, cut = false) {
@@ -23,7 +23,7 @@ export class TraceError extends Error {
   }
 }
 
-/** A trace's error with the name of its file. */
+/** Converts a `TraceError` into an `InputError` for this file. Other errors are returned unchanged. */
 export function addFileToError(file: string, error: unknown): unknown {
   if (!(error instanceof TraceError)) return error;
   const { line, path, fault } = error;

@@ -1,14 +1,13 @@
 import type { Network } from "../scenario/model/cluster.ts";
 
-/** TCP sends again what got lost, not before that many ms (the least retransmission timeout of Linux). */
+/** The delay before TCP resends a lost packet, in ms. This is Linux's minimum retransmission timeout. */
 const retransmissionMs = 200;
 
-/** What happens to messages on their way. */
+/** The latency and loss rate of a channel. */
 export type ChannelConditions = Pick<Network, "latency" | "loss">;
 
 /**
- * One direction of a connection: how long a message takes, and whether it gets lost. What arrives does so in the order in
- * which it was sent.
+ * One direction of a connection. It decides each message's latency and whether it is lost, and keeps messages in order.
  */
 export class Channel {
   readonly #conditions: ChannelConditions;
@@ -20,27 +19,27 @@ export class Channel {
     this.#random = random;
   }
 
-  /** Whether all messages take equally long. */
+  /** True if the latency is constant. */
   get isSteady(): boolean {
     const { min, max } = this.#conditions.latency;
     return min === max;
   }
 
-  /** Whether a message that is sent once gets lost. */
+  /** Decides at random whether one transmission is lost. */
   loses(): boolean {
     const { loss } = this.#conditions;
     return loss > 0 && this.#random() < loss;
   }
 
-  /** When a message arrives that is sent now and does not get lost, in ms of virtual time. */
+  /** Returns the virtual arrival time in ms of a message that is sent now and not lost. */
   arrival(now: number): number {
     return this.#inOrder(now + this.#latency());
   }
 
   /**
-   * When a message arrives that is sent now, in ms of virtual time; undefined when it never does.
+   * Returns the virtual arrival time in ms of a message that is sent now, or undefined if it never arrives.
    *
-   * @param isResent whether TCP sends it again until it gets through
+   * @param isResent true if the message is retransmitted until it gets through
    */
   arrivalOverTcp(now: number, isResent: boolean): number | undefined {
     if (this.#conditions.loss === 1) return undefined;
@@ -57,25 +56,25 @@ export class Channel {
     return max > min ? min + Math.floor(this.#random() * (max - min + 1)) : min;
   }
 
-  /** Not before what was sent earlier. */
+  /** Delays an arrival time if necessary, so that the message does not overtake an earlier one. */
   #inOrder(due: number): number {
     this.#lastDue = Math.max(due, this.#lastDue);
     return this.#lastDue;
   }
 }
 
-/** What the channel from a process to another is like, where single ones are not as all others. */
+/** Returns the latency and loss between two processes, for networks whose links differ. */
 export type ChannelConditionsLookup<Process> = (from: Process, to: Process) => ChannelConditions;
 
-/** The channels between the processes of a simulation, each made when it is first used. */
+/** The channels between the processes of a simulation. Each is created on first use. */
 export class Channels<Process> {
   readonly #conditionsOf: ChannelConditionsLookup<Process>;
   readonly #random: () => number;
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
-  /** Where nothing is drawn, nothing can overtake, and one channel does for all. */
+  /** With constant latency and no loss, no message can overtake another, so all links share this one channel. */
   readonly #only: Channel | undefined;
 
-  /** @param conditionsOf absent: all are alike */
+  /** @param conditionsOf per-link conditions; if omitted, all links are the same */
   constructor(conditions: ChannelConditions, random: () => number, conditionsOf?: ChannelConditionsLookup<Process>) {
     this.#conditionsOf = conditionsOf ?? (() => conditions);
     this.#random = random;
@@ -83,12 +82,12 @@ export class Channels<Process> {
     if (!conditionsOf && only.isSteady && conditions.loss === 0) this.#only = only;
   }
 
-  /** A new one, on which nothing has been sent. */
+  /** Creates a new channel with no messages in flight. */
   open(from: Process, to: Process): Channel {
     return new Channel(this.#conditionsOf(from, to), this.#random);
   }
 
-  /** The one from a process to another. */
+  /** Returns the channel from one process to another, creating it if necessary. */
   between(from: Process, to: Process): Channel {
     if (this.#only) return this.#only;
     const channels = this.#bySender.get(from) ?? new Map<Process, Channel>();

@@ -2,7 +2,7 @@ import type { Cluster } from "../scenario/model/cluster.ts";
 import { omitServerDefaults, serializeCluster } from "../scenario/normalize/serialize.ts";
 import type { Header } from "../trace/format/events.ts";
 
-/** The first line of a simulation's trace; its cluster is a description that gives the same simulation again. */
+/** Builds the first line of a simulation's trace. Its `cluster` is a scenario that reproduces the run. */
 export function traceHeader(cluster: Cluster): Header {
   const { servers, title, committed, ...description } = serializeCluster(cluster);
   return {

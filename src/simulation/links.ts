@@ -1,20 +1,22 @@
 import type { Cluster, LinkEnds, Network, SlowLink } from "../scenario/model/cluster.ts";
 import type { ChannelConditions } from "./channel.ts";
 
-/** Who is at an end of a link: a server by its sid, or what else takes part. */
+/** One end of a link: a server's sid, or the name of a service. */
 type End = number | string;
 
 /** One direction of a link. */
 interface Link {
   readonly conditions: ChannelConditions;
-  /** Whether anything ever gets over it. */
+  /** False if the link is cut or loses every message. */
   readonly carries: boolean;
 }
 
-/** What single links are like. Immutable; there is none where a description names no link, and nothing is asked. */
+/**
+ * The per-link network conditions: slow, lossy and cut links. Immutable. It exists only if the scenario names a link.
+ */
 export class Links {
   readonly #network: Network;
-  /** Those that are cut until the network is healed. */
+  /** The links that steps have cut since the last `heal`. */
   readonly #cut: readonly LinkEnds[];
   readonly #known = new Map<End, Map<End, Link>>();
 
@@ -23,23 +25,23 @@ export class Links {
     this.#cut = cut;
   }
 
-  /** Null where neither the network nor a step names a single link. */
+  /** Returns the cluster's link conditions, or null if neither its network nor its steps name a link. */
   static of({ network, steps }: Cluster): Links | null {
     const isNamed = network.slow || network.cut || steps.some(({ action }) => action.kind === "cut");
     return isNamed ? new Links(network, []) : null;
   }
 
-  /** The same with more links cut. */
+  /** Returns a copy in which these links are cut too. */
   cut(links: readonly LinkEnds[]): Links {
     return new Links(this.#network, [...this.#cut, ...links]);
   }
 
-  /** The same without what steps have cut. */
+  /** Returns a copy in which the links cut by steps are restored. */
   healed(): Links {
     return new Links(this.#network, []);
   }
 
-  /** Whether some messages get lost on a link that carries others. */
+  /** True if any link loses some, but not all, of its messages. */
   get isLossy(): boolean {
     return (this.#network.slow ?? []).some(({ loss = 0 }) => loss > 0 && loss < 1);
   }
@@ -63,7 +65,7 @@ export class Links {
     const { latency, loss, slow = [], cut = [] } = this.#network;
     const joins = (link: LinkEnds) => (link.from ?? from) === from && (link.to ?? to) === to;
     const own: SlowLink = Object.assign({}, ...slow.filter(joins));
-    // What loses everything is as good as cut: those at its ends find each other silent.
+    // A link that loses every message behaves like a cut link.
     const carries = own.loss !== 1 && !cut.some(joins) && !this.#cut.some(joins);
     return { conditions: { latency: own.latency ?? latency, loss: own.loss ?? loss }, carries };
   }

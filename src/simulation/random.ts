@@ -1,9 +1,9 @@
 /**
- * A stream of numbers in [0, 1) that depends on the seed alone: mulberry32, kept here because the same seed must give
- * the same trace on every machine and in every later version.
+ * Creates a generator of numbers in [0, 1) that depends only on the seed. The algorithm (mulberry32) is implemented
+ * here because a seed must produce the same trace on every machine and in every later version.
  *
  * @param seed 0 to 2^32-1
- * @param onDraw called whenever a number is taken: without that, chance plays no part
+ * @param onDraw called for each number, so that callers can detect whether a run used randomness
  */
 export function createSeededRandom(seed: number, onDraw?: () => void): () => number {
   let state = seed >>> 0;

@@ -1,7 +1,7 @@
-/** Things due at a virtual time, handed out time by time and in the order they were added. */
+/** A queue of items scheduled in virtual time. Items that are due at the same time keep their insertion order. */
 export class Timeline<T> {
   readonly #buckets = new Map<number, T[]>();
-  /** Distinct times, latest first: they are few, for what is due together shares one. */
+  /** The distinct due times, latest first. The list is short, because many items share a time. */
   #times: number[] = [];
 
   add(time: number, item: T): void {
@@ -16,12 +16,12 @@ export class Timeline<T> {
     this.#times.splice(at, 0, time);
   }
 
-  /** The earliest time at which anything is due; Infinity when nothing is. */
+  /** Returns the earliest due time, or Infinity if the queue is empty. */
   next(): number {
     return this.#times.at(-1) ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Takes what is due at the earliest time. */
+  /** Removes and returns all items that are due at the earliest time. */
   take(): T[] {
     const time = this.#times.pop();
     if (time === undefined) return [];
@@ -30,7 +30,7 @@ export class Timeline<T> {
     return bucket;
   }
 
-  /** Puts something else in the place of each item, or nothing. */
+  /** Replaces each item with the callback's result, or removes it if the result is undefined. */
   replace(replacement: (item: T) => T | undefined): void {
     for (const time of this.#times) {
       const left = (this.#buckets.get(time) ?? []).map(replacement).filter((item) => item !== undefined);

@@ -20,12 +20,12 @@ export class WaitForecast {
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /** Starts again whenever something new happens. */
+  /** This sample restarts whenever something new happens. */
   #sinceNews: Sample | undefined;
   /** Covers a cluster that never becomes quiet, such as one that keeps losing its leader on a lossy network. */
   #sinceWarmUp: Sample | undefined;
 
-  /** @param quietMs the time without news after which the protocol only repeats itself */
+  /** @param quietMs the time without new events after which the protocol only repeats itself */
   constructor(startMs: number, endMs: number, quietMs: number, limit: number) {
     this.#endMs = endMs;
     this.#quietMs = quietMs;

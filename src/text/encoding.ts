@@ -1,20 +1,20 @@
-/** What bytes mean as text, whatever the system that wrote them takes for text: for logs, descriptions, traces and configurations. */
+/** Detects the encoding of input and decodes it. Used for logs, scenarios, traces and configuration files. */
 
-/** Enough to tell an encoding by, in bytes. */
+/** The number of leading bytes used to detect an encoding. */
 const headLength = 4096;
 
 /**
- * The text of bytes that come in pieces, without a byte order mark. UTF-16 is told by its mark or, without one, by its zeros; what
- * is no UTF-8 is taken for GBK or Big5 where its bytes are common characters there. Anything else that is no UTF-8 becomes
- * U+FFFD; nothing is thrown.
+ * Decodes a byte stream and drops the byte order mark. UTF-16 is detected by its mark or by its zero bytes. Invalid
+ * UTF-8 is decoded as GBK or Big5 if its bytes are common characters in that encoding. Other invalid bytes become
+ * U+FFFD, so this never throws.
  *
- * @param pieces each is used before the next is asked for
+ * @param pieces the chunks; each is consumed before the next is requested
  */
 export async function* decodeStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const strict = new TextDecoder("utf-8", { fatal: true });
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
-  /** The end of the last piece, which may be half a character. */
+  /** The end of the previous chunk, if it is an incomplete character. */
   let open: Uint8Array = new Uint8Array(0);
   for await (const piece of withMinFirstChunk(pieces, 2)) {
     const wide = isFirst ? detectUtf16(piece) : undefined;
@@ -40,14 +40,14 @@ export async function* decodeStream(pieces: AsyncIterable<Uint8Array>): AsyncGen
   if (rest !== "") yield rest;
 }
 
-/** The text of a part of a file, as `textOf` gives it. */
+/** Decodes part of a file, detecting the encoding like {@link decodeStream}. */
 export function decodeBytes(bytes: Uint8Array): string {
   const text = new TextDecoder(detectUtf16(bytes) ?? "utf-8").decode(bytes);
   const narrow = text.includes("\ufffd") ? detectChineseEncoding(bytes) : undefined;
   return narrow ? new TextDecoder(narrow).decode(bytes) : text;
 }
 
-/** UTF-16 by its byte order mark, or by zeros in every other place; undefined for anything else. */
+/** Detects UTF-16 by its byte order mark or by alternating zero bytes. Returns undefined for other encodings. */
 export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
@@ -56,13 +56,15 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // Even a Chinese text has blanks, digits and line ends.
+  // Even Chinese text has spaces, digits and line breaks, which contain zero bytes in UTF-16.
   const many = Math.max(1, head.length / 20);
   if (odd >= many && odd > 4 * even) return "utf-16le";
   return even >= many && even > 4 * odd ? "utf-16be" : undefined;
 }
 
-/** GBK or Big5, by which of them has common characters where bytes are no ASCII; undefined where neither has. */
+/**
+ * Detects GBK or Big5 by counting the byte pairs that are common characters in each. Returns undefined if neither fits.
+ */
 export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | undefined {
   let [pairs, gbk, big5] = [0, 0, 0];
   for (let at = 0; at + 1 < bytes.length && pairs < headLength; at++) {
@@ -70,7 +72,8 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
     if (lead < 0x81) continue;
     at++;
     pairs++;
-    // GB 2312 has its punctuation from 0xa1, and its 3755 common characters from 0xb0 to 0xd7; Big5 its 5401 from 0xa4 to 0xc6.
+    // Lead bytes: GB 2312 has punctuation from 0xa1 and 3755 common characters in 0xb0-0xd7. Big5 has 5401 in
+    // 0xa4-0xc6.
     if (trail >= 0xa1 && ((lead >= 0xb0 && lead <= 0xd7) || (lead >= 0xa1 && lead <= 0xa3))) gbk++;
     if ((trail >= 0xa1 || (trail >= 0x40 && trail < 0x7f)) && lead >= 0xa1 && lead <= 0xc6) big5++;
   }
@@ -78,7 +81,7 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
   return gbk >= big5 ? "gb18030" : "big5";
 }
 
-/** Where a character of UTF-8 begins that goes on behind the end; the length where none does. */
+/** Returns the offset of an incomplete UTF-8 character at the end, or the length if there is none. */
 function halfFrom(bytes: Uint8Array): number {
   for (let at = bytes.length - 1; at >= Math.max(0, bytes.length - 3); at--) {
     const byte = bytes[at] as number;
@@ -92,8 +95,8 @@ function halfFrom(bytes: Uint8Array): number {
 }
 
 /**
- * The same bytes, the first piece having at least so many of them unless there are not so many in all, or an empty piece says that
- * nothing more comes for now.
+ * Merges the first chunks of a stream until they have at least `count` bytes. The first chunk is shorter only if the
+ * stream ends or pauses, which it signals with an empty chunk.
  */
 export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);
@@ -111,7 +114,7 @@ export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, coun
   if (head && head.length > 0) yield head;
 }
 
-/** A copy, for a piece is good only until the next is asked for. */
+/** Concatenates into a new array, because a chunk is valid only until the next one is requested. */
 function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
   const both = new Uint8Array(a.length + b.length);
   both.set(a);
@@ -119,11 +122,11 @@ function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
   return both;
 }
 
-/** Whether there are lines, and few bytes that no text has. */
+/** Checks whether a chunk has line breaks and few control bytes. */
 export function looksLikeText(piece: Uint8Array): boolean {
   if (!piece.includes(10)) return false;
   const some = piece.subarray(-4096);
   const others = some.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));
-  // UTF-16 has a zero in every other place.
+  // In UTF-16 text, every other byte may be zero.
   return others.length * 20 < some.length || others.every((byte) => byte === 0);
 }

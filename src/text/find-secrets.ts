@@ -30,7 +30,7 @@ const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
 /** The rest of a pair that has its value before its name. */
 const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
-/** Credentials that have no key, by the word before them. The group is the secret. */
+/** Patterns for credentials that have no key, indexed by the preceding word. The capture group is the secret. */
 const credentials: ReadonlyMap<string, RegExp> = new Map([
   ["digest", /[ :]["']?[^\s:]{1,80}:(\S+)/dy],
   ["-u", / ["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
@@ -48,7 +48,7 @@ const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
 /** Between braces, as in `{ password: a, sid: 1 }`, a comma ends an unquoted value. Elsewhere it can be part of the value. */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // A quote that more text follows directly does not end the value: 'it''s', "a"b.
+  // A quote followed directly by more text does not end the value: 'it''s', "a"b.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,

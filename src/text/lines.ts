@@ -1,6 +1,4 @@
-/** Lines and columns of a text. */
-
-/** 1-based line and column (in UTF-16 units) of an offset. */
+/** Returns the 1-based line and column (in UTF-16 units) of an offset. */
 export function positionAt(text: string, offset: number): { line: number; column: number } {
   let line = 1;
   let lineStart = 0;

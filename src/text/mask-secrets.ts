@@ -4,7 +4,7 @@
  */
 import { findSecrets, type Span } from "./find-secrets.ts";
 
-/** Has a fixed length, so that it does not show the length of the secret. */
+/** The replacement has a fixed length, so that it does not reveal the length of the secret. */
 const mask = "***";
 
 /** Returns the text with each secret replaced by `***`. Line numbers stay the same. */

@@ -1,29 +1,29 @@
-/** What comes along when a text is copied from a page, a mail or a chat, and is no part of it. */
+/** Removes the artifacts that text picks up when it is copied from a web page, an email or a chat. */
 
-/** Blanks that are not those of YAML and JSON, as web pages, wikis and Chinese keyboards write them. */
+/** Unicode spaces that YAML and JSON do not accept. Web pages, wikis and Chinese input methods produce them. */
 export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
 
-/** The marks with which mails and issues quote a line. */
+/** Matches the `>` markers that quote a line in emails and issues. */
 const quoted = /^[^\S\n]*(?:>[^\S\n]?)+/gm;
 
-/** What is no JSON where a line begins, though it may be in brackets, as the name of a pod. */
+/** Matches a line start that is not JSON. This includes a bracketed prefix such as a pod name. */
 const otherFront = /^\s*(?:[^\s{[]|\[[\w/.-]+\]\s)/;
 
 const fence = /^[^\S\n]*(?:```|~~~)/;
 
-/** How terminals are coloured. */
+/** Matches ANSI colour sequences. */
 const colour = /(?!\s)\p{Cc}\[[0-9;:]*m/gu;
 
-/** What pagers, grep and editors put before each line: its number, and a sign or a blank behind that. */
+/** Matches a line number and its separator, as added by pagers, grep and editors. */
 const numbered = /^[^\S\n]*(\d+)(?:[^\S\n]*[|│][^\S\n]?|[:.)\t]|[^\S\n]{1,2}|$)/;
 
-/** A line in which a shell waits for a command, or was given one. */
+/** Matches a shell prompt line, with or without a command. */
 const prompt = /^(?:[\w.-]+@[\w.-]+[^\n$%]*)?[$%❯➜](?:[^\S\n][^\n]*)?$/;
 
 /**
- * The text without the marks of a quotation, the fence of a Markdown block and what stands around it, colours, numbers of lines,
- * the prompt above it, line ends of old systems, and other blanks at the beginning of a line. It is as long as before, and has
- * the same lines, so that places in it stay what they are.
+ * Blanks out quote markers, Markdown fences and the prose around them, colours, line numbers and shell prompts. Also
+ * normalizes classic Mac line ends and leading Unicode spaces. The length and the lines stay the same, so error
+ * positions remain valid.
  */
 export function stripPasteArtifacts(text: string): string {
   const plain = withoutFronts(text.replace(/\r(?!\n)/g, "\n"));
@@ -33,7 +33,7 @@ export function stripPasteArtifacts(text: string): string {
   );
 }
 
-/** Whether the beginning of a text may have any of that, where a JSON value is expected. */
+/** Checks whether the start of input that should be JSON may contain paste artifacts. */
 export function mayHavePasteArtifacts(begin: string): boolean {
   const isMac = begin.includes("\r") && !begin.includes("\n");
   return (
@@ -44,7 +44,7 @@ export function mayHavePasteArtifacts(begin: string): boolean {
   );
 }
 
-/** Without what programs put before lines, or above them. */
+/** Removes colours, shell prompts, diff markers and line numbers. */
 function withoutFronts(coloured: string): string {
   const text = /(?!\s)\p{Cc}\[0?m/u.test(coloured) ? eachLine(coloured, (line) => line.replace(colour, "")) : coloured;
   const lines = text.split("\n").filter((line) => /\S/.test(line));
@@ -53,10 +53,10 @@ function withoutFronts(coloured: string): string {
     const rest = eachLine(text, (line) => (prompt.test(line.trimEnd()) ? "" : line));
     return /\S/.test(rest) ? withoutFronts(rest) : text;
   }
-  // Of a new file in a diff.
+  // A new file in a diff has "+" before every line.
   if (lines.length > 0 && lines.every((line) => line.startsWith("+"))) return eachLine(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // A sentence may begin with a number.
+  // A single line may just be a sentence that begins with a number.
   const isSure = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = isSure && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));
@@ -64,36 +64,36 @@ function withoutFronts(coloured: string): string {
 }
 
 /**
- * The JSON objects of a text that has one a line, without what stands before and behind them, such as the name of a file, a time
- * or the tags of a web page; any other text as it is. It is as long as before.
+ * Extracts one JSON object per line, removing surrounding text such as a file name, a timestamp or HTML tags. Input
+ * that starts with JSON is returned unchanged. The length stays the same.
  */
 export function extractJsonLines(text: string): string {
   if (!otherFront.test(text)) return text;
   return eachLine(text, (line) => {
     const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];
-    // Of a text that is cut the last line may have no end.
+    // In truncated input, the last line may lack its closing brace.
     return begin === -1 ? "" : line.slice(begin, end > begin ? end + 1 : undefined);
   });
 }
 
-/** Each line changed, with blanks behind it for what it has lost. */
+/** Transforms each line and pads it with spaces to its original length. */
 function eachLine(text: string, change: (line: string) => string): string {
   return text.replace(/[^\n]+/g, (line) => change(line).padEnd(line.length));
 }
 
-/** Of a block only what is between its fences, unless there is something of its own outside. */
+/** Blanks out Markdown code fences, and also the text outside them unless it looks like data. */
 function withoutFence(text: string): string {
   if (!text.includes("```") && !text.includes("~~~")) return text;
   const lines = text.split("\n");
   const fences = lines.flatMap((line, at) => (fence.test(line) ? [at] : []));
-  // Of a text that is cut the last one may be missing.
+  // In truncated input, the closing fence may be missing.
   const [begin = 0, end = lines.length] = fences;
   const isBlock = fences.length <= 2 && !lines.some((line, at) => (at < begin || at > end) && hasContent.test(line));
   const isMargin = (at: number) => fences.includes(at) || (isBlock && (at < begin || at > end));
   return lines.map((line, at) => (isMargin(at) ? blanked(line) : line)).join("\n");
 }
 
-/** How a line of a description, a configuration or a trace begins, and no sentence does. */
+/** Matches the start of a line from a scenario, a configuration or a trace, but not of a sentence. */
 const hasContent = /^[^\S\n]*(?:[{["#-]|[a-z][\w.]*\s*[:=])/;
 
 function blanked(found: string): string {

@@ -1,14 +1,14 @@
 /**
- * A text from a file or a trace, fit for a terminal: control characters (and with them escape sequences, and the
- * invisible ones that reorder text) are dropped, line breaks become spaces.
+ * Makes untrusted text safe to print on one terminal line. Removes escape sequences and control characters, including
+ * invisible ones that reorder text, and collapses whitespace into single spaces.
  */
 export function sanitize(text: string): string {
   return stripControlCharacters(text.replace(/\s+/g, " "));
 }
 
-/** The same, but what is blank stays as it is, where it sets a text apart. */
+/** Removes escape sequences and control characters, but unlike {@link sanitize} does not collapse spaces. */
 export function stripControlCharacters(text: string): string {
-  // Joiners make one sign of several.
+  // Keep the zero-width joiner and non-joiner, which control how characters combine.
   return stripColours(text).replace(/(?![\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "");
 }
 

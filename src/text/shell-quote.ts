@@ -1,14 +1,16 @@
-/** The command that runs a scenario with changes, to copy into a shell. */
+/** Builds commands that the user can copy into a shell. */
 
-/** A command of this program with its arguments, as a shell takes it. */
+/** Formats a zk-elect command with its arguments quoted for a shell. */
 export function formatShellCommand(words: readonly string[]): string {
   return ["zk-elect", ...words.map(shellQuote)].join(" ");
 }
 
 /**
- * @param input the arguments that name the scenario: a file, a built-in name, or flags; or the text of a description,
- * which is then handed over through a pipe
- * @param changes as `--what-if` takes them
+ * Formats the `explain --what-if` command that reruns a scenario with changes.
+ *
+ * @param input the arguments that select the scenario (a file, a built-in name or flags), or its text, which is piped
+ * in
+ * @param changes the value for `--what-if`
  */
 export function formatWhatIfCommand(input: readonly string[] | string, changes: string): string {
   const piped = typeof input === "string";
@@ -17,7 +19,7 @@ export function formatWhatIfCommand(input: readonly string[] | string, changes: 
   return piped ? `printf %s ${shellQuote(input)} | ${command}` : command;
 }
 
-/** An argument as a POSIX shell takes it; control characters in the notation that bash, zsh and ksh share. */
+/** Quotes an argument for a POSIX shell. Control characters use the `$'…'` syntax of bash, zsh and ksh. */
 export function shellQuote(text: string): string {
   if (/^[\w@%+=:,./-]+$/.test(text)) return text;
   if (!/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;

@@ -4,24 +4,24 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /** When it was set, if somebody waits for what comes of it. */
+  /** The time at which the timer was set, if the step must wait for it. */
   readonly awaitedSince: number | undefined;
-  /** Of those that are due together the one that was set first comes first. */
+  /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly place: number;
 }
 
 /**
- * What every actor has set a timer for. They are few, and most are set anew long before they are due: so they are in no
- * order, and which is the next is looked for only when the one that was is gone.
+ * The timers of all actors. There are few, and most are reset long before they fire, so the list is unsorted. The next
+ * due time is cached, and recomputed only when it may have changed.
  */
 export class Timers {
   #timers: Timer[] = [];
   readonly #stalled: ReadonlySet<Address>;
   #places = 0;
-  /** When the next is due; null: to be looked for. */
+  /** The cached time of the next timer, or null if it must be recomputed. */
   #next: number | null = null;
 
-  /** @param stalled whose timers wait; `recheck` must be called when it changes */
+  /** @param stalled the actors whose timers are suspended; call `recheck` after this set changes */
   constructor(stalled: ReadonlySet<Address>) {
     this.#stalled = stalled;
   }
@@ -55,18 +55,18 @@ export class Timers {
     return -1;
   }
 
-  /** All timers of a process that is gone. */
+  /** Cancels all timers of a crashed actor. */
   clear(address: Address): void {
     this.#timers = this.#timers.filter((timer) => timer.address !== address);
     this.recheck();
   }
 
-  /** Others are stalled than before. */
+  /** Invalidates the cached next due time, for example after an actor was paused or resumed. */
   recheck(): void {
     this.#next = null;
   }
 
-  /** When the next timer of an actor that is not stalled is due; Infinity when there is none. */
+  /** Returns the due time of the next timer, ignoring stalled actors, or Infinity if there is none. */
   next(): number {
     if (this.#next !== null) return this.#next;
     let next = Number.POSITIVE_INFINITY;
@@ -75,7 +75,7 @@ export class Timers {
     return next;
   }
 
-  /** Whether somebody who is not stalled waits for one that was set before `time`. */
+  /** Checks whether an actor that is not stalled has an awaited timer that was set before `time`. */
   awaited(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
       if (awaitedSince !== undefined && awaitedSince < time && !this.#waits(address)) return true;
@@ -83,7 +83,7 @@ export class Timers {
     return false;
   }
 
-  /** Takes those that are due by now, the earliest first. */
+  /** Removes and returns the timers that are due, earliest first. */
   take(now: number): Timer[] {
     if (this.next() > now) return [];
     const due: Timer[] = [];
