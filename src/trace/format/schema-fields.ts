@@ -19,12 +19,17 @@ export const zxid = v.pipe(
   v.description("zxid, 64 bits, unsigned"),
   zxidTransform,
 );
-export const notMember = v.pipe(v.literal(false), v.description("it is on no list of members, and has no vote"));
+export const notMember = v.pipe(
+  v.literal(false),
+  v.description("false if the server is not a member and so cannot vote"),
+);
 export const serverState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"]);
 
 /** Optional fields of every event, present only in traces from logs. */
 export const logOnlyFields = {
-  inferred: v.optional(v.pipe(v.literal(true), v.description("no log says so itself"))),
-  at: v.optional(v.pipe(v.string(), v.description("the log's own timestamp"))),
-  log: v.optional(v.pipe(v.string(), v.description("file:line of the log"))),
+  inferred: v.optional(
+    v.pipe(v.literal(true), v.description("the event was not logged, but inferred from other servers' logs")),
+  ),
+  at: v.optional(v.pipe(v.string(), v.description("the timestamp as written in the log"))),
+  log: v.optional(v.pipe(v.string(), v.description("the log line that shows the event, as file:line"))),
 };

@@ -12,7 +12,7 @@ const header = v.looseObject({
   type: v.literal("trace"),
   version: v.literal(1),
   source: v.picklist(["simulation", "log"]),
-  protocol: v.pipe(v.string(), v.description("zookeeper, or another, which has events of its own")),
+  protocol: v.pipe(v.string(), v.description("the protocol's name; each protocol has its own event types")),
   cluster: v.looseObject({
     servers: v.pipe(
       v.array(
@@ -20,13 +20,13 @@ const header = v.looseObject({
           sid,
           zxid,
           epoch: nonNegativeInteger("currentEpoch"),
-          electionEpoch: nonNegativeInteger("logical clock: which election this is"),
+          electionEpoch: nonNegativeInteger("the logical clock that identifies the election"),
           acceptedEpoch: v.optional(nonNegativeInteger("acceptedEpoch")),
           log: v.optional(v.array(zxid)),
           snapshot: v.optional(zxid),
           role: v.picklist(["participant", "observer"]),
-          weight: v.optional(nonNegativeInteger("weight in its group")),
-          group: v.optional(nonNegativeInteger("group of a hierarchical quorum")),
+          weight: v.optional(nonNegativeInteger("the server's weight in its group")),
+          group: v.optional(nonNegativeInteger("the server's group in a hierarchical quorum")),
           member: v.optional(notMember),
           state: v.optional(serverState),
           inferred: v.optional(v.array(v.string())),
@@ -48,7 +48,7 @@ const header = v.looseObject({
 const step = v.looseObject({
   type: v.literal("step"),
   t: time,
-  index: nonNegativeInteger("place among the steps, from 0"),
+  index: nonNegativeInteger("the 0-based index of the step"),
   action: v.record(v.string(), v.unknown()),
   ...logOnlyFields,
 });
@@ -58,7 +58,7 @@ const settled = v.looseObject({
   t: time,
   leader: v.nullable(sid),
   repeats: v.optional(
-    v.pipe(time, v.description("it comes to no end: from here on the same happens again, every so many ms")),
+    v.pipe(time, v.description("set if the step never settles: the same events repeat with this period, in ms")),
   ),
   ...logOnlyFields,
 });
@@ -71,8 +71,11 @@ export const stateEventSchema = v.looseObject({
   sid,
   from: serverState,
   to: serverState,
-  reason: v.pipe(v.string(), v.description("why: start, restart, crash, or the protocol's own word")),
-  term: v.optional(nonNegativeInteger("the number of the leadership: a term, a controller epoch")),
+  reason: v.pipe(
+    v.string(),
+    v.description("why the state changed: start, restart, crash, or a protocol-specific reason"),
+  ),
+  term: v.optional(nonNegativeInteger("the number of the leadership, such as a Raft term or a controller epoch")),
 });
 
 const message = v.looseObject({
@@ -80,15 +83,15 @@ const message = v.looseObject({
   t: time,
   from: party,
   to: party,
-  kind: v.pipe(v.string(), v.description("the name that the protocol gives it")),
+  kind: v.pipe(v.string(), v.description("the message's name in the protocol")),
   content: v.optional(v.record(v.string(), v.unknown())),
 });
 
 const result = v.looseObject({
   type: v.literal("result"),
   leader: v.nullable(sid),
-  eligible: v.pipe(v.array(sid), v.description("who could lead as things are at the end")),
-  messages: nonNegativeInteger("messages sent, signs of life not counted"),
+  eligible: v.pipe(v.array(sid), v.description("the servers that could lead at the end of the run")),
+  messages: nonNegativeInteger("the number of messages sent, excluding heartbeats"),
   t: time,
   expect: v.optional(v.picklist(["met", "failed"])),
   servers: v.array(v.looseObject({ sid, state: serverState, leader: v.nullable(sid) })),

@@ -13,17 +13,20 @@ import {
   zxid,
 } from "./schema-fields.ts";
 
-const electionEpoch = nonNegativeInteger("logical clock: which election this is");
+const electionEpoch = nonNegativeInteger("the logical clock that identifies the election");
 /** The electionEpoch in a notification, which can be -1. */
-const itsElectionEpoch = integerFrom(-1, "logical clock of the sender: which election this is; -1 before it knows any");
-const round = nonNegativeInteger("causal depth of the vote in its election; an initial vote is 1");
+const itsElectionEpoch = integerFrom(
+  -1,
+  "the sender's logical clock, which identifies the election; -1 if it has none yet",
+);
+const round = nonNegativeInteger("the exchange round: 1 for an initial vote, n + 1 if caused by a vote of round n");
 
 const ranges = v.array(v.array(zxid));
 
 const vote = v.looseObject({
-  leader: v.pipe(v.nullable(sid), v.description("null for a server that may not vote")),
+  leader: v.pipe(v.nullable(sid), v.description("the proposed leader; null if the sender cannot vote")),
   zxid,
-  peerEpoch: integerFrom(-1, "currentEpoch of the proposed server; -1 where it is not known"),
+  peerEpoch: integerFrom(-1, "the currentEpoch of the proposed leader; -1 if it is unknown"),
 });
 
 const peerState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"]);
@@ -36,8 +39,8 @@ const state = v.looseObject({
   electionEpoch,
   from: serverState,
   to: serverState,
-  reason: v.pipe(v.string(), v.description("why: start, crash, leader-lost, elected, …")),
-  detail: v.optional(v.pipe(v.string(), v.description("the reason in the words of the log"))),
+  reason: v.pipe(v.string(), v.description("why the state changed: start, crash, leader-lost, elected, …")),
+  detail: v.optional(v.pipe(v.string(), v.description("the reason as written in the log"))),
   zxid: v.optional(zxid),
   ...logOnlyFields,
 });
@@ -77,9 +80,11 @@ const receive = v.looseObject({
   vote,
   state: peerState,
   outcome: v.picklist(["adopted", "kept", "ignored", "replied", "joined"]),
-  by: v.pipe(v.string(), v.description("the rule that settled it, or the reason it was ignored")),
+  by: v.pipe(v.string(), v.description("the rule that decided the outcome, or the reason why the vote was ignored")),
   rule: v.optional(rule),
-  claimed: v.optional(v.pipe(v.literal(true), v.description("heard by another process that claims the same sid"))),
+  claimed: v.optional(
+    v.pipe(v.literal(true), v.description("the receiver is a second process that claims the same sid")),
+  ),
   ...logOnlyFields,
 });
 
@@ -89,8 +94,8 @@ const tally = v.looseObject({
   sid,
   electionEpoch,
   vote,
-  supporters: v.pipe(sids, v.description("whose last vote equals this one")),
-  quorum: v.pipe(v.boolean(), v.description("whether they are a quorum")),
+  supporters: v.pipe(sids, v.description("the servers whose last vote equals this one")),
+  quorum: v.pipe(v.boolean(), v.description("true if the supporters form a quorum")),
   ...logOnlyFields,
 });
 
@@ -99,7 +104,7 @@ const timeout = v.looseObject({
   t: time,
   sid,
   electionEpoch,
-  wait: nonNegativeInteger("ms waited in vain"),
+  wait: nonNegativeInteger("the length of the expired timeout, in ms"),
   ...logOnlyFields,
 });
 
@@ -112,7 +117,10 @@ const decide = v.looseObject({
   via: v.picklist(["quorum", "joined"]),
   vote,
   round,
-  supporters: v.pipe(sids, v.description("whom it had counted when they were a quorum; others may vote so, too")),
+  supporters: v.pipe(
+    sids,
+    v.description("the servers whose votes had been counted at the decision; others may have voted the same way"),
+  ),
   ...logOnlyFields,
 });
 
@@ -123,18 +131,23 @@ const phase = v.looseObject({
   phase: v.picklist(["discovery", "synchronization", "broadcast"]),
   detail: v.looseObject({
     leader: sid,
-    epoch: v.optional(nonNegativeInteger("established epoch")),
+    epoch: v.optional(nonNegativeInteger("the leader's established epoch")),
     zxid: v.optional(zxid),
     mode: v.optional(v.picklist(["DIFF", "TRUNC", "SNAP"])),
-    why: v.optional(v.pipe(v.string(), v.description("why in that way: same, behind, ahead, too-far, …"))),
+    why: v.optional(
+      v.pipe(v.string(), v.description("why the leader chose this mode: same, behind, ahead, too-far, …")),
+    ),
     from: v.optional(zxid),
     discarded: v.optional(
-      v.pipe(ranges, v.description("what it had that is dropped: first and last zxid of each range")),
+      v.pipe(ranges, v.description("the transactions that the learner drops, as [first, last] zxid ranges")),
     ),
     inTree: v.optional(
-      v.pipe(ranges, v.description("what a TRUNC cuts off its log, and leaves in its tree: its snapshot has it")),
+      v.pipe(
+        ranges,
+        v.description("the transactions that a TRUNC removes from the log but that a snapshot keeps in the data tree"),
+      ),
     ),
-    received: v.optional(v.pipe(ranges, v.description("what it gets"))),
+    received: v.optional(v.pipe(ranges, v.description("the transactions that the learner receives"))),
   }),
   ...logOnlyFields,
 });
@@ -145,9 +158,9 @@ const epochEvent = v.looseObject({
   sid,
   leader: sid,
   file: v.picklist(["acceptedEpoch", "currentEpoch"]),
-  epoch: nonNegativeInteger("written to that file"),
-  was: nonNegativeInteger("what stood there"),
-  heard: v.optional(v.array(v.looseObject({ sid, epoch: nonNegativeInteger("its acceptedEpoch") }))),
+  epoch: nonNegativeInteger("the epoch written to the file"),
+  was: nonNegativeInteger("the previous epoch in the file"),
+  heard: v.optional(v.array(v.looseObject({ sid, epoch: nonNegativeInteger("that server's acceptedEpoch") }))),
   ...logOnlyFields,
 });
 
@@ -156,7 +169,7 @@ const refuse = v.looseObject({
   t: time,
   sid,
   from: sid,
-  currentEpoch: nonNegativeInteger("of the follower, which is ahead of the leader"),
+  currentEpoch: nonNegativeInteger("the currentEpoch of the follower, which is ahead of the leader"),
   zxid,
   ...logOnlyFields,
 });
@@ -165,9 +178,9 @@ const propose = v.looseObject({
   type: v.literal("propose"),
   t: time,
   sid,
-  count: nonNegativeInteger("transactions proposed"),
+  count: nonNegativeInteger("the number of transactions proposed"),
   zxid,
-  reach: v.optional(v.pipe(sids, v.description("who gets them before the next step"))),
+  reach: v.optional(v.pipe(sids, v.description("the servers that receive the proposals before the next step"))),
   ...logOnlyFields,
 });
 
@@ -176,7 +189,7 @@ const loggedEvent = v.looseObject({
   t: time,
   sid,
   leader: sid,
-  count: nonNegativeInteger("transactions logged"),
+  count: nonNegativeInteger("the number of transactions logged"),
   zxid,
   ...logOnlyFields,
 });
@@ -185,7 +198,7 @@ const commit = v.looseObject({
   type: v.literal("commit"),
   t: time,
   sid,
-  count: nonNegativeInteger("transactions committed"),
+  count: nonNegativeInteger("the number of transactions committed"),
   zxid,
   servers: sids,
   ...logOnlyFields,
@@ -194,8 +207,8 @@ const commit = v.looseObject({
 const members = v.looseObject({
   type: v.literal("members"),
   t: time,
-  voters: v.pipe(sids, v.description("who votes from now on")),
-  observers: v.optional(v.pipe(sids, v.description("members without a vote"))),
+  voters: v.pipe(sids, v.description("the voting members from now on")),
+  observers: v.optional(v.pipe(sids, v.description("the non-voting members from now on"))),
   ...logOnlyFields,
 });
 
@@ -203,8 +216,8 @@ const result = v.looseObject({
   type: v.literal("result"),
   leader: v.nullable(sid),
   electionEpoch,
-  rounds: nonNegativeInteger("highest round of the last election"),
-  notifications: nonNegativeInteger("notifications received"),
+  rounds: nonNegativeInteger("the highest exchange round in the last election"),
+  notifications: nonNegativeInteger("the number of notifications received"),
   t: time,
   expect: v.optional(v.picklist(["met", "failed"])),
   servers: v.array(
@@ -213,10 +226,10 @@ const result = v.looseObject({
       state: serverState,
       leader: v.nullable(sid),
       zxid,
-      peerEpoch: nonNegativeInteger("peerEpoch of the vote"),
+      peerEpoch: nonNegativeInteger("the peerEpoch of the server's vote"),
       electionEpoch,
-      currentEpoch: nonNegativeInteger("the server's own epoch now"),
-      acceptedEpoch: v.optional(nonNegativeInteger("the epoch that it has accepted last")),
+      currentEpoch: nonNegativeInteger("the server's currentEpoch at the end"),
+      acceptedEpoch: v.optional(nonNegativeInteger("the last epoch that the server accepted")),
       lastZxid: v.optional(zxid),
       member: v.optional(notMember),
     }),
