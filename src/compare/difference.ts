@@ -87,13 +87,13 @@ export type Difference =
 export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
 /** The kinds of difference that the tables already show. */
-const shown = ["same", "leaders", "times", "choice"] as const;
+const kindsInTables = ["same", "leaders", "times", "choice"] as const;
 
 /** A difference that the tables do not show, so it needs a sentence. */
-export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof shown)[number] }>;
+export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof kindsInTables)[number] }>;
 
 export function needsSentence(difference: Difference): difference is NarratedDifference {
-  return !(shown as readonly string[]).includes(difference.kind);
+  return !(kindsInTables as readonly string[]).includes(difference.kind);
 }
 
 /** Groups the rows' protocols by the value that `of` returns, in order of first appearance. */

@@ -3,25 +3,25 @@ import type { StepAction, TraceCluster } from "../trace/format/events.ts";
 import { type Difference, groupRows, type Span, type Two } from "./difference.ts";
 import type { Row } from "./row.ts";
 
-const most = 6;
+const maxDifferences = 6;
 
 /** Finds the differences between the protocols' results, most important first. Returns none for a single protocol. */
 export function findDifferences(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   if (rows.length < 2) return [];
   const found = [
-    ...leaders(rows),
-    ...nobody(rows, cluster),
-    ...(inSeveralStarts(cluster) || rows.some(untilStep) ? [] : times(rows)),
-    ...two(rows),
-    ...writes(rows),
-    ...chance(rows),
-    ...choice(rows),
-    ...watches(rows),
+    ...compareLeaders(rows),
+    ...findLeaderless(rows, cluster),
+    ...(startsInSeveralSteps(cluster) || rows.some(isEndedByLaterStep) ? [] : compareTimes(rows)),
+    ...findTwoLeaders(rows),
+    ...compareWrites(rows),
+    ...findRandomOutcomes(rows),
+    ...compareEligible(rows),
+    ...compareWatches(rows),
   ];
-  return found.slice(0, most);
+  return found.slice(0, maxDifferences);
 }
 
-function leaders(rows: readonly Row[]): Difference[] {
+function compareLeaders(rows: readonly Row[]): Difference[] {
   const [first] = rows;
   if (first && rows.every(({ leader }) => leader === first.leader)) return [{ kind: "same", leader: first.leader }];
   const groups = groupRows(rows, ({ leader }) => leader).flatMap(({ protocols, is }) =>
@@ -30,7 +30,7 @@ function leaders(rows: readonly Row[]): Difference[] {
   return [{ kind: "leaders", groups }];
 }
 
-function nobody(rows: readonly Row[], cluster: TraceCluster): Difference[] {
+function findLeaderless(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   const without = rows.filter(({ leader }) => leader === null);
   const [first] = without;
   if (!first) return [];
@@ -41,11 +41,11 @@ function nobody(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   return [
     {
       kind: "nobody",
-      without: names(without),
+      without: protocolNames(without),
       short,
       split: short === null && isSplit(cluster, first.up),
       believing: groupRows(believing, ({ leading }) => leading),
-      elsewhere: names(elsewhere),
+      elsewhere: protocolNames(elsewhere),
     },
   ];
 }
@@ -74,53 +74,56 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
  * Whether the cluster begins without a leader and starts its servers in several steps. Times are then not comparable,
  * because they depend on how long the simulator waits in the steps that have too few servers.
  */
-function inSeveralStarts(cluster: TraceCluster): boolean {
+function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
 /**
  * Whether only a later step ended the time without a leader. That time then reflects the scenario, not the protocol.
  */
-function untilStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
+function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
 }
 
 /** Compares the times without a leader. Protocols that end without a leader are excluded. */
-function times(rows: readonly Row[]): Difference[] {
+function compareTimes(rows: readonly Row[]): Difference[] {
   const timed = rows.flatMap((row) =>
     row.withoutLeaderMs === null || row.leader === null ? [] : [{ row, ms: row.withoutLeaderMs }],
   );
   const waiting = timed.filter(({ row }) => row.waitedForSession);
   const others = timed.filter(({ row }) => !row.waitedForSession);
-  if (waiting.length > 0 && others.length > 0) return [sessions(waiting, others)];
-  const [least, longest] = spanned(timed).is;
+  if (waiting.length > 0 && others.length > 0) return [compareSessionWaits(waiting, others)];
+  const [least, longest] = groupWithRange(timed).is;
   if (timed.length === 0 || least === longest) return [];
-  const at = (ms: number) => ({ protocols: names(timed.filter((one) => one.ms === ms).map(({ row }) => row)), is: ms });
+  const at = (ms: number) => ({
+    protocols: protocolNames(timed.filter((one) => one.ms === ms).map(({ row }) => row)),
+    is: ms,
+  });
   return [{ kind: "times", shortest: at(least), longest: at(longest), all: timed.length === rows.length }];
 }
 
 type Timed = readonly { readonly row: Row; readonly ms: number }[];
 
-function sessions(waiting: Timed, others: Timed): Difference {
-  const [least] = spanned(waiting).is;
+function compareSessionWaits(waiting: Timed, others: Timed): Difference {
+  const [least] = groupWithRange(waiting).is;
   const shorter = others.filter(({ ms }) => ms < least);
   const longer = others.filter(({ ms }) => ms >= least);
   return {
     kind: "sessions",
-    waiting: spanned(waiting),
-    shorter: shorter.length > 0 ? spanned(shorter) : null,
-    longer: longer.length > 0 ? spanned(longer) : null,
-    spared: names(others.map(({ row }) => row).filter(({ service, lostLeader }) => service && !lostLeader)),
+    waiting: groupWithRange(waiting),
+    shorter: shorter.length > 0 ? groupWithRange(shorter) : null,
+    longer: longer.length > 0 ? groupWithRange(longer) : null,
+    spared: protocolNames(others.map(({ row }) => row).filter(({ service, lostLeader }) => service && !lostLeader)),
   };
 }
 
-function spanned(timed: Timed): { protocols: string[]; is: Span } {
+function groupWithRange(timed: Timed): { protocols: string[]; is: Span } {
   const ms = timed.map((one) => one.ms);
-  return { protocols: names(timed.map(({ row }) => row)), is: [Math.min(...ms), Math.max(...ms)] };
+  return { protocols: protocolNames(timed.map(({ row }) => row)), is: [Math.min(...ms), Math.max(...ms)] };
 }
 
-function two(rows: readonly Row[]): Difference[] {
-  const believing = rows.filter(hasTwo);
+function findTwoLeaders(rows: readonly Row[]): Difference[] {
+  const believing = rows.filter(hasTwoLeaders);
   if (believing.length === 0) return [];
   const groups = groupRows(believing, ({ twoLeadersMs, twoLeadersUntil: until }): Two => {
     return until === null ? { ms: twoLeadersMs ?? 0 } : { until };
@@ -130,36 +133,36 @@ function two(rows: readonly Row[]): Difference[] {
     {
       kind: "two",
       groups,
-      never: names(rows.filter((row) => !hasTwo(row))),
-      unguarded: names(among(onlyElecting)),
-      refused: names(among(numbered)),
-      both: names(among(counting).filter(({ twoLeadersUntil }) => twoLeadersUntil !== null)),
+      never: protocolNames(rows.filter((row) => !hasTwoLeaders(row))),
+      unguarded: protocolNames(among(unfencedProtocols)),
+      refused: protocolNames(among(fencedProtocols)),
+      both: protocolNames(among(configurableQuorumProtocols).filter(({ twoLeadersUntil }) => twoLeadersUntil !== null)),
     },
   ];
 }
 
 /** The protocols that only elect a leader. They attach no term or epoch to its actions, so they cannot fence it. */
-const onlyElecting = ["znode-race", "curator"];
+const unfencedProtocols = ["znode-race", "curator"];
 
 /** The protocols in which a leader's messages carry its term or epoch, so servers can reject a stale leader. */
-const numbered = ["zookeeper", "raft", "kafka-controller"];
+const fencedProtocols = ["zookeeper", "raft", "kafka-controller"];
 
 /** The protocols whose quorum size is a setting, which may be too low to prevent two leaders. */
-const counting = ["elasticsearch"];
+const configurableQuorumProtocols = ["elasticsearch"];
 
-function hasTwo({ twoLeadersMs }: Row): boolean {
+function hasTwoLeaders({ twoLeadersMs }: Row): boolean {
   return twoLeadersMs !== 0;
 }
 
-function writes(rows: readonly Row[]): Difference[] {
+function compareWrites(rows: readonly Row[]): Difference[] {
   const fates = groupRows(rows, ({ write }) => write).flatMap(({ protocols, is }) =>
     is === "none" || is === "outside" ? [] : [{ protocols, is }],
   );
   if (fates.length === 0) return [];
-  return [{ kind: "writes", fates, outside: names(rows.filter(({ write }) => write === "outside")) }];
+  return [{ kind: "writes", fates, outside: protocolNames(rows.filter(({ write }) => write === "outside")) }];
 }
 
-function chance(rows: readonly Row[]): Difference[] {
+function findRandomOutcomes(rows: readonly Row[]): Difference[] {
   const divided = rows.flatMap(({ protocol, runs }) => (runs && runs.leaders.length > 1 ? [{ protocol, runs }] : []));
   const [first] = divided;
   if (!first) return [];
@@ -167,8 +170,8 @@ function chance(rows: readonly Row[]): Difference[] {
   return [{ kind: "chance", count: first.runs.count, protocols }];
 }
 
-function choice(rows: readonly Row[]): Difference[] {
-  const led = rows.flatMap((row) => (row.eligible === null || !isWholeChoice(row) ? [] : [row]));
+function compareEligible(rows: readonly Row[]): Difference[] {
+  const led = rows.flatMap((row) => (row.eligible === null || !isEligibleListComplete(row) ? [] : [row]));
   const groups = groupRows(led, ({ eligible }) => eligible ?? []);
   const several = groups.filter(({ is }) => is.length > 1);
   const one = groups.flatMap(({ protocols, is: [first, ...others] }) =>
@@ -179,23 +182,23 @@ function choice(rows: readonly Row[]): Difference[] {
 }
 
 /** Whether the row has a leader and its eligible servers include the winners of all runs. */
-function isWholeChoice({ leader, eligible, runs }: Row): boolean {
+function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));
 }
 
 /** The protocols in which all servers watch the leader's znode. */
-const ofOneZnode = ["znode-race", "kafka-controller"];
+const singleZnodeProtocols = ["znode-race", "kafka-controller"];
 
-function watches(rows: readonly Row[]): Difference[] {
+function compareWatches(rows: readonly Row[]): Difference[] {
   const inLine = rows.find(({ protocol }) => protocol === "curator");
   const few = inLine?.watches ?? 0;
-  const herds = rows.filter(({ protocol, watches }) => ofOneZnode.includes(protocol) && (watches ?? 0) > few);
+  const herds = rows.filter(({ protocol, watches }) => singleZnodeProtocols.includes(protocol) && (watches ?? 0) > few);
   if (!inLine || few === 0 || herds.length === 0) return [];
   const groups = groupRows([inLine, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
   return [{ kind: "watches", groups }];
 }
 
-function names(rows: readonly Row[]): string[] {
+function protocolNames(rows: readonly Row[]): string[] {
   return rows.map(({ protocol }) => protocol);
 }

@@ -70,7 +70,7 @@ export class RunStatistics {
       chance,
       median: this.#numbers(median, medianSpan),
       worst: this.#numbers((values) => values.reduce((a, b) => Math.max(a, b)), worstSpan),
-      leaders: [...this.#leaders].map(([leader, runs]) => ({ leader, runs })).sort(mostFirst),
+      leaders: [...this.#leaders].map(([leader, runs]) => ({ leader, runs })).sort(mostRunsFirst),
       histogram: { buckets: buildHistogram(finite), none: this.#without.length - finite.length },
       writes: [...this.#writes].map(([write, runs]) => ({ write, runs })).sort((a, b) => b.runs - a.runs),
     };
@@ -123,9 +123,9 @@ function stepsOf({ until }: Span): number {
   return until === "end" ? Number.MAX_SAFE_INTEGER : (until ?? 0);
 }
 
-type Led = Runs["leaders"][number];
+type LeaderCount = Runs["leaders"][number];
 
 /** Orders leaders by number of runs, descending. On a tie, the lower sid comes first and "no leader" comes last. */
-function mostFirst(a: Led, b: Led): number {
+function mostRunsFirst(a: LeaderCount, b: LeaderCount): number {
   return b.runs - a.runs || (a.leader ?? Number.POSITIVE_INFINITY) - (b.leader ?? Number.POSITIVE_INFINITY);
 }

@@ -65,7 +65,7 @@ export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Parti
   readonly parts?: ProtocolExplanation<F>["parts"];
 }
 
-interface Asked {
+interface JsonOptions {
   readonly format: "json" | "document";
   /** Whether to output only the answer. */
   readonly brief?: true | undefined;
@@ -78,18 +78,19 @@ interface Asked {
 export function renderExplanationJson(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
-  asked: Asked,
+  asked: JsonOptions,
 ): string {
   const envelope: Envelope = { type: "explanation", version: 1, protocol: trace.header.protocol };
-  const told = asked.format === "json" ? apart(explanation, trace, asked) : together(explanation, trace, asked);
+  const told =
+    asked.format === "json" ? toLegacyJson(explanation, trace, asked) : toDocument(explanation, trace, asked);
   const hex = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
   return `${escapeJsonForTerminal(JSON.stringify({ ...envelope, ...told }, hex, 2))}\n`;
 }
 
-function apart(
+function toLegacyJson(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { result }: ProtocolTrace,
-  { brief, cutAfter, placeOf }: Asked,
+  { brief, cutAfter, placeOf }: JsonOptions,
 ): Omit<ProtocolExplanationJson<Fact>, keyof Envelope> {
   const placed = <S extends Statement<Fact>>(told: S): S => ({ ...told, lines: told.lines.map(placeOf) });
   return {
@@ -99,10 +100,10 @@ function apart(
   };
 }
 
-function together(
+function toDocument(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { header, result }: ProtocolTrace,
-  { brief, cutAfter, placeOf }: Asked,
+  { brief, cutAfter, placeOf }: JsonOptions,
 ): Omit<WholeDocument<Fact>, keyof Envelope> | Omit<BriefDocument<Fact>, keyof Envelope> {
   const proven = ({ fact, lines }: Statement<Fact>): Proven<Fact> => ({ ...fact, events: lines.map(placeOf) });
   const short = {

@@ -26,33 +26,33 @@ import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../
 import { renderExplanationJson } from "./explanation-json.ts";
 
 /** A trace with the input line number of each event (`places`) and, if it is truncated, its last usable line. */
-interface Placed {
+interface LocatedTrace {
   readonly trace: ProtocolTrace;
   readonly places: readonly number[];
   readonly cutAfter: number | undefined;
 }
 
 /** The parts of a protocol that are needed to explain a scenario or a trace. */
-interface Explaining extends Pick<ProtocolService, "name" | "simulate"> {
+interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate"> {
   readonly presenter: ProtocolModule["presenter"];
 }
 
 /** Explains a scenario (which is simulated first) or a trace, using the protocol's own messages. */
 export async function explainActorProtocol(
-  { presenter, simulate }: Explaining,
+  { presenter, simulate }: ExplainableProtocol,
   source: Source,
   options: ExplainOptions,
   style: () => Style,
 ): Promise<ExplainResult> {
   const { step } = options;
-  const placed = source.kind === "trace" ? await readWhole(source) : simulated(simulate, source.cluster);
+  const placed = source.kind === "trace" ? await readTrace(source) : simulateTrace(simulate, source.cluster);
   checkStep(step, viewOf(placed.trace));
-  const explanation = asFarAsKnown(presenter.explain(placed.trace), placed.trace);
+  const explanation = replaceAnswerIfTruncated(presenter.explain(placed.trace), placed.trace);
   const met = placed.trace.result?.expect !== "failed";
   const { format, brief } = options;
   if (format === "json" || format === "document") {
-    const asked = { format, brief, cutAfter: placed.cutAfter, placeOf: placeIn(placed) };
-    return { text: renderExplanationJson(ofStep(explanation, step), placed.trace, asked), met };
+    const asked = { format, brief, cutAfter: placed.cutAfter, placeOf: inputLineMapper(placed) };
+    return { text: renderExplanationJson(selectStep(explanation, step), placed.trace, asked), met };
   }
   const look = style();
   const { messages } = look;
@@ -69,12 +69,12 @@ export async function explainActorProtocol(
     const short = presenter.short.words(language);
     // In a truncated trace any server might still win, so do not explain why the others lost.
     const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
-    const story = { ...inShort(explanation, { all, short }, placed.trace, step), others, cut: cutText };
-    if (options.brief) return { text: briefly(story.answer, cutText, language), met };
+    const story = { ...formatShortExplanation(explanation, { all, short }, placed.trace, step), others, cut: cutText };
+    if (options.brief) return { text: formatBrief(story.answer, cutText, language), met };
     return { text: print(buildShortExplanationBlocks(story, frame, messages)), met };
   }
-  const told = inWords(ofStep(explanation, step), all, placed);
-  if (options.brief) return { text: briefly(told.answer.text, cutText, language), met };
+  const told = formatFullExplanation(selectStep(explanation, step), all, placed);
+  if (options.brief) return { text: formatBrief(told.answer.text, cutText, language), met };
   const blocks = buildFullExplanationBlocks(told, {
     messages,
     words,
@@ -85,13 +85,13 @@ export async function explainActorProtocol(
 }
 
 /** Keeps only the part for the given step (numbered from 1). Keeps everything if `step` is undefined. */
-function ofStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
+function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
   if (step === undefined) return explanation;
   return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
 }
 
 /** Formats the answer as one line, followed by the truncation notice if there is one. */
-function briefly(answer: string, cut: string | undefined, language: Language): string {
+function formatBrief(answer: string, cut: string | undefined, language: Language): string {
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
@@ -102,14 +102,17 @@ interface Cut extends Fact {
 }
 
 /** Replaces the answer with a `cut` fact if the trace is truncated, because the final outcome is then unknown. */
-function asFarAsKnown(explanation: ProtocolExplanation<Fact>, trace: ProtocolTrace): ProtocolExplanation<Fact> {
+function replaceAnswerIfTruncated(
+  explanation: ProtocolExplanation<Fact>,
+  trace: ProtocolTrace,
+): ProtocolExplanation<Fact> {
   if (trace.result) return explanation;
   const leaders = viewOf(trace).leadersAt(trace.events.length);
   const fact: Cut = { kind: "cut", leading: sidsOf(leaders) };
   return { ...explanation, answer: { fact, lines: leaders.flatMap(({ began }) => (began ? [began.line] : [])) } };
 }
 
-function simulated(simulate: ProtocolService["simulate"], cluster: Cluster): Placed {
+function simulateTrace(simulate: ProtocolService["simulate"], cluster: Cluster): LocatedTrace {
   const events: ProtocolEvent[] = [];
   const result = simulate(cluster, (event) => events.push(event as ProtocolEvent), {
     keepsEvents: true,
@@ -118,7 +121,7 @@ function simulated(simulate: ProtocolService["simulate"], cluster: Cluster): Pla
   return { trace, places: events.map((_, at) => at + 2), cutAfter: undefined };
 }
 
-async function readWhole({ name, lines }: Extract<Source, { kind: "trace" }>): Promise<Placed> {
+async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): Promise<LocatedTrace> {
   let header: ProtocolTrace["header"] | undefined;
   let result: ProtocolResult | undefined;
   let cutAfter: number | undefined;
@@ -147,12 +150,12 @@ async function readWhole({ name, lines }: Extract<Source, { kind: "trace" }>): P
 }
 
 /** Returns a function that converts a trace line number to its line in the input, which may contain other lines. */
-function placeIn({ places }: Placed): (line: number) => number {
+function inputLineMapper({ places }: LocatedTrace): (line: number) => number {
   return (line) => places[line - 2] ?? line;
 }
 
 /** Builds the short explanation: one paragraph per step, with repeated rules shortened or omitted. */
-function inShort(
+function formatShortExplanation(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
   { header, result }: ProtocolTrace,
@@ -184,10 +187,10 @@ function inShort(
   };
 }
 
-function inWords(
+function formatFullExplanation(
   explanation: ProtocolExplanation<Fact>,
   words: FactMessages<Fact>,
-  placed: Placed,
+  placed: LocatedTrace,
 ): FullExplanationText {
   const { answer, parts, today } = explanation;
   const { header, result } = placed.trace;
@@ -196,7 +199,7 @@ function inWords(
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
     return sanitize(word(fact));
   };
-  const told = ({ fact, lines }: Statement<Fact>) => ({ text: say(fact), lines: lines.map(placeIn(placed)) });
+  const told = ({ fact, lines }: Statement<Fact>) => ({ text: say(fact), lines: lines.map(inputLineMapper(placed)) });
   return {
     answer: told(answer),
     parts: parts.map((part) => ({

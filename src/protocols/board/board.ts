@@ -55,11 +55,11 @@ export function renderProtocolBoard<E extends OwnEvent>(
           ...(part.beside ? [part.beside.head] : []),
         ],
         ...(counts !== undefined && { counts }),
-        rows: quiet(rows),
+        rows: dimUnchangedCells(rows),
       },
-      join: (heads) => joined(heads, words.columns),
+      join: (heads) => joinHeadings(heads, words.columns),
     },
-    ...part.below(asked.map(({ segment }) => segment)).map(cleaned),
+    ...part.below(asked.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
       ...describeLeaderOverlaps(asked, context),
       // The headline of a long board scrolls out of view, so repeat the result at the end.
@@ -79,7 +79,7 @@ function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: B
 }
 
 /** Marks cells that are unchanged from the row above, so that they are dimmed. Also sanitizes all cell text. */
-function quiet(rows: readonly BoardRow[]): BoardRow[] {
+function dimUnchangedCells(rows: readonly BoardRow[]): BoardRow[] {
   return rows.map((row, at) => ({
     ...row,
     cells: row.cells.map((cell, column) => {
@@ -90,11 +90,11 @@ function quiet(rows: readonly BoardRow[]): BoardRow[] {
 }
 
 /** Builds the heading of merged columns: the servers as one list, followed by any other headings. */
-function joined(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
+function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");
 }
 
-function cleaned(block: Block): Block {
+function sanitizeBlock(block: Block): Block {
   return "text" in block ? { ...block, text: sanitize(block.text) } : block;
 }

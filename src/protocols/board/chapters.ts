@@ -107,7 +107,7 @@ function cellOf<E extends OwnEvent>(sid: number, index: number, context: BoardCo
   const status = context.view.servers.of(sid, index);
   if (!status || status.presence === "off") return { text: context.words.holding.off, shape: "off" };
   const line = context.view.lineBefore(index);
-  return { shape: shapeOf(status), line, ...wordedCell(sid, index, status, context) };
+  return { shape: shapeOf(status), line, ...describeCell(sid, index, status, context) };
 }
 
 function shapeOf({ presence, state }: ServerStatus): CellShape {
@@ -116,7 +116,7 @@ function shapeOf({ presence, state }: ServerStatus): CellShape {
   return state === "FOLLOWING" || state === "OBSERVING" ? "follows" : "vote";
 }
 
-function wordedCell<E extends OwnEvent>(
+function describeCell<E extends OwnEvent>(
   sid: number,
   index: number,
   status: ServerStatus,

@@ -13,7 +13,7 @@ export interface LeaderChange {
 }
 
 /** A step-down and an election within this many ms are shown as one row. */
-const atOnceMs = 100;
+const takeoverWindowMs = 100;
 
 /**
  * Finds the leader changes within a step, ignoring leaderships shorter than 1 ms. Direct effects of the step, such as
@@ -30,7 +30,7 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
     const isOfStep = segment.step !== undefined && t === segment.start && isStopped;
     if (elected.length === 0 && (isOfStep || left.length === 0)) continue;
     const previous = changes.at(-1);
-    const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= atOnceMs;
+    const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= takeoverWindowMs;
     if (takesOver) changes.pop();
     changes.push({ t, index: takesOver ? previous.index : first, electedAt: first, elected, left });
   }

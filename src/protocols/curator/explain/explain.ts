@@ -24,7 +24,7 @@ type CuratorStep = Step<CuratorTrace["events"][number]>;
 
 /** Builds the explanation of a Curator trace. The leader is the server that is first in the queue. */
 export function explain(trace: CuratorTrace): ProtocolExplanation<CuratorFact> {
-  const inTurns = turnsOf(trace);
+  const inTurns = requeueModeOf(trace);
   const own: CuratorFact = inTurns ? { kind: "rounds", inTurns } : { kind: "keeps" };
   return {
     answer: answerOf(trace, inTurns),
@@ -47,7 +47,7 @@ function wasInterrupted(trace: CuratorTrace): boolean {
 }
 
 /** Returns the LeaderSelector's requeue mode, or null if the recipe is LeaderLatch. */
-function turnsOf(trace: CuratorTrace): RequeueMode | null {
+function requeueModeOf(trace: CuratorTrace): RequeueMode | null {
   const { recipe, autoRequeue } = optionsOf(trace);
   if (recipe === "LeaderLatch") return null;
   return autoRequeue ? "again" : "once";
@@ -75,28 +75,30 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
   const of = viewOf(trace).steps.length;
   const options = optionsOf(trace);
   const what = sortFacts<CuratorFact>([
-    ...stops(step, Math.floor((options.sessionTimeout * 2) / 3)),
+    ...stopFacts(step, Math.floor((options.sessionTimeout * 2) / 3)),
     ...sessionExpiryFacts(trace, step, options.sessionTimeout),
     ...overlapAndFencingFacts(trace, step),
     ...expiryNoticeFacts(trace, step),
-    ...(inTurns ? turns(step, options.turnMs, inTurns) : [...wakings(step), ...leads(step), ...waits(step)]),
+    ...(inTurns
+      ? turnFacts(step, options.turnMs, inTurns)
+      : [...wakeUpFacts(step), ...newLeaderFacts(step), ...waitingFacts(step)]),
     // Handing over a turn takes a few ms. Report only gaps longer than a turn, which mean that a server failed.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
   ]);
   const told: Statement<CuratorFact>[] = what.length > 0 ? what : [{ fact: { kind: "nothing" }, lines: [] }];
-  return { heading: { kind: "step", number, of, action }, at: start, told: [...line(step), ...told] };
+  return { heading: { kind: "step", number, of, action }, at: start, told: [...queueFacts(step), ...told] };
 }
 
-function line({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
+function queueFacts({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const at = events.findIndex(({ type }) => type === "queue");
   const sids = findQueues(events).before.map(({ sid }) => sid);
   return sids.length === 0 ? [] : [{ fact: { kind: "line", sids }, lines: [lineOf(at)] }];
 }
 
 /** Returns facts about leaders that gave up after losing their connection, and about servers that were closed. */
-function stops({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
+function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
   const resumed = parseSidList(step.action["resume"]);
   return (events as readonly TracedCuratorEvent[]).flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "state") return [];
@@ -113,7 +115,7 @@ function stops({ events, lineOf, start, step }: CuratorStep, silence: number): S
 }
 
 /** Returns one fact per deleted queue znode, naming the servers whose watches fired. */
-function wakings({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
+function wakeUpFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "znode" || event.change !== "deleted" || event.owner === null) return [];
@@ -129,7 +131,7 @@ function wakings({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[]
   });
 }
 
-function leads({ events: any, lineOf, start }: CuratorStep): Statement<CuratorFact>[] {
+function newLeaderFacts({ events: any, lineOf, start }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "state" || event.to !== "LEADING") return [];
@@ -141,7 +143,7 @@ function leads({ events: any, lineOf, start }: CuratorStep): Statement<CuratorFa
 }
 
 /** Returns a fact for each server that starts watching the znode ahead of its own. */
-function waits({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
+function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "watch" || event.change !== "set") return [];
@@ -153,7 +155,7 @@ function waits({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   });
 }
 
-function turns({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
+function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   const began = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
   // The server that had the turn when the step began comes first.
@@ -177,7 +179,7 @@ export function summarize(trace: CuratorTrace): Summary {
   }
   return {
     watches,
-    attempts: { count: count(looked), unit: "attempt" },
+    attempts: { count: count(isLeadershipCheck), unit: "attempt" },
     write: "outside",
     ...measureZnodeOutages(trace),
   };
@@ -187,7 +189,7 @@ export function summarize(trace: CuratorTrace): Summary {
  * Whether the event is the result of a leadership check: becoming leader, setting a watch, or finding the preceding
  * znode already deleted.
  */
-function looked(event: TracedCuratorEvent): boolean {
+function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";
   if (event.type === "refused") return event.request === "get";
   return event.type === "watch" && event.change === "set";

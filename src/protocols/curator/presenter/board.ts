@@ -18,7 +18,7 @@ import { shortExplanation } from "./short-explanation.ts";
 type View = TraceView<CuratorTrace["events"][number]>;
 
 /** Maximum number of queued servers shown in a cell. */
-const longest = 6;
+const maxQueueLength = 6;
 
 export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (
   trace,
@@ -31,7 +31,7 @@ export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, Curat
   return renderProtocolBoard(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: messagesOf(language).words.above(inTurns),
-    beside: { head: words.lineOf, cell: (index) => ({ text: words.line(lineAt(view, index), longest) }) },
+    beside: { head: words.lineOf, cell: (index) => ({ text: words.line(queueAt(view, index), maxQueueLength) }) },
     cell: (sid, { state }, index) => cellOf(view, { sid, state, index }, words),
     step: ({ command }) => messagesOf(language).short.command(command),
     elected: words.leadsNow,
@@ -47,7 +47,7 @@ export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, Curat
 };
 
 /** Returns the sids in the queue, in order, just before the event at `index`. */
-function lineAt(view: View, index: number): readonly number[] {
+function queueAt(view: View, index: number): readonly number[] {
   const queues = view.ofType("queue");
   const last = queues.findLast((queue) => queue.index < index) ?? queues[0];
   return last?.event.places.map(({ sid }) => sid) ?? [];
@@ -58,7 +58,7 @@ function cellOf(
   server: { readonly sid: number; readonly state: ServerState; readonly index: number },
   words: ZnodeBoardMessages,
 ): BoardCell | undefined {
-  const line = lineAt(view, server.index);
+  const line = queueAt(view, server.index);
   const place = line.indexOf(server.sid);
   const ahead = line[place - 1];
   const follows =

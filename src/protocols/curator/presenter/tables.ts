@@ -22,7 +22,7 @@ export function renderSection(
 ): Block[] {
   const own = events as readonly TracedCuratorEvent[];
   const { table } = messagesOf(language).words;
-  const blocks = optionsOf(trace).recipe === "LeaderSelector" ? turns(own, language) : [];
+  const blocks = optionsOf(trace).recipe === "LeaderSelector" ? renderTurnsTable(own, language) : [];
   const fired = own.filter((event) => event.type === "watch" && event.change === "fired").length;
   const rows = rowsOf(own, language, signs);
   if (blocks.length === 0 && rows.length > 0) {
@@ -42,7 +42,7 @@ function rowsOf(events: readonly TracedCuratorEvent[], language: Language, { arr
     return place < 0 ? "-" : String(place + 1);
   };
   const start = events[0]?.t ?? 0;
-  return linesOf(events).map(({ sid, znode, happenings }) => {
+  return buildZnodeHistories(events).map(({ sid, znode, happenings }) => {
     const places = [placeIn(before, znode), placeIn(after, znode)];
     const [was, is] = places;
     const ahead = before[before.findIndex((place) => place.znode === znode) - 1];
@@ -57,18 +57,19 @@ function rowsOf(events: readonly TracedCuratorEvent[], language: Language, { arr
   });
 }
 
-interface Line extends QueuePlace {
+interface ZnodeHistory extends QueuePlace {
   readonly happenings: { readonly t: number; readonly happening: CuratorTraceEvent }[];
 }
 
 /** Returns one entry per queue znode, with its events. A server's events are attached to its newest znode. */
-function linesOf(events: readonly TracedCuratorEvent[]): Line[] {
-  const lines: Line[] = [];
+function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
+  const lines: ZnodeHistory[] = [];
   let places: readonly QueuePlace[] = [];
   const newest = (sid: number) => lines.findLast((line) => line.sid === sid);
   for (const event of events) {
     const { t } = event;
-    const add = (line: Line | undefined, happening: CuratorTraceEvent) => line?.happenings.push({ t, happening });
+    const add = (line: ZnodeHistory | undefined, happening: CuratorTraceEvent) =>
+      line?.happenings.push({ t, happening });
     switch (event.type) {
       case "queue":
         places = event.places;
@@ -100,7 +101,7 @@ function linesOf(events: readonly TracedCuratorEvent[]): Line[] {
         break;
       }
       case "state": {
-        const happening = becoming(event.to, event.reason);
+        const happening = classifyStateChange(event.to, event.reason);
         if (happening) add(newest(event.sid), { kind: happening });
         break;
       }
@@ -111,13 +112,13 @@ function linesOf(events: readonly TracedCuratorEvent[]): Line[] {
   return lines;
 }
 
-function becoming(to: string, reason: string): "crash" | "leads" | "suspended" | "closed" | undefined {
+function classifyStateChange(to: string, reason: string): "crash" | "leads" | "suspended" | "closed" | undefined {
   if (to === "DOWN") return "crash";
   if (to === "LEADING") return "leads";
   return reason === "suspended" || reason === "closed" ? reason : undefined;
 }
 
-function turns(events: readonly TracedCuratorEvent[], language: Language): Block[] {
+function renderTurnsTable(events: readonly TracedCuratorEvent[], language: Language): Block[] {
   const { table } = messagesOf(language).words;
   const rows: string[][] = [];
   const start = events[0]?.t ?? 0;

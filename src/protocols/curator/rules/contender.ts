@@ -22,7 +22,7 @@ import {
   type Role,
 } from "./types.ts";
 
-interface Done {
+interface ContenderStep {
   readonly contender: Contender;
   readonly effects: readonly CuratorEffect[];
 }
@@ -33,17 +33,17 @@ interface Draft {
 }
 
 /** Handles one input and returns the contender's new state and effects. */
-export function contenderStep(contender: Contender, input: Input<CuratorMessage>): Done {
+export function contenderStep(contender: Contender, input: Input<CuratorMessage>): ContenderStep {
   if (input.kind === "initial-leader") return withLeader(contender, input.leader, input.up);
   const step = clientStep(contender.client, input);
   const known = step.client === contender.client ? contender : { ...contender, client: step.client };
   const draft: Draft = { contender: known, effects: [...step.effects] };
-  if (input.kind === "start") become(draft, "LOOKING", input.reason);
+  if (input.kind === "start") changeRole(draft, "LOOKING", input.reason);
   if (input.kind === "timer" && input.name === "turn") endTurn(draft);
   if (input.kind === "command" && input.name === "close") close(draft, input.argument);
   if (input.kind === "release") release(draft);
-  if (step.news !== null) hear(draft, step.news);
-  for (const reply of step.replies) read(draft, reply);
+  if (step.news !== null) onSessionChange(draft, step.news);
+  for (const reply of step.replies) onReply(draft, reply);
   return draft;
 }
 
@@ -57,7 +57,7 @@ export function initialPath(options: Contender["options"], place: number): strin
   return prefixOf(options) + String(place).padStart(10, "0");
 }
 
-function withLeader(contender: Contender, leader: number, up: readonly number[]): Done {
+function withLeader(contender: Contender, leader: number, up: readonly number[]): ContenderStep {
   const { options, sid } = contender;
   const { client, effects } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
   const queue = initialQueue(leader, up);
@@ -73,54 +73,54 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
   };
 }
 
-function hear(draft: Draft, news: SessionNews): void {
+function onSessionChange(draft: Draft, news: SessionNews): void {
   if (draft.contender.role === "OBSERVING") {
     // A selector that was interrupted while disconnected deletes its znode only after it reconnects
     // (LockInternals.deleteOurPathQuietly).
-    if (news === "reconnected") leave(draft);
+    if (news === "reconnected") deleteZnode(draft);
     else if (news === "expired") draft.contender = { ...draft.contender, node: null };
     return;
   }
   const selector = draft.contender.options.recipe === "LeaderSelector";
   switch (news) {
     case "connected":
-      enter(draft);
+      createZnode(draft);
       break;
     case "suspended":
-      if (selector || draft.contender.role === "LEADING") stop(draft, "suspended");
+      if (selector || draft.contender.role === "LEADING") stopLeadingOrWaiting(draft, "suspended");
       break;
     case "reconnected":
       if (draft.contender.creating) break;
       // A latch keeps its place (LeaderLatch.handleStateChange). A selector was interrupted, so it queues again.
       if (selector) requeue(draft);
-      else look(draft);
+      else listQueue(draft);
       break;
     case "expired":
       draft.contender = { ...draft.contender, node: null, creating: false };
-      stop(draft, "session-expired");
+      stopLeadingOrWaiting(draft, "session-expired");
       break;
   }
 }
 
-function read(draft: Draft, reply: Reply): void {
+function onReply(draft: Draft, reply: Reply): void {
   switch (reply.kind) {
     case "created":
       draft.contender = { ...draft.contender, node: reply.path, creating: false };
-      if (draft.contender.role === "OBSERVING") leave(draft);
-      else look(draft);
+      if (draft.contender.role === "OBSERVING") deleteZnode(draft);
+      else listQueue(draft);
       break;
     case "names":
-      judge(draft, reply.names);
+      checkLeadership(draft, reply.names);
       break;
     case "znode":
-      if (reply.path === draft.contender.before?.path) wait(draft, reply.znode?.owner ?? null);
+      if (reply.path === draft.contender.before?.path) waitBehind(draft, reply.znode?.owner ?? null);
       break;
     case "failed":
       // The preceding znode was already deleted, so check the queue again.
-      if (reply.request === "get" && reply.path === draft.contender.before?.path) look(draft);
+      if (reply.request === "get" && reply.path === draft.contender.before?.path) listQueue(draft);
       break;
     case "watch":
-      if (reply.path === draft.contender.before?.path) look(draft);
+      if (reply.path === draft.contender.before?.path) listQueue(draft);
       break;
     case "done":
     case "connected":
@@ -134,36 +134,36 @@ function read(draft: Draft, reply: Reply): void {
  * Becomes leader if this server's znode is the lowest; otherwise watches the one before it
  * (LeaderLatch.checkLeadership).
  */
-function judge(draft: Draft, names: readonly string[]): void {
+function checkLeadership(draft: Draft, names: readonly string[]): void {
   const { node, options, client } = draft.contender;
   if (node === null) return;
   const paths = names.map((name) => `${parentOf(options)}/${name}`).sort();
   const place = paths.indexOf(node);
   const ahead = paths[place - 1];
   if (place === 0) {
-    lead(draft);
+    becomeLeader(draft);
   } else if (ahead !== undefined && client.session !== null) {
     draft.contender = { ...draft.contender, before: { path: ahead, owner: null } };
-    ask(draft, { kind: "get", session: client.session, path: ahead, watch: true });
+    sendRequest(draft, { kind: "get", session: client.session, path: ahead, watch: true });
   }
 }
 
-function lead(draft: Draft): void {
+function becomeLeader(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   if (role === "LEADING") return;
   draft.contender = { ...draft.contender, before: null };
-  become(draft, "LEADING", "lowest");
+  changeRole(draft, "LEADING", "lowest");
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
-  tell(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
+  emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
   // Only the first turn in a step is timed. A second turn lasts until the next step, or the rotation would never end.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
-function wait(draft: Draft, owner: number | null): void {
+function waitBehind(draft: Draft, owner: number | null): void {
   const { before } = draft.contender;
   draft.contender = { ...draft.contender, before: before && { ...before, owner } };
-  become(draft, "FOLLOWING", "behind");
+  changeRole(draft, "FOLLOWING", "behind");
 }
 
 /**
@@ -173,14 +173,14 @@ function wait(draft: Draft, owner: number | null): void {
 function endTurn(draft: Draft): void {
   const { role, options } = draft.contender;
   if (role !== "LEADING") return;
-  tell(draft, { type: "turn", sid: draft.contender.sid, change: "ends" });
-  become(draft, options.autoRequeue ? "LOOKING" : "OBSERVING", "turn-over");
+  emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "ends" });
+  changeRole(draft, options.autoRequeue ? "LOOKING" : "OBSERVING", "turn-over");
   requeue(draft);
 }
 
 function requeue(draft: Draft): void {
-  leave(draft);
-  if (draft.contender.options.autoRequeue) enter(draft);
+  deleteZnode(draft);
+  if (draft.contender.options.autoRequeue) createZnode(draft);
 }
 
 /** Resets the turn count at the start of a step. A leader that was holding its second turn now starts its timer. */
@@ -191,15 +191,15 @@ function release(draft: Draft): void {
 }
 
 /** Gives up leadership, or stops waiting for the preceding znode. */
-function stop(draft: Draft, reason: "suspended" | "session-expired" | "closed"): void {
+function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expired" | "closed"): void {
   const { role, sid, options } = draft.contender;
   if (role === "LEADING" && options.recipe === "LeaderSelector") {
-    tell(draft, { type: "turn", sid, change: "interrupted" });
+    emitEvent(draft, { type: "turn", sid, change: "interrupted" });
     draft.effects.push({ kind: "cancel", name: "turn" });
   }
   draft.contender = { ...draft.contender, before: null };
   const stands = reason !== "closed" && (options.recipe === "LeaderLatch" || options.autoRequeue);
-  become(draft, stands ? "LOOKING" : "OBSERVING", reason);
+  changeRole(draft, stands ? "LOOKING" : "OBSERVING", reason);
 }
 
 /**
@@ -210,45 +210,45 @@ function stop(draft: Draft, reason: "suspended" | "session-expired" | "closed"):
 function close(draft: Draft, sids: unknown): void {
   if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;
   const { before, client, options } = draft.contender;
-  stop(draft, "closed");
-  leave(draft);
+  stopLeadingOrWaiting(draft, "closed");
+  deleteZnode(draft);
   if (before === null || client.session === null || options.recipe === "LeaderSelector") return;
-  ask(draft, { kind: "removeWatches", session: client.session, path: before.path });
+  sendRequest(draft, { kind: "removeWatches", session: client.session, path: before.path });
 }
 
-function enter(draft: Draft): void {
+function createZnode(draft: Draft): void {
   const { client, sid, options } = draft.contender;
   if (client.session === null) return;
   const path = prefixOf(options);
   const { session } = client;
   draft.contender = { ...draft.contender, creating: true };
-  ask(draft, { kind: "create", session, path, data: String(sid), ephemeral: true, sequential: true });
+  sendRequest(draft, { kind: "create", session, path, data: String(sid), ephemeral: true, sequential: true });
 }
 
-function leave(draft: Draft): void {
+function deleteZnode(draft: Draft): void {
   const { client, node } = draft.contender;
   if (client.session === null || node === null) return;
   draft.contender = { ...draft.contender, node: null, before: null };
-  ask(draft, { kind: "delete", session: client.session, path: node });
+  sendRequest(draft, { kind: "delete", session: client.session, path: node });
 }
 
-function look(draft: Draft): void {
+function listQueue(draft: Draft): void {
   const { client, options } = draft.contender;
   if (client.session === null) return;
-  ask(draft, { kind: "children", session: client.session, path: parentOf(options), watch: false });
+  sendRequest(draft, { kind: "children", session: client.session, path: parentOf(options), watch: false });
 }
 
-function become(draft: Draft, to: Exclude<Role, "DOWN">, reason: string): void {
+function changeRole(draft: Draft, to: Exclude<Role, "DOWN">, reason: string): void {
   const { role: from, sid } = draft.contender;
   if (from === to) return;
   draft.contender = { ...draft.contender, role: to };
-  tell(draft, { type: "state", sid, from, to, reason });
+  emitEvent(draft, { type: "state", sid, from, to, reason });
 }
 
-function ask(draft: Draft, message: Request): void {
+function sendRequest(draft: Draft, message: Request): void {
   draft.effects.push({ kind: "send", to: "zookeeper", message });
 }
 
-function tell(draft: Draft, event: CuratorEvent): void {
+function emitEvent(draft: Draft, event: CuratorEvent): void {
   draft.effects.push({ kind: "event", event });
 }

@@ -10,19 +10,19 @@ import type { ZenFact } from "./facts.ts";
 export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
 export type ZenStatement = Statement<ZenFact>;
 /** An Elasticsearch event with its time. */
-type Own = ZenEvent & { readonly t: number };
+type TimedZenEvent = ZenEvent & { readonly t: number };
 
 /** Lists the events in a range with their positions, skipping `step`, `message` and `settled` events. */
 export function listZenEvents(
   trace: ZenTrace,
   { from, to }: Range = { from: 0, to: trace.events.length },
-): Occurrence<Own>[] {
+): Occurrence<TimedZenEvent>[] {
   const view = viewOf(trace);
-  const own: Occurrence<Own>[] = [];
+  const own: Occurrence<TimedZenEvent>[] = [];
   for (let index = from; index < to; index++) {
     const type = trace.events[index]?.type;
     if (type !== "step" && type !== "message" && type !== "settled")
-      own.push(view.occurrence(index) as Occurrence<Own>);
+      own.push(view.occurrence(index) as Occurrence<TimedZenEvent>);
   }
   return own;
 }
@@ -32,24 +32,28 @@ export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement
   const told: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
   const unanswered = new Map<number, number>();
-  let joins: Extract<Own, { type: "joins" }> | undefined;
+  let joins: Extract<TimedZenEvent, { type: "joins" }> | undefined;
   for (const { event, line } of listZenEvents(trace, { from, to })) {
     if (event.type === "unanswered") unanswered.set(event.sid, event.attempt);
     if (event.type === "joins") joins = event;
     const counts = { afterMs: event.t - start, tries: unanswered.get(event.sid) ?? 0 };
     const fact = factOf(event, counts, joins);
-    if (fact) add(told, fact, line);
+    if (fact) addOrMerge(told, fact, line);
   }
   return told;
 }
 
 /** Context of an event: ms since the step began, and the number of the node's unanswered pings. */
-interface Counts {
+interface EventContext {
   readonly afterMs: number;
   readonly tries: number;
 }
 
-function factOf(event: Own, counts: Counts, joins: Extract<Own, { type: "joins" }> | undefined): ZenFact | undefined {
+function factOf(
+  event: TimedZenEvent,
+  counts: EventContext,
+  joins: Extract<TimedZenEvent, { type: "joins" }> | undefined,
+): ZenFact | undefined {
   switch (event.type) {
     case "state":
       return stateFact(event, counts, joins);
@@ -74,7 +78,7 @@ function factOf(event: Own, counts: Counts, joins: Extract<Own, { type: "joins" 
 
 function stateFact(
   { sid, reason, master }: StateEvent,
-  counts: Counts,
+  counts: EventContext,
   joins: { readonly sid: number; readonly have: number; readonly need: number } | undefined,
 ): ZenFact | undefined {
   switch (reason) {
@@ -99,19 +103,19 @@ function stateFact(
 }
 
 /** Appends a fact, or merges it into an earlier one that differs only in its nodes, time or repeat count. */
-function add(told: ZenStatement[], fact: ZenFact, line: number): void {
-  const at = told.findLastIndex((earlier) => sameBut(earlier.fact) === sameBut(fact));
+function addOrMerge(told: ZenStatement[], fact: ZenFact, line: number): void {
+  const at = told.findLastIndex((earlier) => mergeKey(earlier.fact) === mergeKey(fact));
   const earlier = told[at];
-  if (earlier) told[at] = { fact: together(earlier.fact, fact), lines: [...earlier.lines, line] };
+  if (earlier) told[at] = { fact: mergeFacts(earlier.fact, fact), lines: [...earlier.lines, line] };
   else told.push({ fact, lines: [line] });
 }
 
 /** Returns a key for merging facts. It ignores the affected nodes, the time and the repeat count. */
-function sameBut(fact: ZenFact): string {
+function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }
 
-function together(earlier: ZenFact, later: ZenFact): ZenFact {
+function mergeFacts(earlier: ZenFact, later: ZenFact): ZenFact {
   if (earlier.kind === "removed" && later.kind === "removed") {
     return { ...later, nodes: union(earlier.nodes, later.nodes) };
   }

@@ -58,10 +58,10 @@ function answerOf(trace: ZenTrace): ZenStatement {
     const alike = newest === undefined && ordersByStateVersion(trace);
     return { fact: { kind: "master", sid: side.master, sees, newest, alike, have, need, eligible }, lines };
   }
-  return nobody(trace, need, eligible);
+  return noMasterFact(trace, need, eligible);
 }
 
-function nobody(trace: ZenTrace, need: number, eligible: number): ZenStatement {
+function noMasterFact(trace: ZenTrace, need: number, eligible: number): ZenStatement {
   const last = new Map<number, { sees: number; line: number }>();
   for (const { event, line } of listZenEvents(trace)) {
     if (event.type === "pinged") last.set(event.sid, { sees: event.sees.length, line });

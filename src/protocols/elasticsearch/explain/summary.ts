@@ -18,11 +18,11 @@ export function summarize(trace: ZenTrace): Summary {
     if (event.type === "pinged" && event.why !== "named") rounds.set(event.sid, (rounds.get(event.sid) ?? 0) + 1);
   }
   count += Math.max(0, ...rounds.values());
-  return { watches: null, attempts: { count, unit: "round" }, write: "outside", ...served(trace) };
+  return { watches: null, attempts: { count, unit: "round" }, write: "outside", ...measureOutages(trace) };
 }
 
 /** Measures the time without a usable master, meaning one that can reach enough master-eligible nodes. */
-function served(trace: ZenTrace) {
+function measureOutages(trace: ZenTrace) {
   const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));
   return measureTimeWithoutService(trace, {

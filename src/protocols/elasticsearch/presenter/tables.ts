@@ -21,15 +21,15 @@ export function renderSection(
 ): Block[] {
   const words = fullMessagesOf(language);
   const told = collectFacts(trace, part);
-  const before = told.filter(({ fact }) => asLine.has(fact.kind)).map(({ fact }) => words.say(fact));
+  const before = told.filter(({ fact }) => introductoryKinds.has(fact.kind)).map(({ fact }) => words.say(fact));
   const rounds = told.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
   const head = words.columns;
   const rows = rounds.map(({ fact, lines }): Cell[] => [
     [{ text: serverCell(fact.sids) }],
-    [{ text: seen(fact, trace) }],
+    [{ text: formatCandidates(fact, trace) }],
     [{ text: words.enough(fact.sees.length, fact.need), ...(fact.sees.length < fact.need && { tone: "lost" }) }],
     [{ text: words.chooses(fact) }],
-    outcomes(trace, fact, lines, part, words, signs),
+    outcomeCell(trace, fact, lines, part, words, signs),
   ]);
   const sides = sidesAt(trace, part.to);
   const tone = sides.length === 1 ? "strong" : "bad";
@@ -40,16 +40,16 @@ export function renderSection(
   ];
 }
 
-const asLine: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
+const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
 /** Formats the master-eligible nodes seen in a round. If versions decided, lists them with versions, best first. */
-function seen({ sees, versions }: RoundFact, trace: ZenTrace): string {
+function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
   return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
 }
 
 /** Builds the table cell that shows what happened next to each node after the ping round. */
-function outcomes(
+function outcomeCell(
   trace: ZenTrace,
   { sids, times }: RoundFact,
   lines: ZenStatement["lines"],
@@ -60,7 +60,7 @@ function outcomes(
   const own = listZenEvents(trace, part).flatMap(({ event, line }) => ("sid" in event ? [{ event, line }] : []));
   const next = (sid: number) => {
     const last = own.findLast(({ event, line }) => event.sid === sid && lines.includes(line))?.line ?? 0;
-    return own.find(({ event, line }) => line > last && event.sid === sid && ends.has(event.type))?.event;
+    return own.find(({ event, line }) => line > last && event.sid === sid && roundOutcomeTypes.has(event.type))?.event;
   };
   const groups = groupBy(sids, (sid) => words.came(next(sid), 1));
   const often = times > 1 ? `${words.times(times)} ${signs.dot} ` : "";
@@ -72,4 +72,4 @@ function outcomes(
   });
 }
 
-const ends: ReadonlySet<string> = new Set(["state", "again", "pinged"]);
+const roundOutcomeTypes: ReadonlySet<string> = new Set(["state", "again", "pinged"]);

@@ -1,16 +1,16 @@
 /** One node's answer to a ping. */
-export interface Heard {
+export interface PingAnswer {
   readonly sid: number;
   readonly master: number | null;
   readonly version: number;
 }
 
 /** The answers in a round of pings, newest first. A linked list lets a node add an answer without copying the others. */
-export type Answers = { readonly newest: Heard; readonly earlier: Answers } | null;
+export type Answers = { readonly newest: PingAnswer; readonly earlier: Answers } | null;
 
 /** Returns each node's newest answer, by sid. */
-export function answersBySid(answers: Answers): Map<number, Heard> {
-  const bySid = new Map<number, Heard>();
+export function answersBySid(answers: Answers): Map<number, PingAnswer> {
+  const bySid = new Map<number, PingAnswer>();
   for (let rest = answers; rest; rest = rest.earlier) {
     if (!bySid.has(rest.newest.sid)) bySid.set(rest.newest.sid, rest.newest);
   }

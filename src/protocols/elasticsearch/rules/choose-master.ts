@@ -1,4 +1,4 @@
-import type { Heard } from "./answers.ts";
+import type { PingAnswer } from "./answers.ts";
 
 interface Candidate {
   readonly sid: number;
@@ -30,7 +30,7 @@ type Choice =
  */
 export function chooseMaster(
   masters: readonly number[],
-  heard: readonly Heard[],
+  heard: readonly PingAnswer[],
   candidates: readonly Candidate[],
   need: number,
 ): Choice {

@@ -33,7 +33,7 @@ export function pingNode(node: Node, to: number): ZenStep {
   };
 }
 
-function askAgain({ version, options }: Node, to: number, attempt: number): ZenEffect[] {
+function retryPing({ version, options }: Node, to: number, attempt: number): ZenEffect[] {
   const message = { kind: "node-ping", version, attempt } as const;
   return [
     { kind: "send", to, message },
@@ -60,7 +60,7 @@ export function onNodeTimeout(node: Node, from: number): ZenStep {
   const told: ZenEffect = { kind: "event", event: { type: "unanswered", sid: node.sid, from, attempt, of } };
   if (attempt < of) {
     const state: Node = { ...node, role: { ...role, unanswered: { ...role.unanswered, [from]: attempt } } };
-    return { state, effects: [told, ...askAgain(node, from, attempt + 1)] };
+    return { state, effects: [told, ...retryPing(node, from, attempt + 1)] };
   }
   // A real node learns this from the reply to its own next ping (NodeDoesNotExistOnMasterException).
   const message = { kind: "not-in-cluster" } as const;
@@ -94,7 +94,7 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
     return { state, effects: [answer, ...resetMasterTimeout(node)] };
   }
   if (role.kind === "master")
-    return chainSteps({ state: node, effects: [answer] }, (state) => rival(state, from, version));
+    return chainSteps({ state: node, effects: [answer] }, (state) => onPingFromOtherMaster(state, from, version));
   return { state: node, effects: [answer] };
 }
 
@@ -103,7 +103,7 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
  * (NodeFaultDetectionListener.onPingReceived). After that, the master with the older cluster state must step down; on a
  * tie, the other master must (ZenDiscovery.handleAnotherMaster).
  */
-function rival(node: Node, other: number, otherVersion: number): ZenStep {
+function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
   if (role.kind !== "master") return idle(node);
   if (role.pings + 1 < maxPingsFromAnotherMaster) return idle({ ...node, role: { ...role, pings: role.pings + 1 } });

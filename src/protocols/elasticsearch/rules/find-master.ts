@@ -23,21 +23,21 @@ export function findMaster(node: Node): ZenStep {
   const sees = candidates.map(({ sid }) => sid);
   const versions = candidates.map(({ version }) => version);
   const event: PingRoundEvent = { type: "pinged", sid: node.sid, sees, versions, masters, need, ...choice };
-  const state = remember(node, event);
+  const state = recordRoundResult(node, event);
   return chainSteps(
     { state, effects: [{ kind: "event", event, ...(isRedundant(state) && { redundant: true as const }) }] },
-    (next) => follow(next, choice),
+    (next) => actOnChoice(next, choice),
   );
 }
 
-function follow(node: Node, { why, chosen }: ReturnType<typeof chooseMaster>): ZenStep {
+function actOnChoice(node: Node, { why, chosen }: ReturnType<typeof chooseMaster>): ZenStep {
   if (chosen === null || why === "unreachable") return startPingRound(node);
   if (chosen === node.sid) return electSelf(node);
   return chainSteps(refuseJoins(node), (state) => requestJoin(state, chosen));
 }
 
 /** Records the round's result and counts consecutive identical results, so that repeats can be marked redundant. */
-function remember(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
+function recordRoundResult(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
   const times = node.last.result === result ? node.last.times + 1 : 1;
   return { ...node, last: { result, times } };

@@ -47,7 +47,7 @@ export function electSelf(node: Node): ZenStep {
   const ms = Math.floor(node.options.joinTimeout / 2);
   const waiting: Node = { ...node, role: { kind: "elected" } };
   return chainSteps({ state: waiting, effects: [{ kind: "timer", name: "joins", ms, awaited: true }] }, (state) =>
-    count(state, state.joins),
+    countJoins(state, state.joins),
   );
 }
 
@@ -61,7 +61,7 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
     case "pinging":
       return idle({ ...node, joins });
     case "elected":
-      return count({ ...node, joins }, [from]);
+      return countJoins({ ...node, joins }, [from]);
     case "master": {
       const nodes = [...members(node).filter((sid) => sid !== from), from].sort((a, b) => a - b);
       return chainSteps({ state: node, effects: startFaultDetection(node, from) }, (state) => publish(state, nodes));
@@ -75,7 +75,7 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
  * Counts the joins of master-eligible nodes, including this one, and publishes a cluster state if there are enough
  * (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
  */
-function count(node: Node, from: readonly number[]): ZenStep {
+function countJoins(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);
   const have = countEligible(node, nodes);
   const need = node.options.minimumMasterNodes;

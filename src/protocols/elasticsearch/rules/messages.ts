@@ -61,7 +61,7 @@ interface Alive {
 }
 
 /** A negative reply to a node's ping: the sender is not a master, or the node is not in its cluster. */
-interface NotYours {
+interface PingRejected {
   readonly kind: "not-master" | "not-in-cluster";
 }
 
@@ -81,5 +81,5 @@ export type ZenMessage =
   | NodePing
   | MasterPing
   | Alive
-  | NotYours
+  | PingRejected
   | Rejoin;

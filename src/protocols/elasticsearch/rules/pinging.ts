@@ -1,5 +1,5 @@
 /** Master discovery: a node without a master pings all other nodes (UnicastZenPing, ZenDiscovery.pingAndWait). */
-import { answersBySid, type Heard } from "./answers.ts";
+import { answersBySid, type PingAnswer } from "./answers.ts";
 import { chainSteps, idle, isRedundant, masterOf, type Node, withRole, type ZenEffect, type ZenStep } from "./state.ts";
 
 /** Starts a ping round. Within pingTimeout, each node is pinged up to three times, until it answers. */
@@ -46,7 +46,7 @@ export function answerPing(node: Node, from: number, asked: { round: number; vai
 }
 
 /** Records a ping reply. Replies to an earlier round are ignored. */
-export function onPingResponse(node: Node, what: Heard, round: number): ZenStep {
+export function onPingResponse(node: Node, what: PingAnswer, round: number): ZenStep {
   if (node.role.kind !== "pinging" || round !== node.round) return idle(node);
   return idle(withRole(node, { kind: "pinging", answers: { newest: what, earlier: node.role.answers } }));
 }

@@ -30,11 +30,11 @@ export function step(node: Node, input: Input<ZenMessage>): ZenStep {
     case "message":
       return receive(node, input.from, input.message);
     case "timer":
-      return timer(node, input.name);
+      return onTimer(node, input.name);
     case "disconnected":
-      return disconnected(node, input.from);
+      return onDisconnected(node, input.from);
     case "release":
-      return enoughYet(node);
+      return stepDownIfTooFewNodes(node);
     default:
       return idle(node);
   }
@@ -51,7 +51,7 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
 }
 
 /** Steps down if the master has too few eligible nodes, which can happen with a scenario's initial master. */
-function enoughYet(node: Node): ZenStep {
+function stepDownIfTooFewNodes(node: Node): ZenStep {
   if (node.role.kind !== "master") return idle(node);
   const have = countEligible(node, members(node));
   return have < node.options.minimumMasterNodes ? stepDown(node, "not-enough-nodes", have) : idle(node);
@@ -94,7 +94,7 @@ function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
 }
 
 /** Handles an expired timer. A timer name may end in a space and a suffix, such as the sid in `ping 3`. */
-function timer(node: Node, timerName: string): ZenStep {
+function onTimer(node: Node, timerName: string): ZenStep {
   const [name, sid] = timerName.split(" ");
   switch (name) {
     case "round":
@@ -121,7 +121,7 @@ function timer(node: Node, timerName: string): ZenStep {
 }
 
 /** Handles a broken connection to node `gone` (Elasticsearch's "transport disconnected"). */
-function disconnected(node: Node, gone: number): ZenStep {
+function onDisconnected(node: Node, gone: number): ZenStep {
   const { role } = node;
   switch (role.kind) {
     case "pinging": {

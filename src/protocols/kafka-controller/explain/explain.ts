@@ -13,7 +13,7 @@ import { termFacts } from "./term-facts.ts";
 import type { KafkaTrace } from "./trace.ts";
 import { writeFacts } from "./write-facts.ts";
 
-type T = Statement<KafkaFact>;
+type KafkaStatement = Statement<KafkaFact>;
 
 export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
@@ -33,14 +33,14 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
       ...inSyncFacts(trace, from, to),
       ...writeFacts(trace, from, to, changes),
     ].sort((a, b) => (a.lines[0] ?? 0) - (b.lines[0] ?? 0));
-    const byItself: T[] =
+    const byItself: KafkaStatement[] =
       endsSo && number === steps.length ? [{ fact: { kind: "rebalance", asked: true }, lines: [] }] : [];
-    const told = [...(index === 0 ? beginning(trace) : []), ...dropRepeatedRpcFacts(happened), ...byItself];
+    const told = [...(index === 0 ? initialStateFacts(trace) : []), ...dropRepeatedRpcFacts(happened), ...byItself];
     return { heading, at: t, told: told.length > 0 ? told : [{ fact: { kind: "nothing" }, lines: [lineOf(from)] }] };
   });
   const rebalance: KafkaFact[] = endsSo ? [] : [{ kind: "rebalance", asked: false }];
   return {
-    answer: answer(trace),
+    answer: answerOf(trace),
     parts,
     today: [{ kind: "kraft" }, { kind: "defaults" }, ...rebalance, { kind: "epochs" }, { kind: "model" }],
   };
@@ -51,7 +51,7 @@ function isPreferredElection({ command }: StepAction): boolean {
 }
 
 /** Returns a fact that describes the brokers and partitions before the first step. */
-function beginning(trace: KafkaTrace): T[] {
+function initialStateFacts(trace: KafkaTrace): KafkaStatement[] {
   const [first] = viewOf(trace).ofType("partitions");
   if (!first) return [];
   const brokers = trace.header.cluster.servers.map(({ sid }) => sid);
@@ -60,7 +60,7 @@ function beginning(trace: KafkaTrace): T[] {
   return [{ fact: { kind: "before", brokers, partitions: partitions.length, replicas }, lines: [first.line] }];
 }
 
-function standing(trace: KafkaTrace): ReplicaState {
+function finalTotals(trace: KafkaTrace): ReplicaState {
   const partitions = partitionsAtEnd(trace);
   return {
     partitions: partitions.size,
@@ -80,9 +80,9 @@ function partitionsAtEnd({ events }: KafkaTrace): Map<string, number | null> {
   return leaders;
 }
 
-function answer(trace: KafkaTrace): T {
+function answerOf(trace: KafkaTrace): KafkaStatement {
   const { events, result, header } = trace;
-  const end = standing(trace);
+  const end = finalTotals(trace);
   const elections = viewOf(trace)
     .ofType("controller")
     .filter(({ event }) => event.change === "elected");

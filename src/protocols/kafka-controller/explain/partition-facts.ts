@@ -7,7 +7,7 @@ import type { KafkaFact } from "./facts.ts";
 import { groupByKey, sumOf, toPartitionGroup } from "./grouping.ts";
 import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
 
-type T = Statement<KafkaFact> & { readonly label?: string };
+type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 
 /** With at most this many changes, each partition gets its own sentence. */
 const maxSingle = 12;
@@ -15,16 +15,16 @@ const maxSingle = 12;
 const maxGroups = 8;
 
 /** Returns facts about the controller's decisions on partition leaders in a range of events. */
-export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): T[] {
+export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const view = viewOf(trace);
   return [
-    ...changed(view.ofType("partition", { from, to }), firstsOf(trace), trace.events.slice(0, to)),
-    ...kept(view.ofType("kept", { from, to }), trace.events.slice(0, to)),
+    ...changedFacts(view.ofType("partition", { from, to }), findFirstDecisions(trace), trace.events.slice(0, to)),
+    ...keptFacts(view.ofType("kept", { from, to }), trace.events.slice(0, to)),
   ];
 }
 
 /** Returns the trace lines of each partition's first decision. Empty if the cluster starts with a controller. */
-function firstsOf({ events, header }: KafkaTrace): ReadonlySet<number> {
+function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
   const decided = new Set<string>();
   const firsts = new Set<number>();
@@ -37,13 +37,13 @@ function firstsOf({ events, header }: KafkaTrace): ReadonlySet<number> {
   return firsts;
 }
 
-function changed(
+function changedFacts(
   found: readonly IndexedEvent<"partition">[],
   firsts: ReadonlySet<number>,
   events: readonly AnyEvent[],
-): T[] {
+): KafkaStatement[] {
   const single = found.length <= maxSingle;
-  const still = stillAt(events, new Set(found.map(({ line }) => line)));
+  const still = notRunningAt(events, new Set(found.map(({ line }) => line)));
   const leaderStill = ({ event: { was, leader }, line }: IndexedEvent<"partition">) =>
     leader !== null && leader !== was && still.get(line)?.has(leader) === true;
   const missing = (placed: IndexedEvent<"partition">) =>
@@ -73,7 +73,10 @@ function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"pa
 }
 
 /** Maps each of the given trace lines to the brokers that were down or paused, whether or not ZooKeeper knew. */
-function stillAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): ReadonlyMap<number, ReadonlySet<number>> {
+function notRunningAt(
+  events: readonly AnyEvent[],
+  lines: ReadonlySet<number>,
+): ReadonlyMap<number, ReadonlySet<number>> {
   const found = new Map<number, ReadonlySet<number>>();
   if (lines.size === 0) return found;
   const down = new Set<number>();
@@ -106,7 +109,7 @@ function changedFact(
   fromBefore: boolean,
   leaderStill: boolean,
   missing: readonly number[],
-): T {
+): KafkaStatement {
   const [{ event: first }] = group;
   const same = <V>(value: (placed: IndexedEvent<"partition">) => V): V | null => {
     const values = new Set(group.map((placed) => JSON.stringify(value(placed))));
@@ -123,7 +126,7 @@ function changedFact(
   return group.length === 1 ? { fact, lines, label: first.partition } : { fact, lines };
 }
 
-function kept(found: readonly IndexedEvent<"kept">[], events: readonly AnyEvent[]): T[] {
+function keptFacts(found: readonly IndexedEvent<"kept">[], events: readonly AnyEvent[]): KafkaStatement[] {
   const each = found.flatMap(({ event, line }) => event.partitions.map((partition) => ({ event, line, partition })));
   const offline = offlineAt(events, new Set(found.map(({ line }) => line)));
   const isOffline = ({ line, partition }: (typeof each)[number]) => offline.get(line)?.has(partition) === true;
@@ -156,7 +159,7 @@ function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): Rea
 }
 
 /** Returns facts about changes that partition leaders made to their in-sync replicas. */
-export function inSyncFacts(trace: KafkaTrace, from: number, to: number): T[] {
+export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>
     these.filter((sid) => !those.includes(sid));

@@ -7,26 +7,26 @@ import type { KafkaFact } from "./facts.ts";
 import { sumOf } from "./grouping.ts";
 import type { IndexedEvent, KafkaTrace, KafkaView } from "./trace.ts";
 
-type T = Statement<KafkaFact>;
+type KafkaStatement = Statement<KafkaFact>;
 
-export function raceFacts(trace: KafkaTrace, from: number, to: number): T[] {
+export function raceFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const view = viewOf(trace);
   const step = { from, to };
   const start = trace.events[from]?.t ?? 0;
   return [
-    ...ended(view, step, start),
-    ...woken(view, step),
-    ...resigned(view, step),
-    ...left(view, step),
-    ...registered(view, step),
-    ...notStarted(view, step),
-    ...races(view, step, start),
+    ...sessionEndFacts(view, step, start),
+    ...wakeUpFacts(view, step),
+    ...resignationFacts(view, step),
+    ...shutdownFacts(view, step),
+    ...registrationFacts(view, step),
+    ...failedStartFacts(view, step),
+    ...electionFacts(view, step, start),
   ];
 }
 
 /** Returns a fact for each session that ended, including whether it owned /controller. */
-function ended(view: KafkaView, step: Range, start: number): T[] {
-  return view.ofType("session", step).flatMap(({ event, line }): T[] => {
+function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
+  return view.ofType("session", step).flatMap(({ event, line }): KafkaStatement[] => {
     const { sid, session, change, t } = event;
     if (change !== "expired" && change !== "closed") return [];
     const gone = view
@@ -46,7 +46,7 @@ function controllerWatches(view: KafkaView, step: Range, change: "deleted" | "cr
     .filter(({ event }) => event.change === "fired" && event.path === controllerPath && event.event === change);
 }
 
-function woken(view: KafkaView, step: Range): T[] {
+function wakeUpFacts(view: KafkaView, step: Range): KafkaStatement[] {
   const fired = controllerWatches(view, step, "deleted");
   if (fired.length === 0) return [];
   const again = controllerWatches(view, step, "created");
@@ -56,22 +56,22 @@ function woken(view: KafkaView, step: Range): T[] {
   return [{ fact: { kind: "woken", ...counts }, lines: [...fired, ...again].map(({ line }) => line) }];
 }
 
-function resigned(view: KafkaView, step: Range): T[] {
-  return view.ofType("controller", step).flatMap(({ event, line }): T[] => {
+function resignationFacts(view: KafkaView, step: Range): KafkaStatement[] {
+  return view.ofType("controller", step).flatMap(({ event, line }): KafkaStatement[] => {
     const { sid, epoch, change, reason } = event;
     if (change !== "resigned" || reason === undefined) return [];
     return [{ fact: { kind: "resigned", sid, epoch, reason }, lines: [line] }];
   });
 }
 
-function left(view: KafkaView, step: Range): T[] {
+function shutdownFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return view.ofType("left", step).map(({ event, line }) => ({
     fact: { kind: "left", sid: event.sid, remaining: event.remaining.length },
     lines: [line],
   }));
 }
 
-function registered(view: KafkaView, step: Range): T[] {
+function registrationFacts(view: KafkaView, step: Range): KafkaStatement[] {
   const found = view.ofType("registered", step);
   if (found.length === 0) return [];
   const sids = found.map(({ event }) => event.sid);
@@ -79,8 +79,8 @@ function registered(view: KafkaView, step: Range): T[] {
 }
 
 /** Returns a fact for each broker that could not register because its previous session still existed. */
-function notStarted(view: KafkaView, step: Range): T[] {
-  return view.ofType("state", step).flatMap(({ event, line }): T[] => {
+function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
+  return view.ofType("state", step).flatMap(({ event, line }): KafkaStatement[] => {
     return event.reason === "already-registered"
       ? [{ fact: { kind: "not-started", sid: event.sid }, lines: [line] }]
       : [];
@@ -88,9 +88,9 @@ function notStarted(view: KafkaView, step: Range): T[] {
 }
 
 /** Returns a fact for each controller election, with the brokers that tried to create /controller. */
-function races(view: KafkaView, step: Range, start: number): T[] {
+function electionFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   let attempts: { sid: number; line: number }[] = [];
-  return view.ofType("controller", step).flatMap(({ event, line }): T[] => {
+  return view.ofType("controller", step).flatMap(({ event, line }): KafkaStatement[] => {
     if (event.change === "attempt") attempts.push({ sid: event.sid, line });
     if (event.change !== "elected" || event.epoch === null) return [];
     const tried = attempts.map(({ sid }) => sid);

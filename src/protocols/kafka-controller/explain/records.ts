@@ -16,7 +16,7 @@ export interface PartitionLeaderChange {
   readonly line: number;
 }
 
-interface Known {
+interface PartitionProgress {
   leader: number | null;
   end: number;
   committed: number;
@@ -24,22 +24,22 @@ interface Known {
 
 /** Lists the partition leader changes in trace order. Records appended by a replaced leader are listed as lost. */
 export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
-  return replayed(events).changes;
+  return replayRecords(events).changes;
 }
 
 /** Whether any partition ends with no leader and with uncommitted records. */
 export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
   const offline = new Map<string, boolean>();
   for (const event of events) if (event.type === "partition") offline.set(event.partition, event.leader === null);
-  const { known } = replayed(events);
+  const { known } = replayRecords(events);
   return [...known].some(([partition, { end, committed }]) => offline.get(partition) === true && end > committed);
 }
 
-function replayed(events: readonly AnyEvent[]): {
-  known: ReadonlyMap<string, Known>;
+function replayRecords(events: readonly AnyEvent[]): {
+  known: ReadonlyMap<string, PartitionProgress>;
   changes: PartitionLeaderChange[];
 } {
-  const known = new Map<string, Known>();
+  const known = new Map<string, PartitionProgress>();
   const changes: PartitionLeaderChange[] = [];
   events.forEach((event, at) => {
     if (event.type === "partitions") begin(known, event);
@@ -52,7 +52,7 @@ function replayed(events: readonly AnyEvent[]): {
   return { known, changes };
 }
 
-function begin(known: Map<string, Known>, event: Extract<AnyEvent, { type: "partitions" }>): void {
+function begin(known: Map<string, PartitionProgress>, event: Extract<AnyEvent, { type: "partitions" }>): void {
   const ends = new Map(event.ends.map(({ sid, end }) => [sid, end]));
   for (const { partition, isr, replicas, leader } of event.partitions) {
     const end = leader === null ? Math.max(...replicas.map((sid) => ends.get(sid) ?? 0)) : (ends.get(leader) ?? 0);
@@ -62,7 +62,7 @@ function begin(known: Map<string, Known>, event: Extract<AnyEvent, { type: "part
 }
 
 function apply(
-  known: Map<string, Known>,
+  known: Map<string, PartitionProgress>,
   event: Extract<AnyEvent, { type: "records" }>,
   line: number,
   changes: PartitionLeaderChange[],
@@ -77,7 +77,7 @@ function apply(
 }
 
 function changeOf(
-  known: Map<string, Known>,
+  known: Map<string, PartitionProgress>,
   event: Extract<AnyEvent, { type: "leads" }>,
   line: number,
 ): PartitionLeaderChange | null {

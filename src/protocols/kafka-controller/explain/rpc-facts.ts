@@ -7,13 +7,16 @@ import type { KafkaFact } from "./facts.ts";
 import { groupByKey } from "./grouping.ts";
 import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
 
-type T = Statement<KafkaFact>;
+type KafkaStatement = Statement<KafkaFact>;
 
-export function rpcFacts(trace: KafkaTrace, from: number, to: number): T[] {
-  return [...told(trace.events.slice(from, to), from), ...fenced(viewOf(trace).ofType("fenced", { from, to }))];
+export function rpcFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+  return [
+    ...sentRpcFacts(trace.events.slice(from, to), from),
+    ...fencedFacts(viewOf(trace).ofType("fenced", { from, to })),
+  ];
 }
 
-function fenced(refusals: readonly IndexedEvent<"fenced">[]): T[] {
+function fencedFacts(refusals: readonly IndexedEvent<"fenced">[]): KafkaStatement[] {
   return groupByKey(refusals, ({ event }) => [event.from, event.epoch, event.current]).map((group) => {
     const [first] = group;
     const { from, epoch, current } = first.event;
@@ -27,7 +30,7 @@ function fenced(refusals: readonly IndexedEvent<"fenced">[]): T[] {
 
 const kinds = ["LeaderAndIsr", "UpdateMetadata", "StopReplica"] as const;
 
-interface Sent {
+interface SentRpc {
   readonly from: number;
   readonly to: number;
   readonly rpc: (typeof kinds)[number];
@@ -39,9 +42,9 @@ interface Sent {
 }
 
 /** Lists the controller RPCs in sending order. Identical RPCs are assumed to arrive in the order they were sent. */
-function sentIn(part: readonly AnyEvent[], from: number): Sent[] {
+function findSentRpcs(part: readonly AnyEvent[], from: number): SentRpc[] {
   const arrivals = new Map<string, number>();
-  const sent: Sent[] = [];
+  const sent: SentRpc[] = [];
   for (let at = part.length - 1; at >= 0; at--) {
     const event = part[at] as AnyEvent;
     if (event.type === "accepted" || event.type === "fenced") {
@@ -60,13 +63,13 @@ function sentIn(part: readonly AnyEvent[], from: number): Sent[] {
   return sent.reverse();
 }
 
-type ToldFact = Extract<KafkaFact, { kind: "told" }>;
+type RpcFact = Extract<KafkaFact, { kind: "told" }>;
 
-function told(part: readonly AnyEvent[], from: number): T[] {
-  return groupByKey(sentIn(part, from), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
+function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[] {
+  return groupByKey(findSentRpcs(part, from), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
     const [{ from: by, epoch }] = group;
-    const of = (rpc: Sent["rpc"]) => sortUnique(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
-    const fact: ToldFact = {
+    const of = (rpc: SentRpc["rpc"]) => sortUnique(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
+    const fact: RpcFact = {
       ...{ kind: "told", by, epoch, underway: group.every(({ arrived }) => !arrived) },
       ...{ leaderAndIsr: of("LeaderAndIsr"), updateMetadata: of("UpdateMetadata"), stopReplica: of("StopReplica") },
     };
@@ -79,14 +82,14 @@ export function dropRepeatedRpcFacts<F extends Statement<KafkaFact>>(facts: read
   const once: F[] = [];
   for (const next of facts) {
     const last = once.at(-1);
-    const both = last && merged(last.fact, next.fact);
+    const both = last && mergeRpcFacts(last.fact, next.fact);
     if (last && both) once[once.length - 1] = { ...last, fact: both, lines: [...last.lines, ...next.lines] };
     else once.push(next);
   }
   return once;
 }
 
-function merged(one: KafkaFact, other: KafkaFact): ToldFact | null {
+function mergeRpcFacts(one: KafkaFact, other: KafkaFact): RpcFact | null {
   if (one.kind !== "told" || other.kind !== "told") return null;
   if (one.by !== other.by || one.epoch !== other.epoch || one.underway !== other.underway) return null;
   const of = (rpc: "leaderAndIsr" | "updateMetadata" | "stopReplica") => sortUnique([...one[rpc], ...other[rpc]]);

@@ -7,28 +7,40 @@ import { groupByKey, sumOf, toPartitionGroup } from "./grouping.ts";
 import { findCommittedLater, findWrittenRecords, type PartitionLeaderChange } from "./records.ts";
 import type { IndexedEvent, KafkaTrace } from "./trace.ts";
 
-type T = Statement<KafkaFact>;
+type KafkaStatement = Statement<KafkaFact>;
 
 export function writeFacts(
   trace: KafkaTrace,
   from: number,
   to: number,
   changes: readonly PartitionLeaderChange[],
-): T[] {
+): KafkaStatement[] {
   const records = viewOf(trace).ofType("records", { from, to });
   const here = changes.filter(({ line }) => line >= lineOf(from) && line < lineOf(to));
   const after = () => viewOf(trace).ofType("records", { from: to, to: trace.events.length });
-  return [...notWritten(trace, from, records), ...written(records, after), ...fates(here), ...truncated(records)];
+  return [
+    ...rejectedWriteFacts(trace, from, records),
+    ...appendFacts(records, after),
+    ...recordOutcomeFacts(here),
+    ...truncationFacts(records),
+  ];
 }
 
-function notWritten({ events }: KafkaTrace, from: number, records: readonly IndexedEvent<"records">[]): T[] {
+function rejectedWriteFacts(
+  { events }: KafkaTrace,
+  from: number,
+  records: readonly IndexedEvent<"records">[],
+): KafkaStatement[] {
   const begin = events[from];
   if (begin?.type !== "step" || begin.action.write === undefined) return [];
   const isTaken = records.some(({ event }) => event.change === "appended");
   return isTaken ? [] : [{ fact: { kind: "notWritten" }, lines: [lineOf(from)] }];
 }
 
-function written(records: readonly IndexedEvent<"records">[], after: () => readonly IndexedEvent<"records">[]): T[] {
+function appendFacts(
+  records: readonly IndexedEvent<"records">[],
+  after: () => readonly IndexedEvent<"records">[],
+): KafkaStatement[] {
   const { appended, committed, proofs, waiting } = findWrittenRecords(records);
   if (appended.length === 0) return [];
   const leaders = new Map<string, Set<number>>();
@@ -49,7 +61,7 @@ function written(records: readonly IndexedEvent<"records">[], after: () => reado
   ];
 }
 
-function fates(changes: readonly PartitionLeaderChange[]): T[] {
+function recordOutcomeFacts(changes: readonly PartitionLeaderChange[]): KafkaStatement[] {
   const told = changes.filter(({ kept, lost, committedLost }) => kept + lost + committedLost > 0);
   return groupByKey(told, ({ sid, kept, lost, committedLost }) => [sid, kept, lost, committedLost]).map((group) => {
     const [{ sid, kept, lost, committedLost }] = group;
@@ -62,7 +74,7 @@ function fates(changes: readonly PartitionLeaderChange[]): T[] {
   });
 }
 
-function truncated(records: readonly IndexedEvent<"records">[]): T[] {
+function truncationFacts(records: readonly IndexedEvent<"records">[]): KafkaStatement[] {
   const cut = records.filter(({ event }) => event.change === "truncated" && event.to > event.from);
   return groupByKey(cut, ({ event }) => [event.sid, event.to - event.from]).map((group) => {
     const [{ event: first }] = group;

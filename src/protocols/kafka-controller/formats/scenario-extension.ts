@@ -132,8 +132,8 @@ function options(data: unknown, cluster: Cluster): Options {
   }
   const one = typeof given === "number" && (data as Data | undefined)?.partitions === undefined;
   const factor = replicationFactor ?? (one ? brokers.length : Math.min(3, brokers.length));
-  const list = typeof given === "number" ? spread(given, factor, brokers, cluster.leader) : given;
-  check(list, brokers, report);
+  const list = typeof given === "number" ? assignReplicas(given, factor, brokers, cluster.leader) : given;
+  validatePartitions(list, brokers, report);
   const known = list.map(({ name }) => name);
   faults.push(...validateCommands(cluster, known));
   if (faults.length > 0) throw new InputError(faults);
@@ -144,7 +144,12 @@ function options(data: unknown, cluster: Cluster): Options {
 }
 
 /** Assigns replicas round-robin, as Kafka does. It starts at the controller, whereas AdminUtils starts at random. */
-function spread(count: number, factor: number, brokers: readonly number[], leader: number | null): PartitionData[] {
+function assignReplicas(
+  count: number,
+  factor: number,
+  brokers: readonly number[],
+  leader: number | null,
+): PartitionData[] {
   const first = leader === null ? 0 : brokers.indexOf(leader);
   return Array.from({ length: count }, (_, index) => ({
     name: `topic-${index}`,
@@ -152,7 +157,7 @@ function spread(count: number, factor: number, brokers: readonly number[], leade
   }));
 }
 
-function check(
+function validatePartitions(
   list: readonly PartitionData[],
   brokers: readonly number[],
   report: (path: string, fault: ErrorCode) => void,

@@ -46,7 +46,7 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
       ...renderFooterSentences(
         explain(trace),
         shortExplanation.words(language),
-        isTold,
+        isShownInFooter,
         segments.map(({ number }) => number),
       ),
     ],
@@ -54,7 +54,7 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
 };
 
 /** Whether a fact gets a sentence below the board. Partition changes get one only if the leader changed. */
-function isTold(fact: KafkaFact): boolean {
+function isShownInFooter(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
   return ["ended", "woken", "fenced", "dataLoss", "not-started", "notWritten", "rebalance"].includes(fact.kind);
 }

@@ -12,7 +12,7 @@ import type { KafkaShortMessages } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 
 /** Maximum number of partition columns. With more partitions, the table shows how many each broker leads. */
-const most = 4;
+const maxPartitionColumns = 4;
 
 interface Partition {
   readonly leader: number | null;
@@ -35,7 +35,7 @@ export function renderPartitionBoard(
   const names = [...before.keys()];
   const sids = sidsOf(trace.header.cluster.servers);
   const cellsOf = (partitions: Partitions) =>
-    names.length > most ? countCells(partitions, sids) : leaderCells(partitions, names, own);
+    names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
   // Omit the initial row if no broker has started, because the leaders stored in ZooKeeper are not running.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
   const rows: BoardRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
@@ -46,9 +46,9 @@ export function renderPartitionBoard(
     const label = own.label(step?.action ?? {}) ?? words.step(step?.action ?? {}, undefined);
     rows.push({ label, cells });
   }
-  const columns = names.length > most ? sids.map(words.server) : names.map(sanitize);
+  const columns = names.length > maxPartitionColumns ? sids.map(words.server) : names.map(sanitize);
   const board: Board = { columns, rows };
-  const text = names.length > most ? own.partitionsLed(names.length) : own.partitionLeaders;
+  const text = names.length > maxPartitionColumns ? own.partitionsLed(names.length) : own.partitionLeaders;
   return [
     { kind: "subheading", text },
     { kind: "board", board, join: (heads) => heads.join(" ") },

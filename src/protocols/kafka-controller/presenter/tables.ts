@@ -153,12 +153,12 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTable
 }
 
 /** Maximum number of changes shown in a cell. With more, only the first and last values are shown. */
-const mostChanges = 2;
+const maxChanges = 2;
 
 /** Formats a sequence of values, for example "3,1,2 → 1,2 → 4,1,2". */
 function changesText<V>(values: readonly V[], text: (value: V) => string, arrow: string): string {
   const texts = values.map(text).filter((one, at, all) => one !== all[at - 1]);
-  const shown = texts.length <= mostChanges + 1 ? texts : [texts[0], "…", texts.at(-1)];
+  const shown = texts.length <= maxChanges + 1 ? texts : [texts[0], "…", texts.at(-1)];
   return shown.join(` ${arrow} `);
 }
 

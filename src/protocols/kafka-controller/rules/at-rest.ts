@@ -20,7 +20,7 @@ export function isAtRest(
   if (fetchIntervalMs + latencyMs >= options.replicaLagMs) return false;
   if (!areSessionsStable(service.store, brokers, view, latencyMs)) return false;
   const up = new Map(brokers.filter(({ sid }) => running(sid)).map((broker) => [broker.sid, broker]));
-  return [...up.values()].every((broker) => isIdle(broker) && replicasRest(broker, up));
+  return [...up.values()].every((broker) => isIdle(broker) && areReplicasStable(broker, up));
 }
 
 function isIdle({ registered, leaving, controller }: Broker): boolean {
@@ -28,22 +28,27 @@ function isIdle({ registered, leaving, controller }: Broker): boolean {
   return registered && leaving === null && !busy;
 }
 
-function replicasRest({ sid, replicas }: Broker, up: ReadonlyMap<number, Broker>): boolean {
+function areReplicasStable({ sid, replicas }: Broker, up: ReadonlyMap<number, Broker>): boolean {
   for (const [partition, replica] of replicas) {
     const { leader, led, waiting } = replica;
-    if (led !== null && !ledRests(sid, partition, led, up)) return false;
-    if (waiting && leader !== null && !hasAll(sid, replica, up.get(leader)?.replicas.get(partition))) return false;
+    if (led !== null && !isLedPartitionStable(sid, partition, led, up)) return false;
+    if (waiting && leader !== null && !isCaughtUp(sid, replica, up.get(leader)?.replicas.get(partition))) return false;
   }
   return true;
 }
 
-function ledRests(sid: number, partition: string, led: NonNullable<Replica["led"]>, up: ReadonlyMap<number, Broker>) {
+function isLedPartitionStable(
+  sid: number,
+  partition: string,
+  led: NonNullable<Replica["led"]>,
+  up: ReadonlyMap<number, Broker>,
+) {
   const fetches = (other: number) => up.get(other)?.replicas.get(partition)?.leader === sid;
   return led.asked === null && led.isr.every((other) => other === sid || fetches(other));
 }
 
 /** Whether follower `sid` is in sync and has all of the leader's records, and the leader knows this. */
-function hasAll(sid: number, { epoch, log }: Replica, leader: Replica | undefined): boolean {
+function isCaughtUp(sid: number, { epoch, log }: Replica, leader: Replica | undefined): boolean {
   if (!leader?.led || leader.epoch !== epoch) return false;
   const { end } = leader.log;
   return log.end === end && leader.led.followers.get(sid)?.end === end && leader.led.isr.includes(sid);

@@ -51,8 +51,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
   const draft = draftOf(broker, client, effects);
   if (news === "expired") onSessionLost(draft);
   if (news === "connected") registerBroker(draft);
-  for (const reply of replies) zookeeperSaid(draft, reply);
-  given(draft, input);
+  for (const reply of replies) onZooKeeperReply(draft, reply);
+  handleInput(draft, input);
   return stepOf(draft);
 }
 
@@ -66,7 +66,7 @@ function heartbeatAnswers(broker: Broker, input: Input<KafkaMessage>): readonly 
     return input.name === "fetch" ? repeatFetches(broker) : null;
   }
   if (input.kind === "release") return broker.reach === null ? [] : null;
-  if (input.kind === "disconnected") return followsNow(broker, input.from) ? null : [];
+  if (input.kind === "disconnected") return isFollowerOf(broker, input.from) ? null : [];
   if (input.kind !== "message") return null;
   const { from, message } = input;
   if (message.kind === "pong" && !broker.client.suspended) return clientStep(broker.client, input).effects;
@@ -74,7 +74,7 @@ function heartbeatAnswers(broker: Broker, input: Input<KafkaMessage>): readonly 
   return isSignOfLife && from !== "zookeeper" && !broker.lagging.has(from) ? [lagTimer(broker, from)] : null;
 }
 
-function followsNow({ replicas }: Broker, sid: Address): boolean {
+function isFollowerOf({ replicas }: Broker, sid: Address): boolean {
   for (const { leader } of replicas.values()) if (leader === sid) return true;
   return false;
 }
@@ -139,16 +139,16 @@ export function wipedBroker(broker: Broker): Broker {
   return { ...crashed, replicas: new Map(replicas) };
 }
 
-function given(draft: Draft, input: Input<KafkaMessage>): void {
+function handleInput(draft: Draft, input: Input<KafkaMessage>): void {
   switch (input.kind) {
     case "start":
       changeRole(draft, "LOOKING", input.reason);
       break;
     case "timer":
-      timer(draft, input.name);
+      onTimer(draft, input.name);
       break;
     case "message":
-      if (input.from !== "zookeeper") brokerSaid(draft, input.from, input.message as BrokerMessage);
+      if (input.from !== "zookeeper") onBrokerMessage(draft, input.from, input.message as BrokerMessage);
       break;
     case "disconnected":
       onLeaderDisconnected(draft, input.from);
@@ -157,7 +157,7 @@ function given(draft: Draft, input: Input<KafkaMessage>): void {
       appendClientRecords(draft, input.count, input.reach);
       break;
     case "command":
-      command(draft, input.name, input.argument);
+      onCommand(draft, input.name, input.argument);
       break;
     case "release":
       if (draft.reach !== null) {
@@ -172,12 +172,12 @@ function given(draft: Draft, input: Input<KafkaMessage>): void {
 
 const lagPrefix = "lag-";
 
-function timer(draft: Draft, name: string): void {
+function onTimer(draft: Draft, name: string): void {
   if (name === shutdownTimer) retryControlledShutdown(draft);
   else if (name.startsWith(lagPrefix)) onFollowerLag(draft, Number(name.slice(lagPrefix.length)));
 }
 
-function command(draft: Draft, name: string, argument: unknown): void {
+function onCommand(draft: Draft, name: string, argument: unknown): void {
   if (name === "shut-down") {
     if ((argument as number[]).includes(draft.sid)) requestControlledShutdown(draft);
   } else if (name === "preferred-election") {
@@ -187,7 +187,7 @@ function command(draft: Draft, name: string, argument: unknown): void {
   }
 }
 
-function brokerSaid(draft: Draft, from: number, message: BrokerMessage): void {
+function onBrokerMessage(draft: Draft, from: number, message: BrokerMessage): void {
   switch (message.kind) {
     case "LeaderAndIsr":
     case "UpdateMetadata":
@@ -212,20 +212,20 @@ function brokerSaid(draft: Draft, from: number, message: BrokerMessage): void {
   }
 }
 
-function zookeeperSaid(draft: Draft, reply: Reply): void {
+function onZooKeeperReply(draft: Draft, reply: Reply): void {
   switch (reply.kind) {
     case "created":
       if (reply.path === controllerPath) onControllerCreateReply(draft, reply);
       else onRegistrationReply(draft, reply);
       break;
     case "failed":
-      failed(draft, reply);
+      onRequestFailed(draft, reply);
       break;
     case "done":
-      done(draft, reply);
+      onRequestDone(draft, reply);
       break;
     case "znode":
-      read(draft, reply);
+      onZnodeRead(draft, reply);
       break;
     case "names":
       onBrokersListed(draft, reply.names);
@@ -238,26 +238,26 @@ function zookeeperSaid(draft: Draft, reply: Reply): void {
   }
 }
 
-function failed(draft: Draft, reply: Extract<Reply, { kind: "failed" }>): void {
+function onRequestFailed(draft: Draft, reply: Extract<Reply, { kind: "failed" }>): void {
   const { path, request } = reply;
   if (path === controllerPath && request === "create") onControllerCreateReply(draft, reply);
   else if (path === controllerEpochPath) onEpochRaised(draft, reply);
-  else if (partitionOf(path) !== null) written(draft, reply);
+  else if (partitionOf(path) !== null) onStateWriteReply(draft, reply);
   else if (request === "create") onRegistrationReply(draft, reply);
 }
 
-function done(draft: Draft, reply: Extract<Reply, { kind: "done" }>): void {
+function onRequestDone(draft: Draft, reply: Extract<Reply, { kind: "done" }>): void {
   if (reply.path === controllerEpochPath) onEpochRaised(draft, reply);
-  else if (partitionOf(reply.path) !== null) written(draft, reply);
+  else if (partitionOf(reply.path) !== null) onStateWriteReply(draft, reply);
 }
 
-function written(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
+function onStateWriteReply(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const writer = takeWriter(draft, reply.path);
   if (writer === "controller") onPartitionWritten(draft, reply);
   else if (writer !== undefined) onIsrWritten(draft, reply.path, writer, reply.kind === "done" ? reply.znode : null);
 }
 
-function read(draft: Draft, { path, znode }: Extract<Reply, { kind: "znode" }>): void {
+function onZnodeRead(draft: Draft, { path, znode }: Extract<Reply, { kind: "znode" }>): void {
   const sid = brokerOf(path);
   if (path === controllerPath) onControllerRead(draft, znode);
   else if (path === controllerEpochPath) onEpochRead(draft, znode);

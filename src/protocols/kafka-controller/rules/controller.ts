@@ -27,7 +27,7 @@ import {
 } from "./model/znodes.ts";
 import { notifyBrokers } from "./rpc.ts";
 
-const nothingDone = { found: new Map(), asked: ShardedMap.empty, dropped: [], changed: [], kept: [] };
+const emptyProgress = { found: new Map(), asked: ShardedMap.empty, dropped: [], changed: [], kept: [] };
 
 /** Queues a task for the controller (ControllerEventManager.put). Does nothing if this broker is not the controller. */
 export function addTask(draft: Draft, task: Task): void {
@@ -56,7 +56,7 @@ function setWork(draft: Draft, work: ActiveTask | null): void {
 }
 
 function listBrokers(draft: Draft, task: Task): void {
-  setWork(draft, { task, awaited: awaiting([brokersPath]), ...nothingDone });
+  setWork(draft, { task, awaited: awaiting([brokersPath]), ...emptyProgress });
   sendToZooKeeper(draft, (session) => ({ kind: "children", session, path: brokersPath, watch: true }));
 }
 
@@ -134,9 +134,9 @@ function partitionsOf({ controller, options }: Draft, task: Task): string[] {
 
 function readPartitions(draft: Draft, task: Task): void {
   const names = partitionsOf(draft, task);
-  setWork(draft, { task, awaited: awaiting(names.map(statePath)), ...nothingDone });
+  setWork(draft, { task, awaited: awaiting(names.map(statePath)), ...emptyProgress });
   for (const name of names) readPartition(draft, task, name);
-  if (names.length === 0) finish(draft);
+  if (names.length === 0) finishTask(draft);
 }
 
 /** Reads a partition's state. During a reassignment, it also sets a watch to notice replicas that catch up. */
@@ -152,7 +152,7 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
   const name = partitionOf(path);
   if (!controller?.work?.awaited.get(path) || name === null || znode === null) return;
   const stored = decodePartitionState(znode.data);
-  remember(draft, name, { ...stored, version: znode.version });
+  cachePartition(draft, name, { ...stored, version: znode.version });
   const decision = decidePartitionState(controller, controller.work.task, name, stored, draft.options.uncleanElection);
   if (decision !== null && "next" in decision) {
     const asked = controller.work.asked.with(path, { was: stored, decision });
@@ -166,7 +166,7 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
     const { kept: selector, reason } = decision;
     emitEvent(draft, { type: "kept", sid, controllerEpoch: controller.epoch, partitions: [name], selector, reason });
   }
-  settled(draft, path);
+  finishPartition(draft, path);
 }
 
 /** Handles the reply to a partition state write. After a version conflict, it reads the partition again. */
@@ -180,15 +180,15 @@ export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "
     return;
   }
   const { was, decision } = asked;
-  remember(draft, name, { ...decision.next, version: reply.znode.version });
+  cachePartition(draft, name, { ...decision.next, version: reply.znode.version });
   const brokers = was.replicas.filter((broker) => !decision.next.replicas.includes(broker));
   const dropped =
     brokers.length > 0 ? [...controller.work.dropped, { partition: name, brokers }] : controller.work.dropped;
   patchWork(draft, { changed: [...controller.work.changed, name], dropped });
-  settled(draft, reply.path);
+  finishPartition(draft, reply.path);
 }
 
-function remember(
+function cachePartition(
   draft: Draft,
   name: string,
   stored: Controller["partitions"] extends ShardedMap<infer P> ? P : never,
@@ -202,16 +202,16 @@ function patchWork(draft: Draft, change: Partial<ActiveTask>): void {
   if (work) setWork(draft, { ...work, ...change });
 }
 
-function settled(draft: Draft, path: string): void {
+function finishPartition(draft: Draft, path: string): void {
   const work = draft.controller?.work;
   if (!work) return;
   const awaited = work.awaited.without(path);
   setWork(draft, { ...work, awaited });
-  if (awaited.size === 0) finish(draft);
+  if (awaited.size === 0) finishTask(draft);
 }
 
 /** Finishes the current task: notifies the brokers and starts the next task. */
-function finish(draft: Draft): void {
+function finishTask(draft: Draft): void {
   const { controller, sid } = draft;
   if (!controller?.work) return;
   const { kept, task } = controller.work;
@@ -228,12 +228,12 @@ function finish(draft: Draft): void {
   }
   notifyBrokers(draft, controller, controller.work);
   setWork(draft, null);
-  if (task.kind === "failover") goOnMoving(draft, controller);
+  if (task.kind === "failover") resumeReassignments(draft, controller);
   nextTask(draft);
 }
 
 /** Resumes the reassignments that a previous controller started. */
-function goOnMoving(draft: Draft, { partitions }: Controller): void {
+function resumeReassignments(draft: Draft, { partitions }: Controller): void {
   for (const { name } of draft.options.partitions) {
     if (partitions.get(name)?.target) addTask(draft, { kind: "moving", partition: name });
   }

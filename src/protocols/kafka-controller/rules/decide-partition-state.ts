@@ -24,26 +24,30 @@ export function decidePartitionState(
   const live = new Set(controller.live.keys());
   switch (task.kind) {
     case "preferred":
-      return picked(controller, stored, "preferred-replica", selectPreferred(stored, live), "preferred");
+      return applyChoice(controller, stored, "preferred-replica", selectPreferred(stored, live), "preferred");
     case "reassign":
-      return moved(controller, stored, task.targets[name] ?? stored.replicas, live);
+      return decideReassignment(controller, stored, task.targets[name] ?? stored.replicas, live);
     case "moving":
-      return stored.target ? moved(controller, stored, stored.target, live) : null;
+      return stored.target ? decideReassignment(controller, stored, stored.target, live) : null;
     case "shut-down":
-      return shutDown(controller, stored, live, task.broker);
+      return decideShutdown(controller, stored, live, task.broker);
     case "failover":
     case "brokers":
     case "gone":
     case "back":
-      return online(controller, stored, live, unclean);
+      return decideOnline(controller, stored, live, unclean);
   }
 }
 
-function changed(controller: Controller, stored: StoredPartition, change: Partial<StoredPartition>): StoredPartition {
+function withChange(
+  controller: Controller,
+  stored: StoredPartition,
+  change: Partial<StoredPartition>,
+): StoredPartition {
   return { ...stored, ...change, leaderEpoch: stored.leaderEpoch + 1, controllerEpoch: controller.epoch };
 }
 
-function picked(
+function applyChoice(
   controller: Controller,
   stored: StoredPartition,
   selector: Selector,
@@ -51,11 +55,11 @@ function picked(
   reason: PartitionChangeReason,
 ): Decision {
   if ("none" in choice) return { kept: selector, reason: choice.none };
-  return { next: changed(controller, stored, { leader: choice.leader, isr: choice.isr }), selector, reason };
+  return { next: withChange(controller, stored, { leader: choice.leader, isr: choice.isr }), selector, reason };
 }
 
 /** Keeps a live leader, elects a new one, or takes the partition offline. Dead replicas are removed from the ISR. */
-function online(
+function decideOnline(
   controller: Controller,
   stored: StoredPartition,
   live: ReadonlySet<number>,
@@ -66,22 +70,22 @@ function online(
   if (!("none" in current) && live.has(current.leader)) {
     const { leader, isr } = withoutReplicas(stored, gone);
     if (isr.length === stored.isr.length) return { kept: "no-op", reason: "leader-live" };
-    return { next: changed(controller, stored, { leader, isr }), selector: null, reason: "replica-gone" };
+    return { next: withChange(controller, stored, { leader, isr }), selector: null, reason: "replica-gone" };
   }
   const choice = selectOffline(stored, live, unclean);
   if (!("none" in choice)) {
-    return picked(controller, stored, "offline", choice, choice.unclean ? "unclean" : "in-sync");
+    return applyChoice(controller, stored, "offline", choice, choice.unclean ? "unclean" : "in-sync");
   }
   const { leader, isr } = withoutReplicas(stored, gone);
   if (leader === stored.leader && isr.length === stored.isr.length) return { kept: "offline", reason: choice.none };
-  return { next: changed(controller, stored, { leader, isr }), selector: "offline", reason: choice.none };
+  return { next: withChange(controller, stored, { leader, isr }), selector: "offline", reason: choice.none };
 }
 
 /**
  * Advances a reassignment. The old and new replicas coexist until all new ones are in sync. Then a new replica leads
  * and the old ones are removed (KafkaController.onPartitionReassignment).
  */
-function moved(
+function decideReassignment(
   controller: Controller,
   stored: StoredPartition,
   target: readonly number[],
@@ -91,19 +95,19 @@ function moved(
     if (stored.target && String(stored.target) === String(target)) return null;
     const replicas = [...target, ...stored.replicas.filter((sid) => !target.includes(sid))];
     const isr = replicas.filter((sid) => stored.isr.includes(sid));
-    return { next: changed(controller, stored, { replicas, isr, target }), selector: null, reason: "reassigning" };
+    return { next: withChange(controller, stored, { replicas, isr, target }), selector: null, reason: "reassigning" };
   }
   const { target: _, ...settled } = stored;
   const isr = target.filter((sid) => stored.isr.includes(sid));
   const stays = stored.leader !== null && target.includes(stored.leader) && live.has(stored.leader);
   const choice = stays ? selectNoOp(stored) : selectReassigned(stored, target, live);
   if ("none" in choice) return { kept: "reassigned", reason: "no-target-in-sync" };
-  const next = changed(controller, settled, { replicas: target, isr, leader: choice.leader });
+  const next = withChange(controller, settled, { replicas: target, isr, leader: choice.leader });
   return { next, selector: stays ? "no-op" : "reassigned", reason: "reassigned" };
 }
 
 /** Removes a broker that is shutting down from the leadership and the ISR (KafkaController.doControlledShutdown). */
-function shutDown(
+function decideShutdown(
   controller: Controller,
   stored: StoredPartition,
   live: ReadonlySet<number>,
@@ -112,9 +116,9 @@ function shutDown(
   if (stored.replicas.length < 2) return null;
   if (stored.leader === broker) {
     const choice = selectControlledShutdown(stored, live, controller.leaving);
-    return picked(controller, stored, "controlled-shutdown", choice, "shutting-down");
+    return applyChoice(controller, stored, "controlled-shutdown", choice, "shutting-down");
   }
   const { isr } = withoutReplicas(stored, [broker]);
   if (isr.length === stored.isr.length) return null;
-  return { next: changed(controller, stored, { isr }), selector: null, reason: "shutting-down" };
+  return { next: withChange(controller, stored, { isr }), selector: null, reason: "shutting-down" };
 }

@@ -11,21 +11,21 @@ export function makeFollower(replica: Replica, { leader, leaderEpoch }: Announce
   return { ...replica, leader, epoch: leaderEpoch, led: null, waiting: leader !== null };
 }
 
-function wanted(partition: string, { log, epoch }: Replica): PartitionFetchRequest {
+function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionFetchRequest {
   return { partition, epoch, offset: log.end, last: lastEpoch(log) };
 }
 
 /** Sends fetch requests for the partitions that are waiting for a reply: those in `names`, or all if it is null. */
 export function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
-  draft.effects.push(...fetches(draft, names, false));
+  draft.effects.push(...buildFetches(draft, names, false));
 }
 
 /** Returns the periodic fetch requests, which also tell every leader that this follower is alive. */
 export function repeatFetches(broker: Broker): readonly KafkaEffect[] {
-  return fetches(broker, null, true);
+  return buildFetches(broker, null, true);
 }
 
-function fetches(
+function buildFetches(
   { replicas, sid }: Pick<Broker, "replicas" | "sid">,
   names: ReadonlySet<string> | null,
   again: boolean,
@@ -36,7 +36,7 @@ function fetches(
     const { leader, waiting } = replica;
     if (leader === null || leader === sid) continue;
     const list = byLeader.get(leader) ?? [];
-    if (waiting && (names?.has(name) ?? true)) list.push(wanted(name, replica));
+    if (waiting && (names?.has(name) ?? true)) list.push(fetchRequestFor(name, replica));
     byLeader.set(leader, list);
   }
   for (const [leader, partitions] of byLeader) {
@@ -55,7 +55,7 @@ export function onFetchResponse(draft: Draft, from: number, parts: readonly Part
   for (const part of parts) {
     const replica = replicas.get(part.partition);
     if (replica?.leader !== from || replica.epoch !== part.epoch) continue;
-    const next = take(draft, replica, part);
+    const next = applyFetchResponse(draft, replica, part);
     if (next.waiting) more.add(part.partition);
     replicas.set(part.partition, next);
   }
@@ -64,7 +64,7 @@ export function onFetchResponse(draft: Draft, from: number, parts: readonly Part
 }
 
 /** Truncates the log if it diverges from the leader's, and otherwise appends the received records. */
-function take(
+function applyFetchResponse(
   draft: Draft,
   replica: Replica,
   { partition, records, highWatermark, diverging }: PartitionFetchResponse,

@@ -50,7 +50,7 @@ export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<
 }
 
 /** Returns a replica's initial log end offset, capped at that of the partition's leader. */
-function endAtFirst({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
+function initialLogEnd({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
   return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
 }
 
@@ -65,20 +65,20 @@ export function initialReplicas(
     partitions
       .filter(({ replicas }) => replicas.includes(sid))
       .map((partition) => {
-        const end = endAtFirst(partition, counts, sid);
-        const committed = Math.min(...partition.isr.map((other) => endAtFirst(partition, counts, other)));
+        const end = initialLogEnd(partition, counts, sid);
+        const committed = Math.min(...partition.isr.map((other) => initialLogEnd(partition, counts, other)));
         return [partition.name, { log: logOf(end), highWatermark: Math.min(end, committed), ...nobody }];
       }),
   );
 }
 
-interface Placed {
+interface InitialBroker {
   readonly broker: Broker;
   readonly effects: readonly KafkaEffect[];
 }
 
 /** Returns the initial state and timers of a running broker when `leader` is the initial controller. */
-export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]): Placed {
+export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]): InitialBroker {
   const { sid, options } = broker;
   const { client, effects: session } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
   const replicas = new Map(broker.replicas);
@@ -109,7 +109,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;
-  const endOf = (sid: number) => endAtFirst(partition, broker.counts, sid);
+  const endOf = (sid: number) => initialLogEnd(partition, broker.counts, sid);
   if (leader === null) return { ...replica, leader, epoch };
   if (leader !== broker.sid) {
     return { ...replica, leader, epoch, waiting: !isr.includes(broker.sid) || log.end < endOf(leader) };

@@ -24,7 +24,7 @@ export function makeLeader(draft: Draft, replica: Replica, told: AnnouncedPartit
   const led: LeaderPartitionState = { ...state, began: log.end, followers: new Map() };
   for (const sid of replicas) if (sid !== draft.sid) draft.effects.push(lagTimer(draft, sid));
   draft.lagging = new Set([...draft.lagging].filter((sid) => !replicas.includes(sid)));
-  return advance(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
+  return advanceHighWatermark(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
 }
 
 /** Returns the timer that marks follower `sid` as out of sync unless it fetches within replicaLagMs. */
@@ -33,7 +33,7 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
 }
 
 /** Advances the high watermark to the offset that all in-sync replicas have. During an ISR change, both lists count. */
-function advance(draft: Draft, partition: string, replica: Replica): Replica {
+function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
   if (!led) return replica;
   const counted = [...led.isr, ...(led.asked ?? [])];
@@ -54,7 +54,10 @@ export function appendClientRecords(draft: Draft, count: number, reach: readonly
     if (!led) continue;
     const records = { from: log.end, to: log.end + count, epoch };
     emitEvent(draft, { type: "records", sid: draft.sid, change: "appended", partition, ...records });
-    replicas.set(partition, advance(draft, partition, { ...replica, log: appendRecords(log, epoch, count) }));
+    replicas.set(
+      partition,
+      advanceHighWatermark(draft, partition, { ...replica, log: appendRecords(log, epoch, count) }),
+    );
   }
   draft.replicas = replicas;
   answerPendingFetches(draft, replicas.keys());
@@ -110,7 +113,7 @@ export function onFetchRequest(draft: Draft, from: number, wants: readonly Parti
   for (const want of wants) {
     const replica = replicas.get(want.partition);
     if (!replica?.led || replica.epoch !== want.epoch) refused.push(want.partition);
-    else replicas.set(want.partition, serve(draft, replica, replica.led, from, want, parts));
+    else replicas.set(want.partition, serveFetch(draft, replica, replica.led, from, want, parts));
   }
   draft.replicas = replicas;
   if (parts.length > 0 || refused.length > 0) respond(draft, from, parts, refused);
@@ -121,7 +124,7 @@ export function onFetchRequest(draft: Draft, from: number, wants: readonly Parti
   for (const { partition } of wants) reviewIsr(draft, partition);
 }
 
-function serve(
+function serveFetch(
   draft: Draft,
   replica: Replica,
   led: LeaderPartitionState,
@@ -137,7 +140,7 @@ function serve(
   }
   const first = !led.followers.has(from);
   const followers = new Map(led.followers).set(from, { end: offset, sent: offset });
-  const heard = advance(draft, partition, { ...replica, led: { ...led, followers } });
+  const heard = advanceHighWatermark(draft, partition, { ...replica, led: { ...led, followers } });
   const held = draft.reach?.includes(from) === false || heard.log.end > offset;
   if (first && !held) parts.push({ partition, epoch, highWatermark: heard.highWatermark });
   return heard;
@@ -182,7 +185,7 @@ export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Z
   }
   setLed(draft, partition, replica, { ...replica.led, isr: asked, asked: null, version: znode.version });
   const changed = draft.replicas.get(partition);
-  if (changed) draft.replicas = new Map(draft.replicas).set(partition, advance(draft, partition, changed));
+  if (changed) draft.replicas = new Map(draft.replicas).set(partition, advanceHighWatermark(draft, partition, changed));
   reviewIsr(draft, partition);
 }
 

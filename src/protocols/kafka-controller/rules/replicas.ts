@@ -4,7 +4,7 @@ import { makeLeader } from "./leader.ts";
 import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
 import { type Draft, emitEvent, type Replica } from "./model/state.ts";
 
-const unheard: Replica = {
+const emptyReplica: Replica = {
   ...{ log: { end: 0, epochs: [] }, highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null },
 };
 
@@ -40,7 +40,7 @@ function applyAll(draft: Draft, partitions: readonly AnnouncedPartition[]): { le
   let leads = 0;
   let follows = 0;
   for (const told of partitions) {
-    const replica = replicas.get(told.partition) ?? unheard;
+    const replica = replicas.get(told.partition) ?? emptyReplica;
     if (told.leaderEpoch <= replica.epoch) continue;
     if (told.leader === draft.sid) {
       replicas.set(told.partition, makeLeader(draft, replica, told));

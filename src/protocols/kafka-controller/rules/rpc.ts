@@ -10,14 +10,14 @@ import { statePath } from "./model/znodes.ts";
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
   const names = draft.options.partitions.map(({ name }) => name).filter((name) => controller.partitions.get(name));
-  const told = new Map(names.map((name) => [name, toldPartition(controller, name)] as const));
+  const told = new Map(names.map((name) => [name, announcedPartition(controller, name)] as const));
   const fresh = task.kind === "failover" ? controller.live : task.kind === "back" ? task.brokers : new Map();
   const news = new Set(changed);
   const liveChanged = task.kind === "failover" || task.kind === "back" || task.kind === "gone";
   for (const broker of [...controller.live.keys()]) {
     const all = fresh.has(broker);
     const partitions = [...told.values()].filter(({ partition }) => all || news.has(partition));
-    stop(draft, controller, broker, work);
+    sendStopReplica(draft, controller, broker, work);
     const leaves = controller.leaving.has(broker);
     const hosted = partitions.filter(
       ({ partition, replicas }) => replicas.includes(broker) && (!leaves || ledBefore(work, partition) === broker),
@@ -43,7 +43,7 @@ function ledBefore({ asked }: ActiveTask, partition: string): number | null | un
  * Sends StopReplica requests. Replicas that were removed from a partition are deleted. Followers on a broker that is
  * shutting down only stop fetching (KafkaController.doControlledShutdown).
  */
-function stop(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
+function sendStopReplica(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;
   const { epoch: controllerEpoch, partitions } = controller;
   const removed = dropped.filter(({ brokers }) => brokers.includes(broker)).map(({ partition }) => partition);
@@ -75,7 +75,7 @@ function answerShutDown(draft: Draft, controller: Controller, broker: number): v
   send(draft, broker, { kind: "ControlledShutdownResponse", remaining });
 }
 
-function toldPartition({ partitions }: Controller, partition: string): AnnouncedPartition {
+function announcedPartition({ partitions }: Controller, partition: string): AnnouncedPartition {
   const stored = partitions.get(partition);
   if (stored === undefined) throw new Error(`no partition ${partition}`);
   const { leader, leaderEpoch, isr, replicas, version, controllerEpoch, target } = stored;

@@ -28,12 +28,12 @@ export interface Service {
 
 /** Creates a ZooKeeper service with Kafka's persistent znodes and no sessions. */
 export function createInitialService({ servers, options }: Ensemble<Options>): Service {
-  const store = holding(emptyStore(persistentPaths(options)), options, null);
+  const store = withInitialData(emptyStore(persistentPaths(options)), options, null);
   return { kind: "service", options, counts: initialRecordCounts(servers), store, told: false };
 }
 
 /** Writes the initial partition states and controller epoch into the store's persistent znodes. */
-function holding(store: Store, options: Options, up: readonly number[] | null): Store {
+function withInitialData(store: Store, options: Options, up: readonly number[] | null): Store {
   const data = new Map(
     options.partitions.map((each) => [statePath(each.name), encodePartitionState(initialStoredPartition(each, up))]),
   );
@@ -53,12 +53,16 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
   const { options } = service;
   if (input.kind === "initial-leader") {
     const { leader, up } = input;
-    const store = holding(service.store, options, up);
-    const step = storeWithLeader(store, { up, timeoutMs: options.sessionTimeout, ...registered(leader, up) });
+    const store = withInitialData(service.store, options, up);
+    const step = storeWithLeader(store, {
+      up,
+      timeoutMs: options.sessionTimeout,
+      ...initialZnodesAndWatches(leader, up),
+    });
     return { state: { ...service, store: step.state }, effects: step.effects };
   }
   if (input.kind === "release" && !service.told) {
-    return { state: { ...service, told: true }, effects: [{ kind: "event", event: inventory(service) }] };
+    return { state: { ...service, told: true }, effects: [{ kind: "event", event: partitionsEvent(service) }] };
   }
   const { state, effects } = storeStep(service.store, input);
   const change = input.kind === "message" ? changeOf(service.store, state, input.from, input.message) : null;
@@ -96,7 +100,7 @@ function changeOf(before: Store, after: Store, from: Address, message: KafkaMess
 }
 
 /** Returns the initial ephemeral znodes and watches: all running brokers are registered and watch /controller. */
-function registered(leader: number, up: readonly number[]) {
+function initialZnodesAndWatches(leader: number, up: readonly number[]) {
   const znodes = up.map((sid) => ({ path: brokerPath(sid), data: `${sid}`, owner: sid }));
   const watches = up.map((sid) => ({ sid, path: controllerPath, on: "data" as const }));
   return {
@@ -105,7 +109,7 @@ function registered(leader: number, up: readonly number[]) {
   };
 }
 
-function inventory({ options, store, counts }: Service): KafkaEvent {
+function partitionsEvent({ options, store, counts }: Service): KafkaEvent {
   const partitions = options.partitions.map(({ name }) => {
     const { replicas, isr, leader, leaderEpoch } = decodePartitionState(store.znodes.get(statePath(name))?.data ?? "");
     return { partition: name, replicas, isr, leader, epoch: leaderEpoch };

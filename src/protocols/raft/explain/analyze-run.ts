@@ -54,9 +54,9 @@ export interface RaftRun {
 }
 
 /** Analyzes a trace. The result is cached, because it is needed again for each step. */
-export const analyzeRun = oncePerTrace(tell);
+export const analyzeRun = oncePerTrace(buildRun);
 
-function tell(trace: RaftTrace): RaftRun {
+function buildRun(trace: RaftTrace): RaftRun {
   const { header } = trace;
   const config = configOf(header);
   const members = initialMembers(trace);
@@ -67,7 +67,7 @@ function tell(trace: RaftTrace): RaftRun {
     // Votes that arrive in a later step are reported there, so candidacies are collected per step.
     const candidacies: Candidacy[] = [];
     for (const one of placed) {
-      takeIn(one, candidacies);
+      recordCandidacyEvent(one, candidacies);
       apply(one.event, members);
     }
     return {
@@ -130,7 +130,7 @@ export function initiallyRunning(servers: readonly { readonly sid: number }[], e
 }
 
 /** Adds a `candidate`, `ballot` or `won` event to the list of candidacies. Other events are ignored. */
-function takeIn({ index, line, event }: Occurrence<Event>, all: Candidacy[]): void {
+function recordCandidacyEvent({ index, line, event }: Occurrence<Event>, all: Candidacy[]): void {
   const find = (sid: number, term: number, pre: boolean) =>
     all.findLast(({ event: one }) => one.sid === sid && one.term === term && one.pre === pre);
   switch (event.type) {

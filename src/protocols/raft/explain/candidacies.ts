@@ -3,17 +3,17 @@ import type { Candidacy, RaftEventOf, RaftRun, Step } from "./analyze-run.ts";
 import type { Answer, RaftFact } from "./facts.ts";
 import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./rounds.ts";
 
-type Told = Statement<RaftFact>;
+type RaftStatement = Statement<RaftFact>;
 
 /** Returns facts about a step's candidacies and their votes, term by term. */
-export function buildElectionFacts(step: Step, story: RaftRun): Told[] {
+export function buildElectionFacts(step: Step, story: RaftRun): RaftStatement[] {
   const { shown, likewise, rest } = roundsOf(step, story);
   const rounds = (list: typeof shown) =>
     list.flatMap(({ candidacies }) => candidacies.map((one) => candidacyFact(one, candidacies, step, story)));
-  return [...rounds(shown), ...(likewise ? [likewiseFact(likewise, story)] : []), ...rounds(rest)];
+  return [...rounds(shown), ...(likewise ? [repeatedTermsFact(likewise, story)] : []), ...rounds(rest)];
 }
 
-function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, story: RaftRun): Told {
+function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, story: RaftRun): RaftStatement {
   const { event, end, ballots, won, line } = candidacy;
   const { sid, term, pre, cause, t } = event;
   const answered = new Set(ballots.map((ballot) => ballot.event.sid));
@@ -78,9 +78,9 @@ function isAlike(one: Answer, other: Answer): boolean {
   return essence(one) === essence(other);
 }
 
-function likewiseFact(
+function repeatedTermsFact(
   { pre, first, last, candidates, unanswered, lines }: RepeatedFailedTerms,
   { majority }: RaftRun,
-): Told {
+): RaftStatement {
   return { fact: { kind: "likewise", pre, first, last, candidates, unanswered, need: majority }, lines };
 }

@@ -18,7 +18,7 @@ import { buildLogFacts } from "./log-facts.ts";
 import { explainLosses } from "./losses.ts";
 import { detectSlowNetwork } from "./slow-network.ts";
 
-type Told = Statement<RaftFact>;
+type RaftStatement = Statement<RaftFact>;
 
 /** Builds the explanation of a Raft trace as facts, each with the trace lines that prove it. */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
@@ -44,7 +44,7 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   };
 }
 
-function answerOf({ header, events, result }: RaftTrace, story: RaftRun): Told {
+function answerOf({ header, events, result }: RaftTrace, story: RaftRun): RaftStatement {
   const last = story.steps.at(-1);
   const settled = events.findLast((event) => event.type === "settled");
   const leader = result ? result.leader : settled?.type === "settled" ? settled.leader : undefined;
@@ -81,7 +81,7 @@ function answerOf({ header, events, result }: RaftTrace, story: RaftRun): Told {
   return { fact, lines: [...lines, ...won.map(({ line }) => line)].sort((a, b) => a - b) };
 }
 
-function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): Told {
+function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
   // With pre-vote, the timeout belongs to the earlier pre-vote candidacy, not to the winning one.
   const asked = step.candidacies.findLast(
@@ -101,7 +101,7 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): Told {
       ms: (asked ?? candidacy).event.t - step.t,
       end,
       first: before.length === 0,
-      split: splitTerms(before, event.term, story),
+      split: countSplitTerms(before, event.term, story),
       behind: sortUnique(refused.map((one) => one.event.sid)),
     },
     lines: [
@@ -113,7 +113,7 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): Told {
 }
 
 /** Returns the answer for a leader that requested its votes in an earlier step than the one in which it won. */
-function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): Told {
+function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): RaftStatement {
   const { sid: leader, term, votes } = event;
   const granted = eventsOfType(step, "ballot").filter(
     ({ event: ballot }) => ballot.candidate === leader && ballot.term === term && !ballot.pre && ballot.granted,
@@ -126,7 +126,7 @@ function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: St
 }
 
 /** Counts the terms before `term` that had no winner because the vote was split. */
-function splitTerms(candidacies: readonly Candidacy[], term: number, { steps }: RaftRun): number {
+function countSplitTerms(candidacies: readonly Candidacy[], term: number, { steps }: RaftRun): number {
   const won = new Set(steps.flatMap((step) => eventsOfType(step, "won").map((one) => one.event.term)));
   const split = candidacies.filter(({ event, ballots }) => {
     return (
@@ -143,16 +143,16 @@ function partOf(step: Step, number: number, of: number, story: RaftRun): Part<Ra
   const [begin] = step.events;
   const action = begin?.event.type === "step" ? begin.event.action : {};
   const told = [
-    ...leadersGone(step, story),
+    ...leaderLossFacts(step, story),
     ...buildElectionFacts(step, story),
     ...findLateRequests(step),
     ...buildLateWinFacts(step, story),
-    ...steppedDown(step),
-    ...ledOn(step, story),
+    ...stepDownFacts(step),
+    ...resumedLeaderFacts(step, story),
     ...buildLogFacts(step, story),
   ];
   // Sort chronologically. Facts without trace lines come last.
-  const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: Told) => first;
+  const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: RaftStatement) => first;
   told.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
   if (told.length === 0) {
     const [leader] = step.leaders;
@@ -161,8 +161,8 @@ function partOf(step: Step, number: number, of: number, story: RaftRun): Part<Ra
   return { heading: { kind: "step", number, of, action }, at: step.t, told };
 }
 
-function leadersGone(step: Step, { voters }: RaftRun): Told[] {
-  return step.events.flatMap(({ event, line }): Told[] => {
+function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
+  return step.events.flatMap(({ event, line }): RaftStatement[] => {
     if (event.type !== "state" || event.from !== "LEADING" || event.to !== "DOWN") return [];
     const term = step.before.get(event.sid)?.term ?? 0;
     const alone = voters.every((sid) => (step.after.get(sid)?.state ?? "DOWN") === "DOWN");
@@ -171,8 +171,8 @@ function leadersGone(step: Step, { voters }: RaftRun): Told[] {
 }
 
 /** Returns a fact for each resumed leader that kept leading alongside its successor until it saw the higher term. */
-function ledOn({ from, to, before }: Step, { overlaps }: RaftRun): Told[] {
-  return overlaps.flatMap(({ leaderships, began, ended }): Told[] => {
+function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
+  return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {
     if (began?.index !== from || !ended || ended.index >= to) return [];
     const old = leaderships.find((leadership) => leadership.ended === ended);
     if (!old) return [];
@@ -187,12 +187,12 @@ function ledOn({ from, to, before }: Step, { overlaps }: RaftRun): Told[] {
 /**
  * Returns facts about leaders that stepped down for a higher term, and about stale leaders that have not yet done so.
  */
-function steppedDown(step: Step): Told[] {
+function stepDownFacts(step: Step): RaftStatement[] {
   const stepDownLines = new Map<string, number>();
   for (const { event, line } of eventsOfType(step, "state").toReversed()) {
     if (event.from === "LEADING") stepDownLines.set(`${event.sid} ${event.term}`, line);
   }
-  const told = eventsOfType(step, "term").flatMap(({ event, line }): Told[] => {
+  const told = eventsOfType(step, "term").flatMap(({ event, line }): RaftStatement[] => {
     const stepDownLine = stepDownLines.get(`${event.sid} ${event.term}`);
     if (stepDownLine === undefined) return [];
     const { sid, was, term, from } = event;

@@ -14,24 +14,29 @@ import {
 import { eventsOfType, type RaftRun, type Step } from "./analyze-run.ts";
 import type { RaftFact } from "./facts.ts";
 
-type Told = Statement<RaftFact>;
+type RaftStatement = Statement<RaftFact>;
 
 /** Returns a step's facts about log entries: which were appended, replicated and discarded. */
-export function buildLogFacts(step: Step, story: RaftRun): Told[] {
-  return [...notWritten(step), ...appended(step, story), ...discarded(step, story), ...caughtUp(step, story)];
+export function buildLogFacts(step: Step, story: RaftRun): RaftStatement[] {
+  return [
+    ...rejectedWriteFacts(step),
+    ...appendFacts(step, story),
+    ...discardFacts(step, story),
+    ...catchUpFacts(step, story),
+  ];
 }
 
-function notWritten(step: Step): Told[] {
+function rejectedWriteFacts(step: Step): RaftStatement[] {
   const [begin] = step.events;
   if (begin?.event.type !== "step" || begin.event.action.write === undefined) return [];
   const isTaken = eventsOfType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
   return isTaken ? [] : [{ fact: { kind: "not-written" }, lines: [begin.line] }];
 }
 
-function appended(step: Step, story: RaftRun): Told[] {
+function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
   const of = story.voters.length;
   const need = story.majority;
-  return eventsOfType(step, "append").flatMap(({ event, line }): Told[] => {
+  return eventsOfType(step, "append").flatMap(({ event, line }): RaftStatement[] => {
     const { sid: leader, first, last, term, noop } = event;
     if (event.leader !== leader) return [];
     const copies = eventsOfType(step, "append").filter(
@@ -84,7 +89,7 @@ function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): n
   return begin?.type === "step" ? begin.index + 1 : undefined;
 }
 
-function discarded(step: Step, story: RaftRun): Told[] {
+function discardFacts(step: Step, story: RaftRun): RaftStatement[] {
   const wiped = wipedBefore(step, story);
   const groups = new Map<string, { sids: number[]; lines: number[]; event: (typeof all)[number]["event"] }>();
   const all = eventsOfType(step, "discard");
@@ -95,7 +100,7 @@ function discarded(step: Step, story: RaftRun): Told[] {
     group.lines.push(line);
     groups.set(key, group);
   }
-  return [...groups.values()].map(({ sids, lines, event }): Told => {
+  return [...groups.values()].map(({ sids, lines, event }): RaftStatement => {
     const { first, last, leader, entries } = event;
     return {
       fact: {
@@ -118,7 +123,7 @@ function wipedBefore(step: Step, { steps }: RaftRun): number[] {
 }
 
 /** Returns a fact about the servers that caught up on entries that the leader already had before this step. */
-function caughtUp(step: Step, { voters, learners }: RaftRun): Told[] {
+function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;
   if (!leader || !log) return [];

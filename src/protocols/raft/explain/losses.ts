@@ -14,10 +14,16 @@ export function explainLosses({ result }: RaftTrace, story: RaftRun): Labelled[]
   return [...story.voters, ...story.learners]
     .filter((sid) => sid !== leader)
     .sort((a, b) => a - b)
-    .map((sid) => ({ label: String(sid), ...reason(sid, leader, step, last, story) }));
+    .map((sid) => ({ label: String(sid), ...explainLoss(sid, leader, step, last, story) }));
 }
 
-function reason(sid: number, leader: number, step: Step | undefined, last: Step, story: RaftRun): Statement<RaftFact> {
+function explainLoss(
+  sid: number,
+  leader: number,
+  step: Step | undefined,
+  last: Step,
+  story: RaftRun,
+): Statement<RaftFact> {
   const told = (fact: RaftFact, lines: readonly number[] = []) => ({ fact, lines });
   const now = last.after.get(sid);
   if (story.learners.includes(sid)) return told({ kind: "observer" });
@@ -39,7 +45,7 @@ function reason(sid: number, leader: number, step: Step | undefined, last: Step,
     return told({ kind: "deposed", term: heard.event.was, now: heard.event.term }, [heard.line]);
   const won = step.candidacies.findLast((one) => one.won?.event.sid === leader);
   if (won && won.event.sid !== sid && !won.ballots.some(({ event }) => event.sid === sid)) {
-    const [other] = step.leaders.filter((one) => one.sid !== leader && isBeside(sid, one.sid, step, story));
+    const [other] = step.leaders.filter((one) => one.sid !== leader && areOnSameSide(sid, one.sid, step, story));
     if (other) return told({ kind: "heard-another", leader, other: other.sid }, [won.line]);
     return told({ kind: "out-of-reach", leader }, [won.line]);
   }
@@ -59,7 +65,7 @@ function reason(sid: number, leader: number, step: Step | undefined, last: Step,
 /**
  * Whether two servers were on the same side of a network partition, with neither paused, at the end of step `until`.
  */
-function isBeside(one: number, other: number, until: Step, story: RaftRun): boolean {
+function areOnSameSide(one: number, other: number, until: Step, story: RaftRun): boolean {
   const begins = story.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);
   const actions = begins.flatMap((event) => (event?.type === "step" ? [event.action] : []));
   const paused = new Set<unknown>();

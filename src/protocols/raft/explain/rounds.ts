@@ -24,8 +24,8 @@ export interface RepeatedFailedTerms {
 }
 
 /** With more failed rounds than this, only the first few are described individually. */
-const mostInVain = 4;
-const shownInVain = 2;
+const maxFailedRounds = 4;
+const shownFailedRounds = 2;
 
 /**
  * Groups a step's candidacies into rounds. A long series of failed rounds is split into the first few (`shown`), a
@@ -42,9 +42,13 @@ export function roundsOf(
   const rounds = groupIntoRounds(step.candidacies);
   const end = rounds.findIndex(isWon);
   const inVain = end < 0 ? rounds.length : Math.max(0, end - 1);
-  if (inVain <= mostInVain) return { shown: rounds, likewise: undefined, rest: [] };
-  const hidden = rounds.slice(shownInVain, inVain);
-  return { shown: rounds.slice(0, shownInVain), likewise: likewiseOf(hidden, story), rest: rounds.slice(inVain) };
+  if (inVain <= maxFailedRounds) return { shown: rounds, likewise: undefined, rest: [] };
+  const hidden = rounds.slice(shownFailedRounds, inVain);
+  return {
+    shown: rounds.slice(0, shownFailedRounds),
+    likewise: summarizeFailedRounds(hidden, story),
+    rest: rounds.slice(inVain),
+  };
 }
 
 /** Groups candidacies by term. A server can ask for pre-votes in one term repeatedly; its nth attempt is in the nth round. */
@@ -64,7 +68,7 @@ function groupIntoRounds(candidacies: readonly Candidacy[]): Round[] {
   return [...rounds.values()];
 }
 
-function likewiseOf(rounds: readonly Round[], { majority }: RaftRun): RepeatedFailedTerms {
+function summarizeFailedRounds(rounds: readonly Round[], { majority }: RaftRun): RepeatedFailedTerms {
   const candidacies = rounds.flatMap((round) => round.candidacies);
   const terms = rounds.map(({ term }) => term);
   return {

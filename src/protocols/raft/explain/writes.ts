@@ -32,7 +32,7 @@ interface Decided {
  * commits or overwrites them (§5.4). Entries from the scenario count only if it has an initial leader.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
-  const begun = atFirst(trace);
+  const begun = initialEntries(trace);
   const isAsked = trace.events.some((event) => isWrite(event as TimedRaftEvent) || isWipe(event));
   if (begun.pending.length === 0 && !isAsked) return "none";
   const members = initialMembers(trace);
@@ -40,7 +40,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   let kept = false;
   let lost = false;
   const judge = () => {
-    const judged = pending.map((entries) => judgement(entries, decided));
+    const judged = pending.map((entries) => classifyPending(entries, decided));
     kept ||= judged.some((one) => one.kept);
     lost ||= judged.some((one) => one.lost);
     pending = judged.flatMap(({ rest }) => rest);
@@ -81,7 +81,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
  * Returns the pending and committed entries before the first step. Both are empty without an initial leader, because it
  * is then unknown which entries are committed.
  */
-function atFirst({ header, events }: RaftTrace): { pending: Pending[]; decided: Decided } {
+function initialEntries({ header, events }: RaftTrace): { pending: Pending[]; decided: Decided } {
   const { leader, servers } = header.cluster;
   if (leader == null) return { pending: [], decided: { log: emptyLog, term: 0 } };
   const config = configOf(header);
@@ -90,7 +90,7 @@ function atFirst({ header, events }: RaftTrace): { pending: Pending[]; decided: 
   const term = firstTerm(events, initialTerm(config, leader, up), up);
   const log = entriesUpTo(own, initialCommitIndex(config, leader));
   const pending = [...config.disks.values()].flatMap(
-    (disk) => judgement({ log: disk.log, first: 1, term }, { log, term }).rest,
+    (disk) => classifyPending({ log: disk.log, first: 1, term }, { log, term }).rest,
   );
   return { pending, decided: { log, term } };
 }
@@ -108,7 +108,10 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
  * Compares pending entries with the decided log. They count as kept or lost only if a later leader decided that log.
  * `rest` holds the entries that are still pending.
  */
-function judgement({ log, first, term }: Pending, decided: Decided): { kept: boolean; lost: boolean; rest: Pending[] } {
+function classifyPending(
+  { log, first, term }: Pending,
+  decided: Decided,
+): { kept: boolean; lost: boolean; rest: Pending[] } {
   const later = decided.term > term;
   const shared = commonPrefixLength(log, decided.log);
   const kept = later && shared >= first;

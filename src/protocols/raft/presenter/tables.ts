@@ -45,13 +45,13 @@ export function renderSection(
 function stepBlocks(context: Context): Block[] {
   const { step, story, texts } = context;
   const { shown, likewise, rest } = roundsOf(step, story);
-  const rounds = (list: readonly Round[]): At[] =>
+  const rounds = (list: readonly Round[]): PositionedBlocks[] =>
     list.map((round) => ({ line: round.candidacies[0]?.line ?? 0, blocks: roundBlocks(round, context) }));
   const told = [
     ...rounds(shown),
-    ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [likewiseBlock(likewise, context)] }] : []),
+    ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
     ...rounds(rest),
-    ...steppedDown(context),
+    ...stepDownLines(context),
     ...lateLines(context),
   ];
   // Sort chronologically.
@@ -62,7 +62,7 @@ function stepBlocks(context: Context): Block[] {
 }
 
 /** Output blocks with the trace line that determines their position. */
-interface At {
+interface PositionedBlocks {
   readonly line: number;
   readonly blocks: readonly Block[];
 }
@@ -135,7 +135,7 @@ function answerText(ballot: RaftEventOf<"ballot">, many: boolean, texts: RaftTab
   }
 }
 
-function likewiseBlock(
+function repeatedTermsBlock(
   { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
   { texts, story }: Context,
 ): Block {
@@ -143,7 +143,7 @@ function likewiseBlock(
 }
 
 /** Describes the vote requests from earlier steps that are answered or won in this step. */
-function lateLines({ step, story, texts }: Context): At[] {
+function lateLines({ step, story, texts }: Context): PositionedBlocks[] {
   const said = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
     ...buildLateWinFacts(step, story).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
@@ -215,7 +215,7 @@ function runLines(log: Log, from: number, { texts, signs }: Pick<Context, "texts
 }
 
 /** Returns a line for each leader that stepped down after learning of a higher term. */
-function steppedDown({ step, texts }: Context): At[] {
+function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
   return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
     const led = step.events.some((other) => {
       const { event: state } = other;

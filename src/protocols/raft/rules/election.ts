@@ -9,15 +9,15 @@ import type { Turn } from "./turn.ts";
 export function onElectionTimeout(turn: Turn): void {
   const { tries, unanswered, config } = turn.server;
   turn.set({ tries: tries + 1, unanswered: unanswered + 1 });
-  if (config.options.preVote) askBefore(turn);
+  if (config.options.preVote) startPreVote(turn);
   else campaign(turn, "timeout");
 }
 
 /** Asks the voters whether they would vote for this server. Its term stays unchanged until a majority agrees. */
-function askBefore(turn: Turn): void {
+function startPreVote(turn: Turn): void {
   const { sid, currentTerm } = turn.server;
   turn.become("pre-candidate", "timeout", { leader: null, leaderAlive: false, votes: [sid], answered: [sid] });
-  ask(turn, "PreVote", currentTerm + 1, "timeout");
+  requestVotes(turn, "PreVote", currentTerm + 1, "timeout");
   if (turn.server.config.majority === 1) campaign(turn, "pre-vote");
 }
 
@@ -27,11 +27,11 @@ function campaign(turn: Turn, cause: "timeout" | "pre-vote"): void {
   const term = currentTerm + 1;
   const own = { votedFor: sid, leader: null, leaderAlive: false, votes: [sid], answered: [sid] };
   turn.become("candidate", "timeout", { currentTerm: term, ...own });
-  ask(turn, "RequestVote", term, cause);
+  requestVotes(turn, "RequestVote", term, cause);
   if (config.majority === 1) becomeLeader(turn);
 }
 
-function ask(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeout" | "pre-vote"): void {
+function requestVotes(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeout" | "pre-vote"): void {
   const { sid, log, config } = turn.server;
   const { term: lastLogTerm, index: lastLogIndex } = endOf(log);
   turn.tell({ type: "candidate", sid, term, pre: kind === "PreVote", cause, lastLogTerm, lastLogIndex });
@@ -43,9 +43,9 @@ function ask(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeou
 export function onVoteRequest(turn: Turn, from: number, request: VoteRequest): void {
   const pre = request.kind === "PreVote";
   if (!pre) learnTerm(turn, from, request);
-  const why = judge(turn, from, request);
+  const why = decideVote(turn, from, request);
   const voteGranted = why === "granted";
-  tellBallot(turn, from, request, why);
+  emitBallot(turn, from, request, why);
   if (voteGranted && !pre) {
     turn.set({ votedFor: from });
     turn.resetElection();
@@ -54,7 +54,7 @@ export function onVoteRequest(turn: Turn, from: number, request: VoteRequest): v
   turn.send(from, { kind, term: turn.server.currentTerm, asked: request.term, voteGranted });
 }
 
-function judge({ server }: Turn, from: number, request: VoteRequest): BallotReason {
+function decideVote({ server }: Turn, from: number, request: VoteRequest): BallotReason {
   const { currentTerm, votedFor, log, role, leaderAlive } = server;
   if (request.term < currentTerm) return "older-term";
   if (request.kind === "PreVote" && (role === "leader" || leaderAlive)) return "leader-alive";
@@ -63,7 +63,7 @@ function judge({ server }: Turn, from: number, request: VoteRequest): BallotReas
   return isUpToDate(candidate, endOf(log)) ? "granted" : "log-behind";
 }
 
-function tellBallot(turn: Turn, candidate: number, request: VoteRequest, why: BallotReason): void {
+function emitBallot(turn: Turn, candidate: number, request: VoteRequest, why: BallotReason): void {
   const { sid, currentTerm, log, votedFor, leader } = turn.server;
   const { term: lastLogTerm, index: lastLogIndex } = endOf(log);
   const ballot: Extract<RaftEvent, { type: "ballot" }> = {

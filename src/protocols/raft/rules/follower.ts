@@ -22,7 +22,7 @@ export function onAppendEntries(turn: Turn, from: number, message: AppendEntries
     answer(turn, from, { success: false, index: message.prevLogIndex });
     return;
   }
-  hearFrom(turn, from);
+  acceptLeader(turn, from);
   const { log } = turn.server;
   const { prevLogIndex, prevLogTerm } = message;
   if (termAt(log, prevLogIndex) !== prevLogTerm) {
@@ -31,9 +31,9 @@ export function onAppendEntries(turn: Turn, from: number, message: AppendEntries
     answer(turn, from, { success: false, index: prevLogIndex, retry });
     return;
   }
-  if (!isHeartbeat) take(turn, from, prevLogIndex, message.entries);
+  if (!isHeartbeat) mergeEntries(turn, from, prevLogIndex, message.entries);
   const index = prevLogIndex + lengthOf(message.entries);
-  follow(turn, Math.min(message.leaderCommit, index));
+  advanceCommitIndex(turn, Math.min(message.leaderCommit, index));
   if (isHeartbeat) {
     const term = turn.server.currentTerm;
     turn.sendRoutine(from, { kind: "AppendEntriesResult", term, success: true, index });
@@ -45,7 +45,7 @@ function answer(turn: Turn, to: number, result: { success: boolean; index: numbe
 }
 
 /** Accepts the leader of the current term: a candidate steps down (§5.2), and the election timeout restarts. */
-function hearFrom(turn: Turn, leader: number): void {
+function acceptLeader(turn: Turn, leader: number): void {
   if (turn.server.role !== "follower") stepDown(turn, "leader");
   const { options } = turn.server.config;
   if (turn.server.leader !== leader || (options.preVote && !turn.server.leaderAlive)) {
@@ -59,7 +59,7 @@ function hearFrom(turn: Turn, leader: number): void {
  * Merges the leader's entries into the log: keeps matching entries, discards from the first conflict, and appends the
  * rest.
  */
-function take(turn: Turn, leader: number, prevLogIndex: number, entries: Log): void {
+function mergeEntries(turn: Turn, leader: number, prevLogIndex: number, entries: Log): void {
   const { sid, log, currentTerm: term } = turn.server;
   const own = entriesAfter(log, prevLogIndex);
   const shared = prevLogIndex + commonPrefixLength(own, entries);
@@ -75,7 +75,7 @@ function take(turn: Turn, leader: number, prevLogIndex: number, entries: Log): v
   turn.tell({ type: "append", sid, leader, term, first: shared + 1, last, entries: added });
 }
 
-function follow(turn: Turn, index: number): void {
+function advanceCommitIndex(turn: Turn, index: number): void {
   const { sid, commitIndex: was, currentTerm: term } = turn.server;
   if (index <= was) return;
   turn.set({ commitIndex: index });

@@ -56,25 +56,25 @@ function partOf(trace: RaceTrace, step: RaceStep, tally: Tally): Part<RaceFact> 
     ...sessionExpiryFacts(trace, step, timeoutOf(trace)),
     ...overlapAndFencingFacts(trace, step),
     ...expiryNoticeFacts(trace, step),
-    ...herd(trace, tally),
-    ...races(tally),
-    ...ownZnodes(step),
-    ...views(trace, tally),
+    ...herdFacts(trace, tally),
+    ...raceFacts(tally),
+    ...ownZnodeFacts(step),
+    ...viewFacts(trace, tally),
     ...leaderlessGapFacts(trace, step),
-    ...spread(trace, tally),
-    ...load(trace, tally),
+    ...distributionFacts(trace, tally),
+    ...loadFacts(trace, tally),
   ]);
   const nothing: Statement<RaceFact>[] = told.length > 0 ? [] : [{ fact: { kind: "nothing" }, lines: [] }];
   return { heading: { kind: "step", number, of, action }, at: start, told: [...told, ...nothing] };
 }
 
-function herd(trace: RaceTrace, { fired, woken, before, after, firedLines }: Tally): Statement<RaceFact>[] {
+function herdFacts(trace: RaceTrace, { fired, woken, before, after, firedLines }: Tally): Statement<RaceFact>[] {
   if (fired === 0) return [];
   const partitions = partitionsOf(trace);
   return [{ fact: { kind: "herd", fired, partitions, woken, before, after }, lines: firedLines }];
 }
 
-function races(tally: Tally): Statement<RaceFact>[] {
+function raceFacts(tally: Tally): Statement<RaceFact>[] {
   return tally.races.map((order) => {
     const winner = order.find(({ won }) => won)?.sid ?? null;
     const sids = order.map(({ sid }) => sid);
@@ -85,7 +85,7 @@ function races(tally: Tally): Statement<RaceFact>[] {
 /**
  * Returns a fact for each server that became leader of partition 1 by finding its own znode from an earlier session.
  */
-function ownZnodes({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
+function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];
     const own = event.leader === event.sid && event.why === "read";
@@ -93,13 +93,13 @@ function ownZnodes({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   });
 }
 
-function spread(trace: RaceTrace, { races: { length }, won, tried, refused }: Tally): Statement<RaceFact>[] {
+function distributionFacts(trace: RaceTrace, { races: { length }, won, tried, refused }: Tally): Statement<RaceFact>[] {
   if (length === 0 || partitionsOf(trace) === 1) return [];
   const shares = [...won].sort(([a], [b]) => a - b);
   return [{ fact: { kind: "spread", won: shares, tried, refused }, lines: [] }];
 }
 
-function views(trace: RaceTrace, tally: Tally): Statement<RaceFact>[] {
+function viewFacts(trace: RaceTrace, tally: Tally): Statement<RaceFact>[] {
   const first = tally.views.get(1);
   if (!first || first.first.sid === first.last.sid) return [];
   const spans = [...tally.views.values()].map((view) => view.last.t - view.first.t);
@@ -110,7 +110,7 @@ function views(trace: RaceTrace, tally: Tally): Statement<RaceFact>[] {
   return [{ fact: { ...fact, partitions: partitionsOf(trace) }, lines }];
 }
 
-function load(trace: RaceTrace, { messages, after, tried }: Tally): Statement<RaceFact>[] {
+function loadFacts(trace: RaceTrace, { messages, after, tried }: Tally): Statement<RaceFact>[] {
   if (tried === 0) return [];
   const partitions = partitionsOf(trace);
   const replicas = Math.round(after / partitions);

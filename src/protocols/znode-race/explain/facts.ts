@@ -130,7 +130,7 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
         if (event.path === leaderPath(1)) races.at(-1)?.push({ sid: event.sid, won: false, line });
         break;
       case "view":
-        seen(views, event, line);
+        recordView(views, event, line);
         break;
       case "message":
         messages++;
@@ -144,7 +144,7 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
 }
 
 /** Records when a replica learns of a partition's leader. Only the most recent leader in the step is tracked. */
-function seen(views: Map<number, View>, { sid, partition, leader, t }: Traced<"view">, line: number): void {
+function recordView(views: Map<number, View>, { sid, partition, leader, t }: Traced<"view">, line: number): void {
   if (leader === null) return;
   const moment = { sid, t, line };
   const there = views.get(partition);

@@ -15,7 +15,7 @@ import { messagesOf } from "./messages.ts";
 import { shortExplanation } from "./short-explanation.ts";
 
 /** Whether a fact gets a sentence below the board. An expired session gets one only if it owned znodes. */
-function isTold(fact: RaceFact): boolean {
+function isShownInFooter(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }
 
@@ -37,7 +37,7 @@ export const renderRaceBoard: NonNullable<Presenter<TracedRaceEvent, RaceFact>["
       renderFooterSentences(
         explain(trace),
         shortExplanation.words(language),
-        isTold,
+        isShownInFooter,
         segments.map(({ number }) => number),
       ),
   });

@@ -94,7 +94,7 @@ function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { s
       if (event.change === "disconnected") {
         return { sid: null, row: { kind: "breaks", of: event.sid, dropped: event.dropped } };
       }
-      return { sid: null, row: { kind: "expires", of: event.sid, znodes: goneWith(event.session, events) } };
+      return { sid: null, row: { kind: "expires", of: event.sid, znodes: countDeletedZnodes(event.session, events) } };
     case "watch":
       if (event.path !== leaderPath(1)) return null;
       return { sid: event.sid, row: { kind: event.change === "fired" ? "fires" : "watches" } };
@@ -115,7 +115,7 @@ function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { s
   }
 }
 
-function goneWith(session: number, events: readonly TracedRaceEvent[]): number {
+function countDeletedZnodes(session: number, events: readonly TracedRaceEvent[]): number {
   return events.filter((event) => {
     return event.type === "znode" && event.change === "deleted" && event.session === session && event.why !== "request";
   }).length;

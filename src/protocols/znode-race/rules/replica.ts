@@ -17,7 +17,7 @@ import {
 } from "./types.ts";
 
 /** A replica's new state and its effects after one input. */
-interface Done {
+interface ReplicaStep {
   readonly replica: Replica;
   readonly effects: readonly RaceEffect[];
 }
@@ -33,14 +33,14 @@ export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
 }
 
 /** Handles one input and returns the replica's new state and effects. */
-export function replicaStep(replica: Replica, input: Input<RaceMessage>): Done {
+export function replicaStep(replica: Replica, input: Input<RaceMessage>): ReplicaStep {
   if (input.kind === "initial-leader") return withLeader(replica, input.leader, input.up);
   const step = clientStep(replica.client, input);
   const known = step.client === replica.client ? replica : { ...replica, client: step.client };
   const draft: Draft = { replica: known, effects: [...step.effects] };
   if (input.kind === "start") begin(draft, input.reason);
-  if (step.news !== null) hear(draft, step.news);
-  for (const reply of step.replies) read(draft, reply);
+  if (step.news !== null) onSessionChange(draft, step.news);
+  for (const reply of step.replies) onReply(draft, reply);
   return draft;
 }
 
@@ -49,7 +49,7 @@ interface Draft {
   readonly effects: RaceEffect[];
 }
 
-function withLeader(replica: Replica, leader: number, up: readonly number[]): Done {
+function withLeader(replica: Replica, leader: number, up: readonly number[]): ReplicaStep {
   const { client, effects } = clientWithLeader(replica.client.timeoutMs, initialSession(up, replica.sid));
   return { replica: { ...replica, up: true, client, leaders: replica.leaders.map(() => leader) }, effects };
 }
@@ -60,37 +60,37 @@ function begin(draft: Draft, reason: string): void {
 }
 
 /** Handles a session change. A disconnected leader keeps leading until ZooKeeper reports that its session expired. */
-function hear(draft: Draft, news: SessionNews): void {
+function onSessionChange(draft: Draft, news: SessionNews): void {
   const { leaders } = draft.replica;
   if (news === "connected") {
     leaders.forEach((_, index) => {
-      ask(draft, attempt(draft, index + 1));
+      sendRequest(draft, createRequest(draft, index + 1));
     });
   }
   if (news !== "expired") return;
   leaders.forEach((leader, index) => {
-    if (leader !== null) take(draft, index + 1, null, "session-expired");
+    if (leader !== null) setLeader(draft, index + 1, null, "session-expired");
   });
 }
 
-function read(draft: Draft, reply: Reply): void {
+function onReply(draft: Draft, reply: Reply): void {
   const partition = "path" in reply ? partitionOf(reply.path) : null;
   if (partition === null) return;
   switch (reply.kind) {
     case "created":
-      take(draft, partition, draft.replica.sid, "created");
-      ask(draft, look(draft, partition));
+      setLeader(draft, partition, draft.replica.sid, "created");
+      sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
       // If the create failed, read who won. If the read failed, the znode was deleted again, so start a new race.
-      ask(draft, reply.request === "create" ? look(draft, partition) : attempt(draft, partition));
+      sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":
-      take(draft, partition, reply.znode?.owner ?? null, "read");
+      setLeader(draft, partition, reply.znode?.owner ?? null, "read");
       break;
     case "watch":
-      take(draft, partition, null, "watch");
-      ask(draft, attempt(draft, partition));
+      setLeader(draft, partition, null, "watch");
+      sendRequest(draft, createRequest(draft, partition));
       break;
     case "done":
     case "names":
@@ -102,7 +102,7 @@ function read(draft: Draft, reply: Reply): void {
 }
 
 /** Records `leader` as the partition's leader in this replica's view, and emits the resulting events. */
-function take(draft: Draft, partition: number, leader: number | null, why: ViewEvent["why"]): void {
+function setLeader(draft: Draft, partition: number, leader: number | null, why: ViewEvent["why"]): void {
   const { replica } = draft;
   if (replica.leaders[partition - 1] === leader) return;
   const from = roleOf(replica);
@@ -117,11 +117,11 @@ function roleEvent(sid: number, from: Role | "DOWN", to: Role, reason: string): 
   return { kind: "event", event: { type: "state", sid, from, to, reason } };
 }
 
-function ask(draft: Draft, message: Request | null): void {
+function sendRequest(draft: Draft, message: Request | null): void {
   if (message) draft.effects.push({ kind: "send", to: "zookeeper", message });
 }
 
-function attempt({ replica }: Draft, partition: number): Request | null {
+function createRequest({ replica }: Draft, partition: number): Request | null {
   const { session } = replica.client;
   if (session === null) return null;
   const data = String(replica.sid);
@@ -129,7 +129,7 @@ function attempt({ replica }: Draft, partition: number): Request | null {
 }
 
 /** Builds the request that reads a partition's leader znode and sets a watch on it. */
-function look({ replica }: Draft, partition: number): Request | null {
+function readRequest({ replica }: Draft, partition: number): Request | null {
   const { session } = replica.client;
   return session === null ? null : { kind: "get", session, path: leaderPath(partition), watch: true };
 }

@@ -52,9 +52,9 @@ export function clientStep<M extends Message>(client: Client, input: Input<M>): 
     case "start":
       return { client, effects: [connect(client)], news: null, replies: [] };
     case "timer":
-      return timer(client, input.name);
+      return onTimer(client, input.name);
     case "message":
-      if (input.from === "zookeeper") return heard(client, input.message as Message as Reply);
+      if (input.from === "zookeeper") return onReply(client, input.message as Message as Reply);
       break;
     case "initial-leader":
     case "disconnected":
@@ -77,7 +77,7 @@ function silentTimer(timeoutMs: number): ClientEffect {
 /** Maximum delay before a disconnected client tries to reconnect (ClientCnxn.SendThread.startConnect). */
 const reconnectEveryMs = 1000;
 
-function timer(client: Client, name: string): ClientStep {
+function onTimer(client: Client, name: string): ClientStep {
   const { session, suspended, timeoutMs } = client;
   const every = pingIntervalMs(timeoutMs);
   if (name === "ping" && session !== null) {
@@ -95,11 +95,11 @@ function timer(client: Client, name: string): ClientStep {
   return { client, effects: [], news: null, replies: [] };
 }
 
-function heard(client: Client, reply: Reply): ClientStep {
+function onReply(client: Client, reply: Reply): ClientStep {
   const { session, suspended } = client;
   const nothing: ClientStep = { client, effects: [], news: null, replies: [] };
-  if (reply.kind === "connected") return connected(client, reply.session);
-  if (reply.kind === "expired") return reply.session === session ? expired(client) : nothing;
+  if (reply.kind === "connected") return onConnected(client, reply.session);
+  if (reply.kind === "expired") return reply.session === session ? onExpired(client) : nothing;
   const stale = session === null || (reply.kind === "watch" && reply.session !== session);
   if (stale) return nothing;
   const alive = silentTimer(client.timeoutMs);
@@ -112,13 +112,13 @@ function heard(client: Client, reply: Reply): ClientStep {
   return { client, effects: [alive], news: null, replies: [reply] };
 }
 
-function connected({ timeoutMs }: Client, session: number): ClientStep {
+function onConnected({ timeoutMs }: Client, session: number): ClientStep {
   const ping: ClientEffect = { kind: "timer", name: "ping", ms: pingIntervalMs(timeoutMs) };
   const client = { ...newClient(timeoutMs), session };
   return { client, effects: [ping, silentTimer(timeoutMs)], news: "connected", replies: [] };
 }
 
-function expired(client: Client): ClientStep {
+function onExpired(client: Client): ClientStep {
   const effects: ClientEffect[] = [
     { kind: "cancel", name: "ping" },
     { kind: "cancel", name: "silent" },

@@ -64,10 +64,10 @@ function answer(draft: Draft, sid: number, request: Exclude<Request, { kind: "co
       break;
     case "get":
       if (draft.znodes.get(request.path) === undefined) refuse(draft, sid, "get", request.path, "none");
-      else look(draft, sid, request);
+      else readZnode(draft, sid, request);
       break;
     case "exists":
-      look(draft, sid, request);
+      readZnode(draft, sid, request);
       break;
     case "children":
       children(draft, sid, request);
@@ -129,7 +129,7 @@ function remove(draft: Draft, sid: number, path: string): void {
   }
 }
 
-function look(draft: Draft, sid: number, request: Extract<Request, { kind: "get" | "exists" }>): void {
+function readZnode(draft: Draft, sid: number, request: Extract<Request, { kind: "get" | "exists" }>): void {
   const { path, watch, session } = request;
   if (watch) addWatch(draft, "data", path, session);
   reply(draft, sid, { kind: "znode", path, znode: draft.znodes.get(path) ?? null });

@@ -1,4 +1,4 @@
-const width = 64;
+const shardCount = 64;
 
 /**
  * An immutable map: `with` and `without` return a new map. The entries are spread over small shards, and an update
@@ -6,7 +6,7 @@ const width = 64;
  */
 export class ShardedMap<V> {
   static readonly empty: ShardedMap<never> = new ShardedMap<never>(
-    Array.from({ length: width }, () => new Map<string, never>()),
+    Array.from({ length: shardCount }, () => new Map<string, never>()),
     0,
   );
 
@@ -19,20 +19,20 @@ export class ShardedMap<V> {
   }
 
   get(key: string): V | undefined {
-    return this.#parts[partOf(key)]?.get(key);
+    return this.#parts[shardOf(key)]?.get(key);
   }
 
   with(key: string, value: V): ShardedMap<V> {
-    const part = new Map(this.#parts[partOf(key)]);
+    const part = new Map(this.#parts[shardOf(key)]);
     const size = part.has(key) ? this.size : this.size + 1;
-    return new ShardedMap(this.#parts.with(partOf(key), part.set(key, value)), size);
+    return new ShardedMap(this.#parts.with(shardOf(key), part.set(key, value)), size);
   }
 
   without(key: string): ShardedMap<V> {
     if (this.get(key) === undefined) return this;
-    const part = new Map(this.#parts[partOf(key)]);
+    const part = new Map(this.#parts[shardOf(key)]);
     part.delete(key);
-    return new ShardedMap(this.#parts.with(partOf(key), part), this.size - 1);
+    return new ShardedMap(this.#parts.with(shardOf(key), part), this.size - 1);
   }
 
   *entries(): Generator<[string, V]> {
@@ -44,8 +44,8 @@ export class ShardedMap<V> {
   }
 }
 
-function partOf(key: string): number {
+function shardOf(key: string): number {
   let hash = 0;
   for (let at = 0; at < key.length; at++) hash = (hash * 31 + key.charCodeAt(at)) | 0;
-  return hash & (width - 1);
+  return hash & (shardCount - 1);
 }

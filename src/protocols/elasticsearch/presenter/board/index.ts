@@ -37,14 +37,14 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
       return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
     },
     rows: (segment) => buildAttemptRows(trace, segment, eligible, words, options.signs.check),
-    below: (segments) => reasons(trace, new Set(segments.map(({ number }) => number)), words),
+    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
   });
 }
 
 /**
  * Returns the sentences below the board: why masters were chosen, stepped down or overlapped. Each rule appears once.
  */
-function reasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
+function renderReasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
   const { steps } = viewOf(trace);

@@ -7,7 +7,7 @@ import type { PingRoundEvent } from "../../rules/events.ts";
 import type { ZenBoardMessages } from "../en/board.ts";
 
 /** Ping rounds of different nodes that end within this many ms count as one attempt. */
-const togetherMs = 1_000;
+const sameAttemptMs = 1_000;
 
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
@@ -27,7 +27,7 @@ export function buildAttemptRows(
     const last = attempts.at(-1);
     const isSame =
       last &&
-      ping.event.t - (last[0]?.event.t ?? 0) < togetherMs &&
+      ping.event.t - (last[0]?.event.t ?? 0) < sameAttemptMs &&
       last.every(({ event }) => event.sid !== ping.event.sid);
     if (isSame) last.push(ping);
     else attempts.push([ping]);

@@ -12,10 +12,10 @@ import { buildTermRows } from "./rows.ts";
 
 /** Renders Raft's board: one row per term, followed by the reasons for the result. */
 export function renderRaftBoard(trace: RaftTrace, options: BoardOptions): Block[] {
-  return renderProtocolBoard(trace, options, partOf(trace, messagesOf(options.language).board, options));
+  return renderProtocolBoard(trace, options, createBoardExtension(trace, messagesOf(options.language).board, options));
 }
 
-function partOf(
+function createBoardExtension(
   trace: RaftTrace,
   words: RaftBoardMessages,
   { language, signs }: BoardOptions,
@@ -49,7 +49,7 @@ function partOf(
       const step = story.steps.find((one) => one.from === from);
       return step ? buildTermRows(step, { story, words, check: signs.check }) : [];
     },
-    below: (segments) => reasons(trace, new Set(segments.map(({ number }) => number)), words),
+    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
   };
 }
 
@@ -57,7 +57,7 @@ function partOf(
  * Returns the sentences below the board: why terms were won or not, and what happened to entries. Each rule appears
  * once.
  */
-function reasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
+function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
   const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));

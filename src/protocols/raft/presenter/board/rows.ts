@@ -12,7 +12,7 @@ interface Context {
 }
 
 /** If failed terms need more rows than this, all but the first are merged into one row. */
-const mostInVain = 3;
+const maxFailedRows = 3;
 
 /** Builds one row per term, showing the candidates and the votes. Consecutive identical terms share a row. */
 export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
@@ -20,7 +20,7 @@ export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
   const alike: Round[][] = [];
   let lastLooks: string | undefined;
   for (const round of [...shown, ...(likewise?.rounds ?? []), ...rest]) {
-    const looks = looksOf(round, context);
+    const looks = rowKeyOf(round, context);
     if (looks === lastLooks) alike.at(-1)?.push(round);
     else alike.push([round]);
     lastLooks = looks;
@@ -28,7 +28,7 @@ export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
   const won = alike.findIndex((rounds) => rounds.some(isWon));
   const inVain = won < 0 ? alike.length : won;
   const [first = [], ...more] = alike.slice(0, inVain);
-  const groups = inVain > mostInVain ? [first, more.flat(), ...alike.slice(inVain)] : alike;
+  const groups = inVain > maxFailedRows ? [first, more.flat(), ...alike.slice(inVain)] : alike;
   return groups.map((rounds) => rowOf(rounds, step, context));
 }
 
@@ -43,7 +43,7 @@ function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
 }
 
 /** Returns a key that is equal for rounds whose rows would look the same. */
-function looksOf(round: Round, { story, words }: Context): string {
+function rowKeyOf(round: Round, { story, words }: Context): string {
   const { cells, most, wins } = answersOf([round], story, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
   return `${sorted.join()} ${most} ${wins}`;
@@ -53,7 +53,7 @@ function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Co
   const { cells, most, wins } = answersOf(rounds, story, words);
   const first = rounds[0]?.candidacies[0];
   return {
-    index: (first ? beginOf(first, step) : 2) - 2,
+    index: (first ? timeoutLineOf(first, step) : 2) - 2,
     label: labelOf(rounds, words),
     cells,
     count: words.count(most, story.voters.length, wins ? check : undefined),
@@ -64,7 +64,7 @@ function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Co
 /**
  * Returns the trace line on which the candidate's timeout expired. Its `state` event precedes its `candidate` event.
  */
-function beginOf({ event, line }: Candidacy, { events }: Step): number {
+function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
   return state?.event.t === event.t ? state.line : line;
 }
@@ -72,14 +72,14 @@ function beginOf({ event, line }: Candidacy, { events }: Step): number {
 function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftBoardMessages) {
   const candidacies = rounds.flatMap((round) => round.candidacies);
   const cells = new Map<number, BoardCell>();
-  for (const candidacy of candidacies) answer(candidacy, cells, words);
+  for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
   for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
   const most = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
   return { cells, most, wins: candidacies.some(({ won, event }) => won || (event.pre && most >= majority)) };
 }
 
 /** Writes the voters' answers into `cells`. A granted vote takes precedence over refusals of other candidates. */
-function answer({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
+function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
   for (const { event: ballot } of ballots) {
     if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
     else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: words.refuses });
