@@ -3,6 +3,7 @@
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
+import { isLoopbackHost } from "../parse/own-host.ts";
 
 /** Runs a check on each configuration. `sids` holds the id of the server that reads the file, or is empty if that is unknown. */
 export function checkEachConfig<F>(
@@ -80,7 +81,7 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
     // `localhost` is a different host for each machine.
-    const isOwn = host !== undefined && /^(?:localhost$|127\.)/.test(host) && onlyHost(config) === undefined;
+    const isOwn = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isOwn || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
   });

@@ -6,6 +6,7 @@ import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { areAllNotes, type FindingOf } from "../model/finding-helpers.ts";
+import { portOf } from "../parse/socket-address.ts";
 
 export function isCutOffFromHealthyServers(
   client: FindingOf<"client-log">,
@@ -36,7 +37,7 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
 
 /** Returns the servers' ports if the client is refused at a different one. A silent port may still have a listener. */
 export function findUnusedPorts({ servers, trouble }: ClientLogFinding, listens: readonly number[]): readonly number[] {
-  const called = servers.flatMap((one) => /:(\d+)$/.exec(one)?.[1] ?? []);
+  const called = servers.flatMap((one) => portOf(one) ?? []);
   const isOther = trouble === "refused" && called.length > 0 && !called.some((port) => listens.includes(Number(port)));
   return isOther ? listens : [];
 }

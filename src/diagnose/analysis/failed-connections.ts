@@ -7,12 +7,13 @@ import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import { isFragment } from "../evidence/server-log/fragments.ts";
 import type { ServerLog, Unreachable } from "../evidence/server-log/server-log.ts";
 import { findingsOf } from "../facts/cache.ts";
-import { findChangedAddress, lastListenLine, resolvedAddress } from "../facts/changed-addresses.ts";
+import { findChangedAddress, lastListenLine } from "../facts/changed-addresses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
 import { currentResponses, determineLeadership, lastLogs } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
+import { hostNameOf, resolvedAddress } from "../parse/socket-address.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
 import { describeKeyStoreError, findCertificateRefusals } from "./certificates.ts";
 import { isServing } from "./silent-peers.ts";
@@ -172,12 +173,12 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const peers = sortUnique(group.map((one) => one.peer));
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
-    const hosts = [...new Set(group.map((one) => hostOf(one.address)))];
+    const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
     // Docker and Kubernetes give the same error for a container that is not running.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
-    const detail = { peer, host: hostOf(address), peers, hosts, unanswered, standing };
+    const detail = { peer, host: hostNameOf(address), peers, hosts, unanswered, standing };
     return findingFromLogs("error", sids, seen, { kind: "unresolved", ...detail });
   }
   if (cause === "tls") {
@@ -220,18 +221,15 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), other.seen.last] };
 }
 
-/** Returns "no-such-host.invalid" for "no-such-host.invalid/<unresolved>:23803". */
-function hostOf(address: string): string {
-  return address.replace(/\/.*$/, "").replace(/:\d+$/, "");
-}
-
 /**
  * Finds the separate line that 3.4 to 3.6 log for an unresolved name. One such line is enough in an excerpt or at the
  * end of a log.
  */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;
-  const known = new Set(reported.filter(({ cause }) => cause === "unresolved").map(({ address }) => hostOf(address)));
+  const known = new Set(
+    reported.filter(({ cause }) => cause === "unresolved").map(({ address }) => hostNameOf(address)),
+  );
   const isMeant = ({ stream, last }: FailureCount) =>
     logs.some((log) => {
       const isLastWord = log.state === "LOOKING" && log.until - (last.ms ?? 0) < graceMs;

@@ -12,8 +12,8 @@ import {
   unidentifiedHosts,
 } from "../facts/hosts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-
-const loopbackAddress = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;
+import { loopbackListener } from "../parse/own-host.ts";
+import { ipv4Of } from "../parse/socket-address.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {
   const { listings } = facts.machines;
@@ -30,7 +30,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
       return [];
     const elections = electionPorts(sids, facts);
     const own = listeners.filter(({ port }) => elections.includes(port));
-    const local = own.filter(({ address }) => loopbackAddress.test(address));
+    const local = own.filter(({ address }) => loopbackListener.test(address));
     if (
       local.length > 0 &&
       local.length === own.length &&
@@ -82,7 +82,7 @@ function findExternalAddresses(
     return [...new Set(outer)];
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address, cause }]) =>
-      cause === "refused" && sids.includes(sid) ? (/(\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1] ?? []) : [],
+      cause === "refused" && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
   // The host may have moved since.
@@ -93,7 +93,7 @@ function findExternalAddresses(
 /** Returns whether more servers listen for elections on the host, on ports such as 3889, 3890 or 13888. */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
-  return listeners.some(({ port, address }) => isNear(port) && loopbackAddress.test(address));
+  return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
 }
 
 function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[] {

@@ -2,10 +2,9 @@
 
 import { isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import { isIpv4Loopback } from "../parse/own-host.ts";
+import { resolvedAddress } from "../parse/socket-address.ts";
 import type { Facts } from "./facts.ts";
-
-/** Matches "zk1/10.0.0.1:3888": a host name, its address and a port. */
-export const resolvedAddress = /^([^/]+)\/([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
 
 /** Returns the last line in which a server logs its election address. */
 export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">): FailureCount | undefined {
@@ -19,5 +18,5 @@ export function findChangedAddress(peer: number, called: string, facts: Pick<Fac
   const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];
   const [, calledName, calledAddress] = resolvedAddress.exec(called) ?? [];
   const isElsewhere = name !== undefined && name === calledName && address !== calledAddress;
-  return isElsewhere && !isWildcard(address) && !address.startsWith("127.") ? latest : null;
+  return isElsewhere && !isWildcard(address) && !isIpv4Loopback(address) ? latest : null;
 }

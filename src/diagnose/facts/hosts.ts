@@ -1,8 +1,10 @@
 /** Maps the hosts in terminal output to servers and their ports. */
+
 import { sidFromName } from "../../logs/identity/id-from-name.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { portOf, stripPort } from "../parse/socket-address.ts";
 import type { Facts } from "./facts.ts";
 import { determineLeadership } from "./leadership.ts";
 
@@ -26,8 +28,8 @@ export function serversListedOnHost(host: string, { configs, logs }: Facts): num
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
   if (listed.length > 0) return sortUnique(new Set(listed.map(({ id }) => id)));
   const called = logs.flatMap((log) => [
-    ...[...log.hosts].filter(([, place]) => place.replace(/:\d+$/, "") === host),
-    ...[...log.unreachable].filter(([, { address }]) => address.replace(/:\d+$/, "").split("/").includes(host)),
+    ...[...log.hosts].filter(([, place]) => stripPort(place) === host),
+    ...[...log.unreachable].filter(([, { address }]) => stripPort(address).split("/").includes(host)),
   ]);
   return sortUnique(new Set(called.map(([sid]) => sid)));
 }
@@ -41,7 +43,7 @@ function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
   );
-  const ports = called.map((address) => Number(/:(\d+)$/.exec(address)?.[1] ?? 3888));
+  const ports = called.map((address) => Number(portOf(address) ?? 3888));
   return ports.includes(3888) ? [] : sortUnique(new Set(ports));
 }
 

@@ -1,4 +1,7 @@
-/** Recognizes addresses that refer to the local host or container. */
+/**
+ * Recognizes addresses that refer to the local host or container. The tests accept different spellings: only some accept
+ * `::1`, for example. Replacing one with another changes which findings are reported.
+ */
 
 /** Addresses that refer to the container itself. */
 export const containerLocalAddress = /^(?:localhost$|127\.|0\.0\.0\.0$|\[::1?\]$)/;
@@ -19,3 +22,21 @@ export function isOwnHost(address: string): boolean {
 }
 
 export const loopbackPattern = /(?:^|\/)(?:127\.|localhost\b|\[?(?:0:0:0:0:0:0:0:1|::1)\]?:)/;
+
+/** Returns whether an IP address is in 127.0.0.0/8. */
+export function isIpv4Loopback(ip: string): boolean {
+  return ip.startsWith("127.");
+}
+
+/** Returns whether a connection to this host stays on the local machine: `localhost`, `127.…`, `::1` or `0.0.0.0`. */
+export function isLocalTarget(host: string): boolean {
+  return /^(?:localhost$|127\.|::1$|0\.0\.0\.0$)/.test(host);
+}
+
+/** Returns whether the host of a server line is `localhost` or an IPv4 loopback address. */
+export function isLoopbackHost(host: string): boolean {
+  return host === "localhost" || isIpv4Loopback(host);
+}
+
+/** Matches a loopback address as netstat, ss and lsof print it. */
+export const loopbackListener = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;

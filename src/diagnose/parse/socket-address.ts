@@ -28,14 +28,24 @@ export function remoteIpv4Of(address: string): string | undefined {
   return /\/((?!127\.)\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1];
 }
 
-// The loopback tests below accept different spellings. Replacing one with another changes which findings are reported.
-
-/** Returns whether an IP address is in 127.0.0.0/8. */
-export function isIpv4Loopback(ip: string): boolean {
-  return ip.startsWith("127.");
+/** Returns the port of a socket address as it is written, or undefined if there is none. */
+export function portOf(address: string): string | undefined {
+  return /:(\d+)$/.exec(address)?.[1];
 }
 
-/** Returns whether a connection to this host stays on the local machine: `localhost`, `127.…`, `::1` or `0.0.0.0`. */
-export function isLocalTarget(host: string): boolean {
-  return /^(?:localhost$|127\.|::1$|0\.0\.0\.0$)/.test(host);
+/** Removes the resolved IP address and the port: `zk1/10.0.0.1:3888` becomes `zk1`. */
+export function hostNameOf(address: string): string {
+  return stripPort(address.replace(/\/.*$/, ""));
 }
+
+/** Returns the IPv4 address just before the port. */
+export function ipv4Of(address: string): string | undefined {
+  return /(\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1];
+}
+
+/** Matches `name/ip:port` with an IPv4 address. The groups are the name and the IP address. */
+export const resolvedIpv4Address = /^([^/]+)\/([\d.]+):\d+$/;
+/** Matches `name/ip:port` with an IPv4 or IPv6 address. The groups are the name, the IP address and the port. */
+export const resolvedAddress = /^([^/]+)\/([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
+/** Like `resolvedAddress`, but the name and the slash are optional. */
+export const ipSocketAddress = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;

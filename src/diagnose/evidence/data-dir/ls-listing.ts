@@ -1,4 +1,4 @@
-/** Transaction logs without a byte, as a full disk leaves them: lists of files show which, and the server only that there is one. */
+/** Finds empty transaction logs in directory listings. A full disk leaves them, and the server does not log which one it is. */
 
 import type { Document } from "../document/document.ts";
 import type { DataFile } from "./data-files.ts";

@@ -7,6 +7,7 @@ import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
 import { isRemoteHost } from "../../parse/own-host.ts";
+import { ipOf } from "../../parse/socket-address.ts";
 
 export const unpublishedRule: Rule<"unpublished"> = {
   kind: "unpublished",
@@ -25,7 +26,7 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
     return ports.length === 0 ? [] : [{ ...one, ports, sids: serversOnHost(one.host, facts) }];
   });
   const failed = facts.logs.flatMap(({ unreachable }) =>
-    [...unreachable].filter(([, { address }]) => isRemoteHost(address.replace(/^.*\/|:\d+$/g, ""))),
+    [...unreachable].filter(([, { address }]) => isRemoteHost(ipOf(address))),
   );
   const [first] = closed;
   if (!first || failed.length === 0) return [];

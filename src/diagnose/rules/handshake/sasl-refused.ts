@@ -5,6 +5,7 @@ import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
+import { ipOf } from "../../parse/socket-address.ts";
 
 export const saslRefusedRule: Rule<"sasl-refused"> = {
   kind: "sasl-refused",
@@ -26,7 +27,7 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const refused = tallies.of("sasl-refused");
   if (refused.length === 0) return [];
   const addresses = tallies.of("sasl-refused", "turned-away").flatMap(({ args }) => args["address"] ?? []);
-  const hosts = [...new Set(addresses.map((address) => address.replace(/^.*\//, "").replace(/:\d+$/, "")))];
+  const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const odd = findOddServer(facts);
   // It cannot authenticate to any other server either, which `sasl-failed` reports.

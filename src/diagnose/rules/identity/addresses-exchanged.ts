@@ -5,6 +5,7 @@ import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
+import { ipSocketAddress } from "../../parse/socket-address.ts";
 
 export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
   kind: "addresses-exchanged",
@@ -51,12 +52,9 @@ interface Listener extends Place {
   readonly seen: FailureCount;
 }
 
-/** "zk1/10.0.0.1:3888", "/10.0.0.1:3888", "10.0.0.1:3888". */
-const addressPattern = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
-
 /** If there are several addresses, the first counts. */
 function parsePlace(address: string): Place | undefined {
-  const [, name = "", number = "", port = ""] = addressPattern.exec(address.split("|")[0] ?? "") ?? [];
+  const [, name = "", number = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
   return number === "" || isWildcard(number) ? undefined : { name, number, port };
 }
 

@@ -9,6 +9,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 import { classifyBindError } from "../../parse/bind-errors.ts";
+import { stripPort } from "../../parse/socket-address.ts";
 
 export const idsMovedRule: Rule<"ids-moved"> = {
   kind: "ids-moved",
@@ -100,7 +101,7 @@ function idAt(host: string, { configs }: Facts): number | undefined {
 /** Returns a host's id according to the addresses at which the servers contact each other. */
 function idCalledAt(host: string, { logs }: Facts): number | undefined {
   return idAmong(
-    logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: place.replace(/:\d+$/, "") }))),
+    logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
     host,
   );
 }

@@ -3,6 +3,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
+import { resolvedIpv4Address } from "../../parse/socket-address.ts";
 
 export const otherAddressRule: Rule<"other-address"> = {
   kind: "other-address",
@@ -23,7 +24,7 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
     own.some(({ host }) => host === name) && !own.some((one) => one.host === name && one.address === address);
   const called = facts.logs.flatMap((log) =>
     [...log.unreachable.values()].flatMap(({ address, seen }) => {
-      const [, name = "", number = ""] = /^([^/]+)\/([\d.]+):\d+$/.exec(address) ?? [];
+      const [, name = "", number = ""] = resolvedIpv4Address.exec(address) ?? [];
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),
   );

@@ -17,6 +17,7 @@ import type { FollowCause } from "../../model/findings/replication.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 import { isKnownSid } from "../../model/server-id.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
+import { portOf, resolvedIpv4Address } from "../../parse/socket-address.ts";
 
 export const cannotFollowRule: Rule<"cannot-follow"> = {
   kind: "cannot-follow",
@@ -141,9 +142,6 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
   return other.loading === true && isOfLeader && lasts && one.sids.every((sid) => other.followers.includes(sid));
 }
 
-/** "zk3/10.0.0.3:2888" */
-const resolved = /^([^/]+)\/([\d.]+):\d+$/;
-
 /**
  * Returns a different address that the host name has elsewhere: where its server listens, in another host's
  * /etc/hosts, or in another log.
@@ -153,7 +151,7 @@ function findAlternativeAddress(
   sids: readonly number[],
   facts: Facts,
 ): { readonly name: string; readonly address: string; readonly evidence: Evidence } | undefined {
-  const [, name, own] = resolved.exec(called) ?? [];
+  const [, name, own] = resolvedIpv4Address.exec(called) ?? [];
   if (name === undefined) return undefined;
   const reported = facts.tallies
     .of("listens")
@@ -162,7 +160,7 @@ function findAlternativeAddress(
     Array.from(unreachable.values(), ({ address, seen }) => ({ sid, at: address, evidence: seen.last })),
   );
   const logged = [...reported, ...calls].flatMap(({ sid, at, evidence }) => {
-    const [, other, address = ""] = resolved.exec(at) ?? [];
+    const [, other, address = ""] = resolvedIpv4Address.exec(at) ?? [];
     return other === name && !sids.includes(sid) ? [{ address, evidence }] : [];
   });
   const listed = facts.hostEntries.filter(
@@ -237,7 +235,7 @@ function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): 
   if (elected.length < 2 || determineLeadership(facts).isSeen) return undefined;
   const sids = all.map(({ sid }) => sid);
   const tried = facts.tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
-  const ports = new Set(tried.flatMap(({ args }) => /:(\d+)$/.exec(args["address"] ?? "")?.[1] ?? []));
+  const ports = new Set(tried.flatMap(({ args }) => portOf(args["address"] ?? "") ?? []));
   const detail = {
     ...({ leader: null, address: "", cause: "unreachable", newer: false, wildcard: false, observes: false } as const),
     reason: exceptionMessageOf(all[0]?.reason ?? ""),

@@ -16,6 +16,7 @@ import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
 import { classifyBindError } from "../../parse/bind-errors.ts";
+import { portOf } from "../../parse/socket-address.ts";
 
 export const cannotBindRule: Rule<"cannot-bind"> = {
   kind: "cannot-bind",
@@ -69,7 +70,7 @@ function addPortOwner(
   all: readonly Finding[],
 ): FindingOf<"cannot-bind"> {
   if (finding.why !== "in-use") return finding;
-  const port = Number(/:(\d+)$/.exec(finding.address)?.[1] ?? defaultPorts[finding.port]);
+  const port = Number(portOf(finding.address) ?? defaultPorts[finding.port]);
   const owner = machines.listings
     .flatMap(({ listeners }) => listeners)
     .find((listener) => listener.port === port && listener.pid !== "");
