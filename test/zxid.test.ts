@@ -24,7 +24,7 @@ test("a zxid is an epoch and a counter, of 32 bits each", () => {
   expect([firstOfEpoch(0x3_0000_0007n), firstOfEpoch(0x3_0000_0000n)]).toEqual([0x3_0000_0001n, 0x3_0000_0001n]);
 });
 
-test("what is written is read as the same zxid, and larger epochs come later", () => {
+test("a formatted zxid parses to the same value, and higher epochs sort later", () => {
   fc.assert(
     fc.property(half, half, half, (epoch, counter, other) => {
       const zxid = makeZxid(epoch, counter);
@@ -36,12 +36,12 @@ test("what is written is read as the same zxid, and larger epochs come later", (
   );
 });
 
-test("is written as short as it can be", () => {
+test("shortZxid omits epoch 0", () => {
   expect([shortZxid(8n), shortZxid(makeZxid(1, 8)), pairZxid(8n)]).toEqual(["8", "1:8", "0:8"]);
   expect(hexZxid(makeZxid(1, 0xab))).toBe("0x1000000ab");
 });
 
-describe("reads", () => {
+describe("parsing zxids", () => {
   test.each<[unknown, bigint | string]>([
     [8, 8n],
     [8n, 8n],
@@ -64,7 +64,7 @@ describe("reads", () => {
     expect(parseZxid(value)).toBe(expected);
   });
 
-  test("0 where a value is none", () => {
+  test("readZxid returns 0 for an invalid value", () => {
     expect([readZxid("1:8"), readZxid("eight")]).toEqual([makeZxid(1, 8), 0n]);
   });
 });

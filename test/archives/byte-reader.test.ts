@@ -29,7 +29,7 @@ function counted(bytes: Uint8Array): ByteSource & { read: number } {
 /** Bytes of which each part is another one. */
 const many = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `${at}\n`).join(""));
 
-test("of a tar archive only headers and beginnings are read", async () => {
+test("listing a tar archive reads only the headers and the start of each file", async () => {
   const raw = counted(tarOf({ "1.log": many, "2.log": many, "3.log": "the end" }));
   const heads: string[] = [];
   const bytes = new SequentialReader(raw);
@@ -39,7 +39,7 @@ test("of a tar archive only headers and beginnings are read", async () => {
   expect(raw.read).toBeLessThan(50_000);
 });
 
-describe("parts of what is packed as a whole", () => {
+describe("ranges of a compressed stream", () => {
   const packed = gzipSync(many);
   const size = many.length / 10;
   const read = async (order: readonly number[]) => {
@@ -53,17 +53,17 @@ describe("parts of what is packed as a whole", () => {
     return raw.read / packed.length;
   };
 
-  test("are unpacked once where they are read in their order", async () => {
+  test("ranges read in order are decompressed only once", async () => {
     expect(await read([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])).toBe(1);
     expect(await read([0, 3, 9])).toBe(1);
   });
 
-  test("are unpacked from the nearest place before them, whatever the order", async () => {
+  test("ranges read in any order resume from the nearest earlier position", async () => {
     expect(await read([5, 0, 6, 1, 7, 2, 8, 3, 9, 4])).toBeLessThan(2);
     await read([9, 8, 7, 6, 5, 4, 3, 2, 1, 0, 9, 0]);
   });
 
-  test("can be read side by side", async () => {
+  test("several ranges can be read in parallel", async () => {
     const passes = new RestartableReader(counted(packed), decompress);
     const texts = [6, 2, 4].map(async (part) => {
       let text = "";

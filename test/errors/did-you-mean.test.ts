@@ -24,15 +24,15 @@ test.each([
   ["titi", ["partition"]],
   ["art", ["start", "restart", "partition"]],
   ["strat", ["start"]],
-])("%s is part of one that is known, or nearly one: %j", (word, meant) => {
+])("%s partly or nearly matches %j", (word, meant) => {
   expect(unknownNameErrorCode("step", word, known)).toEqual(["unknownNear", "step", `"${word}"`, meant]);
 });
 
-test.each(["", "r", "explode"])("%j is part of none, or says too little", (word) => {
+test.each(["", "r", "explode"])("%j matches no name or is too short for a suggestion", (word) => {
   expect(unknownNameErrorCode("step", word, known)).toEqual(["unknownOf", "step", `"${word}"`, known]);
 });
 
-test("what others call it", () => {
+test("a synonym from other programs is recognized", () => {
   expect(unknownNameErrorCode("step", "Crash", known)).toEqual(["unknownNear", "step", '"Crash"', ["fail"]]);
   // Nearer to another word, which it does not mean.
   expect(unknownNameErrorCode("option", "stop", ["step", "fail"])).toEqual([
@@ -44,7 +44,7 @@ test("what others call it", () => {
   expect(unknownNameErrorCode("step", "nodes", known)).toEqual(["unknownOf", "step", '"nodes"', known]);
 });
 
-test("a system that elects by the protocol of another name", () => {
+test("a system's name is resolved to the protocol it uses", () => {
   expect(unknownNameErrorCode("protocol", "KRaft", ["zookeeper", "raft"])).toEqual(["electsBy", '"KRaft"', "raft"]);
   expect(unknownNameErrorCode("protocol", "es", ["elasticsearch", "raft"])).toEqual([
     "unknownNear",
@@ -54,18 +54,18 @@ test("a system that elects by the protocol of another name", () => {
   ]);
 });
 
-test("what many have in common is no suggestion", () => {
+test("a part that many names share gets no suggestion", () => {
   const all = ["kafka-a", "kafka-b", "kafka-c", "kafka-d"];
   expect(unknownNameErrorCode("step", "kafka", all)).toEqual(["unknownOf", "step", '"kafka"', all]);
 });
 
-test("a scenario's name that was cut short", () => {
+test("a truncated scenario name gets a suggestion", () => {
   expect(findClosestWord("five-server-restar", ["five-server-cold-start", "five-server-restart"])).toBe(
     "five-server-restart",
   );
 });
 
-test("a known word is its own nearest, and one slip away is found when it is long enough", () => {
+test("a known word matches itself, and a long enough word with one typo is found", () => {
   fc.assert(
     fc.property(fc.constantFrom(...known), fc.nat(), (word, position) => {
       expect(findClosestWord(word, known)).toBe(word);
@@ -75,6 +75,6 @@ test("a known word is its own nearest, and one slip away is found when it is lon
   );
 });
 
-test("a very long word costs little", () => {
+test("a very long word is handled cheaply", () => {
   expect(findClosestWord("x".repeat(1_000_000), known)).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import { formatErrorCode } from "../../src/locales/format-error.ts";
 
 afterAll(() => setErrorFormatter(formatErrorCode));
 
-test("an error says where, and in the words that are handed in", () => {
+test("an error has its location and uses the installed formatter", () => {
   setErrorFormatter(([kind, ...data]) => `${kind}! ${data.join()}`);
   const error = new InputError([
     { file: "a.yaml", line: 2, column: 9, path: "leader", fault: ["leaderDown", 3] },
@@ -23,7 +23,7 @@ test("an error says where, and in the words that are handed in", () => {
   });
 });
 
-test("what the user wrote moves no cursor", () => {
+test("control characters in the user's input are escaped", () => {
   expect(new InputError([{ file: "a\u001b[2J\n.yaml", fault: ["empty"] }]).message).toMatch(
     /^a\\u001b\[2J\\u000a\.yaml: /,
   );

@@ -6,12 +6,12 @@ async function linksOf(network: string, steps = "[{ start: [1, 2, 3] }]"): Promi
   return Links.of(await read(`servers: 3\nnetwork: ${network}\nsteps: ${steps}`));
 }
 
-test("there are none where a description names none", async () => {
+test("Links.of returns null if the scenario names no link", async () => {
   expect(await linksOf("{ latency: [1, 9], loss: 0.5 }")).toBeNull();
   expect(await linksOf("{}", "[{ start: [1] }, { cut: [{ from: 1 }] }]")).not.toBeNull();
 });
 
-test("of several entries for a link the last holds, field by field", async () => {
+test("if several entries match a link, the last one wins, field by field", async () => {
   const slow = "[{ latency: 400, from: 1 }, { from: 1, to: 2, loss: 0.5 }, { from: 1, to: 2, latency: [5, 7] }]";
   const links = await linksOf(`{ latency: 3, loss: 0.1, slow: ${slow} }`);
   expect(links?.conditions(1, 2)).toEqual({ latency: { min: 5, max: 7 }, loss: 0.5 });
@@ -20,7 +20,7 @@ test("of several entries for a link the last holds, field by field", async () =>
   expect(links?.isLossy).toBe(true);
 });
 
-test("healing ends what steps have cut, and nothing else", async () => {
+test("healing restores only the links that steps have cut", async () => {
   const first = await linksOf("{ cut: [{ from: 1, to: 2 }], slow: [{ to: 3, loss: 1 }] }");
   const later = first?.cut([{ from: 2 }]);
   const open = (links: Links | undefined | null) =>

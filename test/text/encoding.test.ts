@@ -27,10 +27,10 @@ const narrow: [name: string, text: string, hex: string][] = [
   ["Big5", "title: 領導者失敗，5 台\n", "7469746c653a20bbe2bec9aacca5a2b1d1a1413520a5780a"],
 ];
 
-describe.each([1 << 16, 7, 3, 2, 1])("text that comes in pieces of %i bytes", (piece) => {
+describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", (piece) => {
   const text = "title: 五台服务器 é 😀\nservers: 5\n";
 
-  test("is that of UTF-8 and UTF-16, with a mark or without", async () => {
+  test("UTF-8 and UTF-16 are decoded, with or without a byte order mark", async () => {
     expect(await decoded(Buffer.from(text), piece)).toBe(text);
     expect(await decoded(Buffer.from(`\ufeff${text}`), piece)).toBe(text);
     for (const big of [false, true]) {
@@ -39,18 +39,18 @@ describe.each([1 << 16, 7, 3, 2, 1])("text that comes in pieces of %i bytes", (p
     }
   });
 
-  test.each(narrow)("is that of %s", async (_, expected, hex) => {
+  test.each(narrow)("%s is decoded", async (_, expected, hex) => {
     if (piece > 40) expect(await decoded(Buffer.from(hex, "hex"), piece)).toBe(expected);
   });
 
-  test("is never lost", async () => {
+  test("no text is lost", async () => {
     expect(await decoded(Buffer.from("Gr\xf6\xdfe\n", "latin1"), piece)).toMatch(/^Gr\ufffd+e\n$/);
     expect(await decoded(Buffer.from("end \xe4\xbd", "latin1"), piece)).toMatch(/^end \ufffd+$/);
     expect(await decoded(new Uint8Array(0), piece)).toBe("");
   });
 });
 
-test("whatever the text, in whatever pieces, it comes back whole from UTF-8 and from UTF-16 with its mark", async () => {
+test("any text in any chunks is decoded intact from UTF-8, and from UTF-16 with a byte order mark", async () => {
   const text = fc.string({ unit: "binary", minLength: 1, maxLength: 30 }).filter((one) => !/^[\0\ufeff]|\0/.test(one));
   const encoded = fc.constantFrom(
     (one: string) => Buffer.from(one),

@@ -32,7 +32,7 @@ const copies: Readonly<Record<string, (text: string) => string>> = {
 };
 
 describe.each(Object.entries(copies))("%s", (_, copy) => {
-  test("a description says the same", async () => {
+  test("a pasted scenario is read like the original", async () => {
     const text = (await run(["scenarios", "late-joiner"])).out;
     const files = { "plain.yaml": text, "copied.yaml": copy(text) };
     const [plain, copied] = [
@@ -46,7 +46,7 @@ describe.each(Object.entries(copies))("%s", (_, copy) => {
   test.each([
     ["a line an event", "ndjson"],
     ["a list", "json"],
-  ])("a trace, %s, says the same", async (_, format) => {
+  ])("a pasted trace (%s) is read like the original", async (_, format) => {
     const text = (await run(["simulate", "late-joiner", "-f", format])).out;
     const files = { plain: text, copied: copy(text) };
     for (const command of ["table", "explain"]) {
@@ -57,12 +57,12 @@ describe.each(Object.entries(copies))("%s", (_, copy) => {
   });
 });
 
-test("what stands outside a block and is no sentence is read, too", () => {
+test("data outside a code block is read too", () => {
   const text = "servers: 3\n```\nleader: 1\n```\n";
   expect(stripPasteArtifacts(text)).toBe("servers: 3\n   \nleader: 1\n   \n");
 });
 
-test("places stay what they are, and nothing is taken away twice", () => {
+test("positions are preserved, and nothing is removed twice", () => {
   const piece = fc.constantFrom(
     ">",
     "> ",

@@ -119,7 +119,7 @@ function compare(type: string, line: string): void {
 
 const typeOf = (line: string): string => JSON.parse(line).type;
 
-test("every line is taken, but for the header", () => {
+test("the fast validator accepts every sample line except the header", () => {
   for (const line of samples) {
     const type = typeOf(line);
     expect(checks.get(type)?.(JSON.parse(line)) !== undefined, line).toBe(type !== "trace");
@@ -128,7 +128,7 @@ test("every line is taken, but for the header", () => {
   expect(new Set(samples.map(typeOf))).toEqual(new Set(schemas.keys()));
 });
 
-test("lines with anything changed", property, () => {
+test("the fast validator agrees with valibot on arbitrarily changed lines", property, () => {
   accepted = 0;
   refused = 0;
   const changes = fc.array(change, { minLength: 1, maxLength: 3 });
@@ -139,7 +139,7 @@ test("lines with anything changed", property, () => {
   expect(Math.min(accepted, refused)).toBeGreaterThan(runs(600).numRuns);
 });
 
-test("each field alone, with each odd value, and without it", () => {
+test("the fast validator agrees with valibot for each missing or odd field value", () => {
   const values = fc.sample(odd, { numRuns: 60, seed: 1 });
   for (const line of samples) {
     const count = containers(JSON.parse(line)).length;
@@ -154,11 +154,11 @@ test("each field alone, with each odd value, and without it", () => {
   }
 });
 
-test("values that are no objects", () => {
+test("the fast validator agrees with valibot on values that are not objects", () => {
   for (const type of schemas.keys()) for (const line of ["null", "1", "[]", "{}", '"trace"']) compare(type, line);
 });
 
-test("a long trace is read like a short one, and what is wrong in it is named", async () => {
+test("a long trace is read like a short one, and its errors are reported", async () => {
   const [header = "", ...others] = (await linesOf(restart)).map(encodeLine);
   const result = others.pop();
   const odd = others[0]?.replace("}\n", ',"comment":"a field of a later version"}\n');
@@ -172,7 +172,7 @@ test("a long trace is read like a short one, and what is wrong in it is named", 
 const scenarios = builtinScenarios().filter(({ protocol }) => protocol !== undefined && protocol !== "zookeeper");
 const byProtocol = new Map(scenarios.map(({ name, protocol = "" }) => [protocol, name]));
 
-test.each([...byProtocol])("every event in a trace of %s is taken", async (protocol, scenario) => {
+test.each([...byProtocol])("the fast validator accepts every event in a trace of %s", async (protocol, scenario) => {
   const known = await eventSchemas(protocol);
   if (!("own" in known)) throw new Error(`no ${protocol}`);
   const own = new Map([...lineSchemas(known.own)].map(([type, schema]) => [type, createFastValidator(schema)]));

@@ -8,7 +8,7 @@ const lines = await linesOf(restart);
 const text = ndjson(lines);
 const each = (change: (line: string) => string) => text.trimEnd().split("\n").map(change);
 
-describe("the same trace", () => {
+describe("a trace is read the same way in any layout", () => {
   test.each([
     ["in one line", each((line) => line).join("")],
     ["with a comma behind each line", each((line) => `${line},`).join("\n")],
@@ -24,7 +24,7 @@ describe("the same trace", () => {
     expect(await read(laidOut)).toEqual(lines);
   });
 
-  test("broken at any width, in chunks of any size", property, async () => {
+  test("a trace wrapped at any width is read in chunks of any size", property, async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 2, max: 300 }), fc.integer({ min: 1, max: 9000 }), async (width, size) => {
         const broken = each((line) => line.replace(new RegExp(`.{${width}}(?=.)`, "gu"), "$&\n")).join("\n");
@@ -38,7 +38,7 @@ describe("the same trace", () => {
   });
 });
 
-test("what has lost its first line, and what is another document, is called so", async () => {
+test("a missing header and another kind of document are each reported as such", async () => {
   const votes = each((line) => line).filter((line) => line.includes('"type":"vote"'));
   expect(await complaint(votes.join("\n"))).toMatch(/^1:: not a trace without its first line/);
   expect(await complaint('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(

@@ -19,8 +19,8 @@ function changed(type: string, from: string | RegExp, to: string): string {
   return written.with(at, line).join("\n");
 }
 
-describe("a trace that is cut short", () => {
-  test("in the middle of any line is reported at that line", async () => {
+describe("a truncated trace", () => {
+  test("truncation in the middle of a line is reported at that line", async () => {
     for (const line of [2, lineOf("vote"), lineOf("receive"), count]) {
       const whole = written.slice(0, line - 1).join("\n");
       const half = written[line - 1]?.slice(0, 20);
@@ -28,11 +28,11 @@ describe("a trace that is cut short", () => {
     }
   });
 
-  test("in the middle of the header is reported at line 1", async () => {
+  test("truncation in the header is reported at line 1", async () => {
     expect(await complaint(text.slice(0, 60))).toMatch(/^1:: /);
   });
 
-  test("after any line is reported after that line", async () => {
+  test("truncation after a line is reported after that line", async () => {
     for (const line of [1, 2, count - 1]) {
       expect(await complaint(`${written.slice(0, line).join("\n")}\n`)).toMatch(
         new RegExp(`^${line}:: the trace is cut short after this line; expected a result`),
@@ -40,7 +40,7 @@ describe("a trace that is cut short", () => {
     }
   });
 
-  test("anywhere in an array is reported", async () => {
+  test("truncation anywhere in an array is reported", async () => {
     const array = JSON.stringify(lines.map(toJson), null, 2);
     for (const end of [1, 2, 40, 2000, array.length - 20, array.length - 4, array.length - 1]) {
       expect(await complaint(array.slice(0, end)), `the first ${end} characters`).not.toBe("");
@@ -49,7 +49,7 @@ describe("a trace that is cut short", () => {
   });
 });
 
-describe("what is no trace", () => {
+describe("input that is not a trace", () => {
   test.each([
     ["nothing", "", /^1:: the trace is empty/],
     ["blank lines", "\n \n", /^1:: the trace is empty/],
@@ -63,22 +63,22 @@ describe("what is no trace", () => {
     expect(await complaint(input)).toMatch(expected);
   });
 
-  test("a header of another version", async () => {
+  test("a header of another version is rejected", async () => {
     expect(await complaint(changed("trace", '"version":1', '"version":2'))).toMatch(/^1:version: expected 1, found 2/);
   });
 
-  test("a second header, as of two traces joined", async () => {
+  test("a second header, as in two concatenated traces, is rejected", async () => {
     expect(await complaint([written[0], ...written].join("\n"))).toMatch(/^2:: a second header/);
   });
 
-  test("anything after the result", async () => {
+  test("anything after the result is rejected", async () => {
     expect(await complaint(`${text}${written[1]}\n`)).toMatch(new RegExp(`^${count + 1}:: text after the result`));
     expect(await complaint(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: not JSON`));
     expect(await complaint(`[${written.join(",")}] more`)).toMatch(/^1:: not JSON/);
   });
 });
 
-describe("a field that is wrong", () => {
+describe("an invalid field", () => {
   test.each<[string, string, string | RegExp, string, string]>([
     ["a zxid in upper case", "vote", '"zxid":"0x8"', '"zxid":"0xA"', "vote.zxid: expected a zxid"],
     [
@@ -115,14 +115,14 @@ describe("a field that is wrong", () => {
     expect(await complaint(changed(type, from, to))).toContain(`${lineOf(type)}:${expected}`);
   });
 
-  test("deep in the header or the result", async () => {
+  test("an invalid nested field in the header or the result is reported", async () => {
     expect(await complaint(changed("trace", '"zxid":"0x8"', '"zxid":"8"'))).toMatch(/^1:cluster\.servers\[0\]\.zxid: /);
     expect(await complaint(changed("trace", /"servers":\[.*\]/, '"servers":[]'))).toMatch(/^1:cluster\.servers: /);
     const result = changed("result", /("sid":2,.*?"peerEpoch":)\d+/, "$1null");
     expect(await complaint(result)).toMatch(new RegExp(`^${count}:servers\\[1\\]\\.peerEpoch: `));
   });
 
-  test("of an element of an array, by the line on which the element begins", async () => {
+  test("an invalid array element is reported at the line on which it begins", async () => {
     const array = `[\n${changed("vote", '"zxid":"0x8"', '"zxid":8').replaceAll("\n", ",\n")}\n]`;
     expect(await complaint(array)).toMatch(new RegExp(`^${lineOf("vote") + 1}:vote.zxid: `));
   });

@@ -15,12 +15,12 @@ function gapIn(some: readonly TraceLine[]) {
   return gaps.first;
 }
 
-test("a whole trace has none, nor one without its notifications", () => {
+test("a complete trace has no gap, even with all its notifications omitted", () => {
   expect(gapIn(lines)).toBeUndefined();
   expect(gapIn(lines.filter(({ type }) => type !== "send" && type !== "receive"))).toBeUndefined();
 });
 
-test("no example has any, under whichever protocol", async () => {
+test("no example has a gap under any protocol", async () => {
   for (const { name } of builtinScenarios().filter((one) => !one.name.endsWith("-herd"))) {
     const { out } = await run(["simulate", name, "--json"]);
     expect(
@@ -35,7 +35,7 @@ test("no example has any, under whichever protocol", async () => {
   }
 });
 
-test("nor has one with an observer, whatever that is to the protocol", async () => {
+test("a trace with an observer has no gap under any protocol", async () => {
   const observer = { "four.yaml": "servers: [{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: observer }]" };
   for (const protocol of Object.keys(protocols)) {
     const args = [
@@ -58,7 +58,7 @@ test("nor has one with an observer, whatever that is to the protocol", async () 
   }
 });
 
-test("whichever state or first vote is missing, it shows, but for a state to which a server comes back at once", () => {
+test("any missing state or initial vote is detected, except a state that the server returns to at once", () => {
   const told = lines.flatMap((line, at) =>
     line.type === "state" || (line.type === "vote" && line.by === "initial") ? [at] : [],
   );
@@ -73,7 +73,7 @@ test("whichever state or first vote is missing, it shows, but for a state to whi
   );
 });
 
-test("whichever vote is missing that was received, it shows", () => {
+test("any missing received vote is detected", () => {
   const received = lines.flatMap(({ type }, at) => (type === "receive" ? [at] : []));
   const count = received.length;
   fc.assert(
@@ -84,7 +84,7 @@ test("whichever vote is missing that was received, it shows", () => {
   );
 });
 
-test("table and explain say so on standard error", async () => {
+test("table and explain report missing lines on standard error", async () => {
   const votes = lines.filter(({ type }) => ["trace", "vote", "result"].includes(type));
   for (const command of ["table", "explain"]) {
     const { code, err } = await run([command, "votes"], { files: { votes: ndjson(votes) } });

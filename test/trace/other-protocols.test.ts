@@ -46,7 +46,7 @@ async function complaint(trace: string): Promise<string> {
 }
 
 describe("a trace of another protocol", () => {
-  test("is read as it was written, in whatever pieces it comes", async () => {
+  test("the trace is read as it was written, in chunks of any size", async () => {
     const found = await read(text);
     expect(found.map(encodeLine).join("")).toBe(text);
     expect(found[4]).toMatchObject({ zxid: 8n });
@@ -61,7 +61,7 @@ describe("a trace of another protocol", () => {
     );
   });
 
-  test("is the same with CRLF, a byte order mark, blank lines, as an array, and in its hundreds", async () => {
+  test("the trace is read the same way with CRLF, a byte order mark, blank lines, as an array, and with hundreds of lines", async () => {
     const found = await read(text);
     for (const other of [text.replaceAll("\n", "\r\n"), `\uFEFF${text}`, text.replaceAll("\n", "\n\n"), `[${lines}]`]) {
       expect(await read(other)).toEqual(found);
@@ -70,7 +70,7 @@ describe("a trace of another protocol", () => {
     expect((await read(many)).map(encodeLine).join("")).toBe(`${many}\n`);
   });
 
-  test("has events of later versions left out", async () => {
+  test("events from later versions are skipped", async () => {
     expect(await read(text.replace(heard, `{"type":"sang","t":2}\n${heard}`))).toEqual(await read(text));
   });
 
@@ -92,12 +92,12 @@ describe("a trace of another protocol", () => {
       /^7:messages: expected a number from 0/,
     ],
     ["a state that is none", text.replace('"to":"LEADING"', '"to":"KING"'), /^3:to: expected /],
-  ])("%s is named", async (_, trace, expected) => {
+  ])("%s is reported", async (_, trace, expected) => {
     if (typeof expected === "string") expect(await complaint(trace)).toBe(expected);
     else expect(await complaint(trace)).toMatch(expected);
   });
 
-  test("is none to a reader that knows ZooKeeper's alone", async () => {
+  test("a reader that knows only ZooKeeper rejects the trace", async () => {
     const all = async () => {
       for await (const _ of readTraceInBatches([text]));
     };

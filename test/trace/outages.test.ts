@@ -39,18 +39,18 @@ async function told(steps: readonly object[], more?: object) {
 
 const election = { votesMs: 2, waitMs: 200, servingMs: 5 };
 
-describe("nobody can write", () => {
-  test("from a leader's crash until the next one serves", async () => {
+describe("outages", () => {
+  test("an outage lasts from a leader's crash until the next leader serves", async () => {
     expect(await told([{ fail: [5] }])).toEqual([[207, 4, election]]);
   });
 
-  test("while a paused leader is waited for: syncLimit ticks", async () => {
+  test("an outage includes the syncLimit ticks spent waiting for a paused leader", async () => {
     expect(await told([{ pause: [5] }])).toEqual([[10_207, 4, { noticedMs: 10_000, ...election }]]);
     const timing = { tickTime: 100, syncLimit: 3 };
     expect(await told([{ pause: [5] }], { timing })).toEqual([[507, 4, { noticedMs: 300, ...election }]]);
   });
 
-  test("from when the network splits, with the leader on the smaller side", async () => {
+  test("an outage begins when a partition leaves the leader on the smaller side", async () => {
     const steps = [
       {
         partition: [
@@ -74,19 +74,19 @@ describe("nobody can write", () => {
     ).toEqual([]);
   });
 
-  test("while too few servers are up for a quorum", async () => {
+  test("an outage continues while too few servers are up for a quorum", async () => {
     const steps = [{ fail: [1, 2, 3] }, { wait: 3000 }, { restart: [3] }];
     // The leader looks at its followers after a tick; for 2 ms those who are left exchange their votes, then they only wait.
     expect(await told(steps)).toEqual([[5209, 5, { noticedMs: 2000, tooFewMs: 3002, ...election }]]);
   });
 
-  test("while the followers of a leader that does not notice are paused", async () => {
+  test("an outage begins when the followers are paused, even if the leader does not notice", async () => {
     const steps = [{ pause: [1, 2, 3], for: 500 }, { resume: [3] }];
     expect(await told(steps)).toEqual([[500, 5, { tooFewMs: 500 }]]);
     expect((await trackerOf(steps)).outages[0]?.decided).toBeUndefined();
   });
 
-  test("until a step brings back what was missing: when it came, nobody knows", async () => {
+  test("an outage that a step ends is measured from that step, whose real time is unknown", async () => {
     const revivals = async (steps: readonly object[]) =>
       (await trackerOf(steps)).outages.map(({ revival, ...outage }) => [revival, partsOf(outage)]);
     const restart = { restart: [3] };
@@ -100,25 +100,25 @@ describe("nobody can write", () => {
     expect(await revivals([{ fail: [3, 4, 5], for: 3000 }, restart])).toEqual([[undefined, expect.anything()]]);
   });
 
-  test("each time that a leader fails", async () => {
+  test("each leader failure causes a separate outage", async () => {
     expect(await told([{ fail: [5] }, { fail: [4] }])).toEqual([
       [207, 4, election],
       [207, 3, election],
     ]);
   });
 
-  test("once, when the new leader fails before it serves", async () => {
+  test("there is only one outage if the new leader fails before it serves", async () => {
     const steps = [{ fail: [5], for: 204 }, { fail: [4] }];
     expect(await told(steps)).toEqual([[411, 3, { vainMs: 204, ...election }]]);
   });
 
-  test("to the end, when no quorum is left", async () => {
+  test("an outage lasts until the end if no quorum is left", async () => {
     const { outages, isLost, isServed } = await trackerOf([{ fail: [3, 4, 5] }]);
     expect({ outages, isLost, isServed }).toEqual({ outages: [], isLost: true, isServed: false });
   });
 });
 
-test("nothing is lost where nobody has served", async () => {
+test("there is no outage if no leader has ever served", async () => {
   const started = { leader: undefined, steps: undefined };
   const { outages, isLost, isServed } = await trackerOf([], started);
   expect({ outages, isLost, isServed }).toEqual({ outages: [], isLost: false, isServed: true });
@@ -126,29 +126,33 @@ test("nothing is lost where nobody has served", async () => {
   expect([elected.outages, elected.isLost]).toEqual([[], false]);
 });
 
-test("followers that fail, and leave a quorum, take nothing away", async () => {
+test("follower failures that leave a quorum cause no outage", async () => {
   expect(await told([{ fail: [1] }, { fail: [2] }, { restart: [1, 2] }, { pause: [3], for: 20_000 }])).toEqual([]);
 });
 
-test("it is as a naive reading has it, its parts add up, and no write is committed within", property, () => {
-  let found = 0;
-  fc.assert(
-    fc.property(runOf(), ({ cluster }) => {
-      const events: TraceEvent[] = [];
-      simulate(cluster, (event) => events.push(event));
-      const header = traceHeader(cluster);
-      const { outages } = followed(header.cluster, events);
-      found += outages.length;
-      expect(outages.map(({ began, ended, ms }) => ({ began, ended, ms }))).toEqual(naiveOutages(cluster, events));
-      for (const outage of outages) {
-        const { noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs, ms, revival, began, ended } = outage;
-        const parts = [noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs];
-        expect(Math.min(...parts)).toBeGreaterThanOrEqual(0);
-        expect(parts.reduce((sum, part) => sum + part, 0)).toBe(revival?.ms ?? ms);
-        expect(events.filter(({ type, t }) => type === "commit" && t > began && t < ended)).toEqual([]);
-      }
-    }),
-    runs(200),
-  );
-  expect(found).toBeGreaterThan(10);
-});
+test(
+  "outages agree with a naive computation, their phases add up, and no write is committed during one",
+  property,
+  () => {
+    let found = 0;
+    fc.assert(
+      fc.property(runOf(), ({ cluster }) => {
+        const events: TraceEvent[] = [];
+        simulate(cluster, (event) => events.push(event));
+        const header = traceHeader(cluster);
+        const { outages } = followed(header.cluster, events);
+        found += outages.length;
+        expect(outages.map(({ began, ended, ms }) => ({ began, ended, ms }))).toEqual(naiveOutages(cluster, events));
+        for (const outage of outages) {
+          const { noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs, ms, revival, began, ended } = outage;
+          const parts = [noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs];
+          expect(Math.min(...parts)).toBeGreaterThanOrEqual(0);
+          expect(parts.reduce((sum, part) => sum + part, 0)).toBe(revival?.ms ?? ms);
+          expect(events.filter(({ type, t }) => type === "commit" && t > began && t < ended)).toEqual([]);
+        }
+      }),
+      runs(200),
+    );
+    expect(found).toBeGreaterThan(10);
+  },
+);

@@ -18,7 +18,7 @@ function cutAt(whole: string, places: readonly number[]): string[] {
   return cuts.slice(1).map((end, at) => whole.slice(cuts[at], end));
 }
 
-test("the sample has a line of every type that a simulation writes, but of followers that are ahead", () => {
+test("the sample has every line type that a simulation writes, except for refused followers", () => {
   const types = [...new Set(lines.map(({ type }) => type))].sort();
   expect(types).toEqual(
     "commit decide epoch logged phase propose receive result send settled state step tally timeout trace vote".split(
@@ -62,7 +62,7 @@ const layouts: [string, string][] = [
   ],
 ];
 
-test.each(layouts)("%s, in chunks of any size", async (_, layout) => {
+test.each(layouts)("%s is read in chunks of any size", async (_, layout) => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(), { maxLength: 12 }), async (places) => {
       expect(await read(...cutAt(layout, places))).toEqual(lines);
@@ -78,7 +78,7 @@ test("strings with brackets, quotes and escapes do not split an array", async ()
   expect(await read(JSON.stringify(odd.map(toJson)))).toEqual(odd);
 });
 
-test("types that are not known are skipped, fields that are not known do no harm", async () => {
+test("unknown types are skipped, and unknown fields are tolerated", async () => {
   const [header, ...rest] = text.trimEnd().split("\n");
   const more = rest.map((line) => line.replace("{", '{"comment":{"by":"a later version"},'));
   const read1 = await read([header, '{"type":"weather","t":"sunny"}', ...more].join("\n"));

@@ -37,7 +37,7 @@ describe("steps", () => {
     state(45, 1, "LOOKING"),
   ];
 
-  test("each with its events, its lines, its times and where it settled", () => {
+  test("each step has its events, lines, times and settled event", () => {
     const [first, second] = new TraceView(traced(1, events, 49)).steps;
     expect(first).toMatchObject({ number: 1, from: 0, to: 3, start: 0, end: 40, settled: { line: 4 } });
     expect(first?.step?.action).toEqual({ fail: [5] });
@@ -46,11 +46,11 @@ describe("steps", () => {
     expect(second).toMatchObject({ number: 2, from: 3, to: 5, start: 40, end: 49, settled: undefined });
   });
 
-  test("a trace that is cut short ends with its last event", () => {
+  test("a truncated trace ends with its last event", () => {
     expect(new TraceView(traced(1, events)).steps.at(-1)).toMatchObject({ end: 45, settled: undefined });
   });
 
-  test("what comes before the first step, or has none, is a segment of its own", () => {
+  test("events before the first step, or in a trace without steps, form their own segment", () => {
     const { segments, steps } = new TraceView(traced(1, [state(0, 5, "DOWN"), ...events]));
     expect(segments.map(({ number, from, to }) => [number, from, to])).toEqual([
       [0, 0, 1],
@@ -62,7 +62,7 @@ describe("steps", () => {
   });
 });
 
-test("events of one type, of the whole trace or of some of it", () => {
+test("ofType returns the events of one type in the whole trace or in a range", () => {
   const events = [
     step(0, { wait: 1 }),
     state(1, 1, "LOOKING"),
@@ -82,7 +82,7 @@ test("events of one type, of the whole trace or of some of it", () => {
 });
 
 describe("leaderships", () => {
-  test("from before the first event, and from one event to another, with their terms", () => {
+  test("leaderships have their start, end and term, including one from before the first event", () => {
     const events = [step(0, { fail: [1] }), state(0, 1, "DOWN"), state(90, 3, "LEADING", { term: 7 })];
     const view = new TraceView(traced(1, events, 100));
     expect(view.leaderships.map((one) => [one.sid, one.term, ...linesOf(one)])).toEqual([
@@ -94,7 +94,7 @@ describe("leaderships", () => {
     expect([0, 1, 2, 3].map((index) => view.leadersAt(index).map(({ sid }) => sid))).toEqual([[1], [1], [], [3]]);
   });
 
-  test("a paused server does not lead, and does again when it goes on, until it learns of the other", () => {
+  test("a paused server does not lead, and leads again after resuming until it learns of its successor", () => {
     const events = [
       step(0, { pause: [1] }),
       state(50, 2, "LEADING"),
@@ -113,12 +113,12 @@ describe("leaderships", () => {
     ]);
   });
 
-  test("one that crashes while it is paused does not lead when it is back", () => {
+  test("a leader that crashes while paused does not lead after it restarts", () => {
     const events = [step(0, { pause: [1] }), state(5, 1, "DOWN"), state(9, 1, "LOOKING"), step(10, { resume: [1] })];
     expect(new TraceView(traced(1, events, 20)).leaderships.map(linesOf)).toEqual([[null, 2]]);
   });
 
-  test("of three at once, each time in which the same lead; what is over in the same ms is none", () => {
+  test("with three leaders at once, each set of leaders is a separate overlap, and zero-length ones are omitted", () => {
     const events = [
       ...[state(10, 2, "LEADING"), state(20, 3, "LEADING"), state(30, 1, "FOLLOWING"), state(30, 2, "FOLLOWING")],
       ...[state(40, 4, "LEADING"), state(40, 3, "FOLLOWING"), state(50, 4, "FOLLOWING"), state(50, 5, "LEADING")],
@@ -131,13 +131,13 @@ describe("leaderships", () => {
     expect(view.vacancies).toEqual([]);
   });
 
-  test("nobody is missed before a server has started", () => {
+  test("there is no vacancy before any server has started", () => {
     const events = [step(0, { wait: 10 }), step(10, { start: [1] }), state(10, 1, "LOOKING", { from: "DOWN" })];
     expect(new TraceView(traced(null, events, 99)).vacancies.map(linesOf)).toEqual([[3, null]]);
   });
 });
 
-describe("what each server is", () => {
+describe("server status", () => {
   const events = [
     step(0, { start: [5] }),
     state(0, 5, "LOOKING", { from: "DOWN", reason: "start" }),
@@ -158,7 +158,7 @@ describe("what each server is", () => {
   const { servers } = new TraceView(traced(1, events, 99));
   const presences = (index: number) => [...servers.at(index).values()].map(({ presence }) => presence);
 
-  test("off, up, paused, failed, stopped", () => {
+  test("a server's presence is off, up, paused, failed or stopped", () => {
     expect(presences(0)).toEqual(["up", "up", "up", "up", "off"]);
     expect(presences(2)).toEqual(["up", "up", "up", "up", "up"]);
     expect(presences(3)).toEqual(["up", "paused", "up", "up", "up"]);
@@ -167,14 +167,14 @@ describe("what each server is", () => {
     expect(presences(10)).toEqual(["up", "up", "failed", "up", "up"]);
   });
 
-  test("its state, why it came to it, and its term", () => {
+  test("a server's status has its state, the reason and its term", () => {
     expect(servers.of(1, 0)).toMatchObject({ state: "LEADING" });
     expect(servers.of(2, 3)).toMatchObject({ state: "FOLLOWING", presence: "paused" });
     expect(servers.of(4, 10)).toMatchObject({ state: "LOOKING", reason: "restart", term: 3 });
     expect(servers.of(9, 10)).toBeUndefined();
   });
 
-  test("whom it reaches while the network is split, and whether that is too few", () => {
+  test("during a partition, the status has the reachable servers and whether they are too few", () => {
     expect(servers.of(1, 3)).toMatchObject({ isCutOff: false });
     expect(servers.of(1, 4)).toMatchObject({ reaches: [1, 2], isCutOff: true });
     expect(servers.of(4, 5)).toMatchObject({ reaches: [3, 4, 5], isCutOff: false });
@@ -182,7 +182,7 @@ describe("what each server is", () => {
     expect(servers.of(1, 6)).not.toHaveProperty("reaches");
   });
 
-  test("one that no side names reaches itself alone; one that two sides name reaches both", () => {
+  test("a server on no side reaches only itself, and one on two sides reaches both", () => {
     const split = new TraceView(
       traced(1, [
         step(0, {
@@ -199,7 +199,7 @@ describe("what each server is", () => {
   });
 });
 
-test("something that only a protocol's own events tell", () => {
+test("follow tracks per-server data from protocol-specific events", () => {
   const events = [state(0, 1, "LOOKING"), { type: "log", t: 1, sid: 1, end: 5 }, { type: "log", t: 2, sid: 2, end: 3 }];
   const ends = new TraceView(traced(1, events)).follow(
     new Map([
@@ -216,13 +216,13 @@ test("something that only a protocol's own events tell", () => {
   ]);
 });
 
-test("a trace has one view", () => {
+test("viewOf returns the same view for the same trace", () => {
   const trace = traced(1, []);
   expect(viewOf(trace)).toBe(viewOf(trace));
   expect(viewOf(trace)).not.toBe(viewOf({ ...trace }));
 });
 
-describe("simulated", () => {
+describe("simulated traces", () => {
   const steps = "steps: [{ pause: [3] }, { resume: [3] }, { fail: [1] }, { restart: [1] }]";
   const text = `{ servers: 5, leader: 3, ${steps} }`;
 
@@ -233,7 +233,7 @@ describe("simulated", () => {
     "curator",
     "znode-race",
     "kafka-controller",
-  ])("%s: at its end every server is what the result says", async (protocol) => {
+  ])("%s: every server's final status matches the result", async (protocol) => {
     const cluster = await read(text);
     const events: AnyEvent[] = [];
     const emit = (event: AnyEvent) => events.push(event);

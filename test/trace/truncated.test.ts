@@ -32,7 +32,7 @@ async function readUpTo(chunks: Iterable<string>, unwanted?: ReadonlySet<TraceEv
 }
 
 describe("NDJSON", () => {
-  test("cut anywhere is read up to the last whole line", async () => {
+  test("a trace truncated anywhere is read up to the last complete line", async () => {
     for (let end = 0; end < text.length - 1; end += 31) {
       const read = await readUpTo([text.slice(0, end)]);
       // Whole lines, and one that lacks but its line end.
@@ -42,7 +42,7 @@ describe("NDJSON", () => {
     }
   });
 
-  test("cut right before and after each line end", async () => {
+  test("truncation just before or after any line break is handled", async () => {
     for (let line = 1; line < lines.length; line++) {
       const upTo = written.slice(0, line).join("\n");
       for (const [end, at] of [
@@ -58,7 +58,7 @@ describe("NDJSON", () => {
     }
   });
 
-  test("that is whole but for the last line end is not cut", async () => {
+  test("a trace that lacks only its final line break is not truncated", async () => {
     expect(await readUpTo([text.trimEnd()])).toEqual({ lines: placed, error: undefined });
   });
 
@@ -73,12 +73,12 @@ describe("NDJSON", () => {
     ["a second header", `${written[0]}\n${written[0]}`],
     ["a whole line after the result", text + written[1]],
     ["half a line after the result", text + half],
-  ])("%s is wrong, not cut", async (_, wrong) => {
+  ])("%s is reported as invalid, not as truncated", async (_, wrong) => {
     const { error } = await readUpTo([wrong]);
     expect(error).toMatchObject({ cut: false });
   });
 
-  test("hands out every line before the one that is wrong", async () => {
+  test("every line before an invalid one is yielded", async () => {
     for (const at of [1, 5, lines.length - 1]) {
       const read = await readUpTo([written.with(at, '{"type":"settled","t":-1}').join("\n")]);
       expect(read.lines).toEqual(placed.slice(0, at));
@@ -94,7 +94,7 @@ describe("an array", () => {
   test.each([
     ["indented", indented],
     ["on one line", oneLine],
-  ])("%s, cut anywhere, is read up to the last whole element", async (_, array) => {
+  ])("%s, truncated anywhere, is read up to the last complete element", async (_, array) => {
     const [first] = (await readUpTo([array])).lines;
     const ends = fc.sample(fc.nat(array.length - 1), { numRuns: 80, seed: 1 });
     for (const end of [...ends, array.length - 1]) {
@@ -115,7 +115,7 @@ describe("an array", () => {
     return array === oneLine ? JSON.stringify(some).length - 1 : JSON.stringify(some, null, 1).length - 2;
   }
 
-  test("with its end, but without a result, is cut", async () => {
+  test("a closed array without a result is reported as truncated", async () => {
     const read = await readUpTo([`[${written.slice(0, 4)}]`]);
     expect(read.lines).toHaveLength(4);
     expect(read.error).toMatchObject({ cut: true });
@@ -127,11 +127,11 @@ describe("an array", () => {
     ["an element that is no JSON before another", `[${written[0]},{"type"},${written[1]}`],
     ["an element that is no JSON before the end", `[${written[0]},{"type"}]`],
     ["something after its end", `${oneLine} {`],
-  ])("with %s is wrong, not cut", async (_, wrong) => {
+  ])("an array with %s is reported as invalid, not as truncated", async (_, wrong) => {
     expect((await readUpTo([wrong])).error).toMatchObject({ cut: false });
   });
 
-  test("has its elements on the lines on which they begin", async () => {
+  test("each array element has the line number on which it begins", async () => {
     const { lines: read } = await readUpTo([indented]);
     const begin = indented.split("\n").flatMap((line, index) => (line === " {" ? [index + 1] : []));
     expect(read.map(({ place }) => place)).toEqual(begin);
@@ -147,7 +147,7 @@ test("a line's place counts blank lines and lines of unknown type", async () => 
   expect(read.map(({ place }) => place)).toEqual([2, 5]);
 });
 
-test("types that are not wanted are left out, and refused as ever", async () => {
+test("unwanted types are omitted but still validated", async () => {
   const unwanted = new Set(["send", "step"] as const);
   const wanted = placed.filter(({ line }) => line.type !== "send" && line.type !== "step");
   expect(await readUpTo([text], unwanted)).toEqual({ lines: wanted, error: undefined });
@@ -167,7 +167,7 @@ test("types that are not wanted are left out, and refused as ever", async () => 
   }
 });
 
-test("damaged or cut, a text gives the same in chunks of any size", property, async () => {
+test("damaged or truncated input gives the same result in chunks of any size", property, async () => {
   const damage = fc.record({
     at: fc.nat(text.length - 1),
     instead: fc.constantFrom("", "\n", "{", '"', "]", "x", "\uFEFF"),
@@ -190,7 +190,7 @@ test("damaged or cut, a text gives the same in chunks of any size", property, as
   );
 });
 
-test("a chunk that is a whole long trace is handed out in parts", async () => {
+test("a long trace in a single chunk is yielded in batches", async () => {
   const [header = "", ...rest] = text.split(/(?<=\n)/);
   const events = rest.slice(0, -1).join("");
   const long = header + events.repeat(40) + rest.at(-1);
@@ -200,7 +200,7 @@ test("a chunk that is a whole long trace is handed out in parts", async () => {
   expect(most).toBeLessThanOrEqual(1000);
 });
 
-test("whoever stops reading closes what is read", async () => {
+test("the input is closed if the caller stops reading", async () => {
   let closed = false;
   function* chunks(): Generator<string> {
     try {

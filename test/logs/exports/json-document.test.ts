@@ -127,7 +127,7 @@ test.each(Object.entries(yaml))("%s", async (_, write) => {
     expect(await told({ "export.yaml": write(rowsOf(files)) })).toEqual(await told(files));
 });
 
-test("objects that jq has laid out, one after another, with the lines where they stand", async () => {
+test("consecutive objects pretty-printed by jq are read with their line numbers", async () => {
   const [, files = {}] = recordings;
   const text = rowsOf(files)
     .map((row) => JSON.stringify({ message: row.line, podName: pod(row) }, undefined, 2))
@@ -150,7 +150,7 @@ const tables: Readonly<Record<string, { head: string; row: (row: Row) => readonl
   Datadog: { head: "Date,Host,Service,Message", row: (row) => [row.at, `zk${row.sid}`, "zookeeper", row.line] },
 };
 
-test.each(Object.entries(tables))("a table of %s", async (name, { head, row }) => {
+test.each(Object.entries(tables))("a table exported by %s is read", async (name, { head, row }) => {
   for (const files of recordings.slice(0, name === "Kibana" ? 1 : 2)) {
     const rows = rowsOf(files).map((one) => row(one).map(cell).join(","));
     const expected = await told(files);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sidFromName } from "../../../src/logs/identity/id-from-name.ts";
 
-describe("the id in names", () => {
+describe("deriving a sid from a name", () => {
   test.each([
     ["zookeeper-3.log", 3],
     ["logs/zookeeper3.log.gz", 3],
@@ -21,7 +21,7 @@ describe("the id in names", () => {
     expect(sidFromName(name, false)).toBe(sid);
   });
 
-  test("a pod's counts from 0", () => {
+  test("pod names are numbered from 0", () => {
     expect(sidFromName("zk-2", true)).toBe(3);
   });
 });

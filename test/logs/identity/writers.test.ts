@@ -10,8 +10,8 @@ async function sids(log: string, file?: string): Promise<[sid: number, stream: n
   return (await read(log, file === undefined ? {} : { file })).records.map(({ sid, stream }) => [sid, stream]);
 }
 
-describe("whose lines they are", () => {
-  test("what a script says before the server has a time and an id", async () => {
+describe("attributing lines to servers", () => {
+  test("script output before the server's first line gets its time and id", async () => {
     const script = "Detected Zookeeper ID 2\nserver.1=zk1:2888:3888\nserver.2=zk2:2888:3888\n";
     const log = `${script}${confluent("Reading configuration from: /tmp/zk.cfg")}${confluent("New election. My id = 2, proposed zxid=0x0")}`;
     const { records, warnings } = await read(log);
@@ -19,7 +19,7 @@ describe("whose lines they are", () => {
     expect(warnings).toEqual([]);
   });
 
-  test("what comes before the first id is of the server with that id", async () => {
+  test("lines before the first id belong to the server with that id", async () => {
     expect(await sids(confluent("LOOKING") + confluent("New election. My id = 7, proposed zxid=0x0"))).toEqual([
       [7, 0],
       [7, 0],
@@ -32,7 +32,7 @@ describe("whose lines they are", () => {
     expect(await sids(confluent("LOOKING") + smaller)).toEqual([[7, 0]]);
   });
 
-  test("a server that starts again with another id is another one from there on", async () => {
+  test("a server that restarts with another id is a different server from then on", async () => {
     const log = apache("1", "LOOKING") + apache("", "LOOKING") + apache("2", "LOOKING") + apache("", "LOOKING");
     expect(await sids(log)).toEqual([
       [1, 0],
@@ -42,25 +42,25 @@ describe("whose lines they are", () => {
     ]);
   });
 
-  describe("logs joined one behind the other", () => {
+  describe("concatenated logs", () => {
     const at = (second: number, message: string) => confluent(message).replace(":08,", `:${10 + second},`);
     const begins = "Reading configuration from: /etc/zoo.cfg";
 
-    test("lines of a process, before it tells its id, are its own", async () => {
+    test("the lines of a process before its id belong to that process", async () => {
       const one = at(0, begins) + at(1, "LOOKING") + at(1, "New election. My id = 1, proposed zxid=0x0");
       const two = at(2, begins) + at(3, "LOOKING") + at(3, "New election. My id = 2, proposed zxid=0x0");
       expect((await sids(one + two)).map(([sid]) => sid)).toEqual([1, 1, 2, 2]);
       expect((await sids(one + one.replaceAll(":1", ":2"))).map(([, stream]) => stream)).toEqual([0, 0, 0, 0]);
     });
 
-    test("one that begins before the one above it ended, and tells no id, is none of the others", async () => {
+    test("a process without an id that starts before the previous one ended is a separate server", async () => {
       const one = at(0, begins) + at(5, "New election. My id = 1, proposed zxid=0x0");
       const { records, warnings } = await read(one + at(1, begins) + at(1, "LOOKING"), { unnamed: -1 });
       expect(records.map(({ sid }) => sid)).toEqual([1, -1]);
       expect(warnings).toEqual([]);
     });
 
-    test("where times go back the next id tells whether it is another, or the same with its clock put back", async () => {
+    test("if time goes backwards, the next id shows whether it is another server or a clock change", async () => {
       const one = at(5, "New election. My id = 1, proposed zxid=0x0");
       const joined = await read(one + at(1, "LOOKING") + at(2, "Connection broken for id 3, my id = 2"));
       expect(joined.records.map(({ sid }) => sid)).toEqual([1, 2, 2]);
@@ -71,7 +71,7 @@ describe("whose lines they are", () => {
     });
   });
 
-  test("interleaved lines go to their servers", async () => {
+  test("interleaved lines are attributed to their servers", async () => {
     const log = [1, 2, 1, 3, 2, 1].map((sid) => apache(`${sid}`, "LOOKING")).join("");
     expect(await sids(log)).toEqual([
       [1, 0],
@@ -83,7 +83,7 @@ describe("whose lines they are", () => {
     ]);
   });
 
-  test("a name is the last resort, and told", async () => {
+  test("a sid is derived from a name only as a last resort, with a warning", async () => {
     const { records, warnings } = await read(confluent("LOOKING"), { file: "zookeeper-3.log" });
     expect(records).toMatchObject([{ sid: 3 }]);
     expect(warnings).toEqual([{ file: "zookeeper-3.log", kind: "assumed-server", args: [3, "zookeeper-3.log"] }]);
@@ -98,14 +98,14 @@ describe("whose lines they are", () => {
     ]);
   });
 
-  test("without an id nothing is made up", async () => {
+  test("no id is invented if there is none", async () => {
     expect(await read(confluent("LOOKING").repeat(3))).toEqual({
       records: [],
       warnings: [{ file: "some.log", kind: "no-server", args: [3] }],
     });
   });
 
-  test("what waits for an id is bounded", async () => {
+  test("the number of records waiting for an id is bounded", async () => {
     const log = confluent("LOOKING").repeat(60_000) + confluent("New election. My id = 7, proposed zxid=0x0");
     const { records, warnings } = await read(log, { piece: 1 << 16 });
     expect(records.length).toBeLessThan(40_000);
@@ -113,7 +113,7 @@ describe("whose lines they are", () => {
     expect(warnings.map(({ kind, args }) => [kind, args])).toEqual([["no-server", [60_001 - records.length]]]);
   });
 
-  test("lines that a start script prints are of the server that starts then", async () => {
+  test("lines printed by a start script belong to the server that starts next", async () => {
     const log = `server.1=zoo1:2888:3888\nserver.2=zoo2:2888:3888\n${apache("2", "LOOKING")}`;
     const { records } = await read(log);
     expect(records.map(({ line, sid, at, entry }) => [line, sid, at, entry.kind])).toEqual([
@@ -123,7 +123,7 @@ describe("whose lines they are", () => {
     ]);
   });
 
-  test("very many names are not told apart for ever", async () => {
+  test("the number of distinct writers is bounded", async () => {
     const log = Array.from({ length: 5000 }, (_, name) => `a${name} | ${apache("1", "LOOKING")}`).join("");
     const streams = new Set((await read(log)).records.map(({ stream }) => stream));
     expect(streams.size).toBe(1000);

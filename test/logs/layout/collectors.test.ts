@@ -47,7 +47,7 @@ async function traced(layout: Layout): Promise<Event[]> {
 
 test.each(
   Object.entries({ ...coarse, ...timeless }),
-)("the same lines are read without ms, or without times: %s", async (_, layout) => {
+)("the same lines are read without milliseconds or without timestamps: %s", async (_, layout) => {
   for (const { file, text } of logs) {
     const sid = /\d+/.exec(file)?.[0] as string;
     const { records } = await read(
@@ -71,17 +71,17 @@ async function elected(layout: Layout): Promise<Event[]> {
   });
 }
 
-test.each(Object.entries(coarse))("the same elections without ms: %s", async (_, layout) => {
+test.each(Object.entries(coarse))("the elections are the same without milliseconds: %s", async (_, layout) => {
   expect(await elected(layout)).toEqual(await elected(own));
 });
 
-test.each(Object.entries(timeless))("the same leaders without times: %s", async (_, layout) => {
+test.each(Object.entries(timeless))("the leaders are the same without timestamps: %s", async (_, layout) => {
   const leaders = async (layout: Layout) =>
     (await elected(layout)).map(({ outcome }) => outcome as Event).filter(({ kind }) => kind === "elected");
   expect(await leaders(layout)).toEqual(await leaders(own));
 });
 
-test("a time that is a number is told as others are", async () => {
+test("a numeric timestamp is shown like the others", async () => {
   const log = (stamp: string) => `${stamp} INFO New election. My id = 1, proposed zxid=0x0\n`;
   const at = async (stamp: string) => (await read(log(stamp))).records.map(({ at, ms }) => [at, ms]);
   expect(await at("1795341211")).toEqual([["2026-11-22T09:53:31Z", 1_795_341_211_000]]);
@@ -90,7 +90,7 @@ test("a time that is a number is told as others are", async () => {
   expect(await at("12345")).toEqual([["", 946_684_800_000]]);
 });
 
-describe("one recording, in layouts that are not known by name, gives the same trace", async () => {
+describe("a recording gives the same trace in unknown layouts", async () => {
   const expected = await traced(own);
 
   test.each(Object.entries(exact))("%s", async (_, layout) => {
@@ -98,14 +98,14 @@ describe("one recording, in layouts that are not known by name, gives the same t
   });
 });
 
-describe("lines that do not stand as they were written", () => {
+describe("rearranged lines", () => {
   const text = logs[0]?.text ?? "";
   const entries = async (log: string) =>
     (await read(log)).records.map(({ at, sid, entry, cause }) => ({ at, sid, entry, cause }));
   const lines = text.trimEnd().split("\n");
   const numbers = async (log: string) => (await read(log)).records.map(({ line }) => line);
 
-  test.each([80, 120, 167])("broken at %i columns: each is told by the number of its first part", async (width) => {
+  test.each([80, 120, 167])("a line wrapped at %i columns has the line number of its first part", async (width) => {
     const parts = lines.map((line) => line.match(new RegExp(`.{1,${width}}`, "g")) ?? [""]);
     const log = `${parts.flat().join("\n")}\n`;
     expect(await entries(log)).toEqual(await entries(text));
@@ -113,7 +113,7 @@ describe("lines that do not stand as they were written", () => {
     expect(await numbers(log)).toEqual((await numbers(text)).map((line) => starts[line - 1]));
   });
 
-  test("the newest first, line by line or entry by entry", async () => {
+  test("a newest-first log is read, whether reversed by line or by entry", async () => {
     const isBegin = (line: string) => /^\d{4}-/.test(line);
     const blocks = lines.reduce<string[][]>((all, line) => {
       if (isBegin(line)) all.push([line]);
@@ -136,7 +136,7 @@ describe("lines that do not stand as they were written", () => {
     expect(await entries(withoutFinalNewline)).toEqual(await entries(`${withoutFinalNewline}\n`));
   });
 
-  test("without line ends", async () => {
+  test("a log without line breaks is read", async () => {
     const said = lines.filter((line) => /^\d{4}-.*(?:New election|Notification: |- [LF]O[A-Z]+ING$)/.test(line));
     expect(said.length).toBeGreaterThan(20);
     for (const between of [" ", ""])
@@ -152,7 +152,7 @@ describe("lines that do not stand as they were written", () => {
     });
   });
 
-  test("of several files, as tail shows them", async () => {
+  test("several files printed by tail are read", async () => {
     const confluent = (state: string) =>
       `[2026-11-22 09:42:08,070] INFO ${state} (org.apache.zookeeper.server.quorum.QuorumPeer)\n`;
     const log = `==> zk1/zookeeper.log <==\n${confluent("LOOKING")}\n==> zk2/zookeeper.log <==\n${confluent("FOLLOWING")}`;
@@ -163,7 +163,7 @@ describe("lines that do not stand as they were written", () => {
   });
 });
 
-test.each(Object.entries(names))("servers in one log without an id are told by name: %s", async (_, name) => {
+test.each(Object.entries(names))("servers without ids in one log are identified by name: %s", async (_, name) => {
   const confluent = (line: Logged) =>
     `[${line.at}] ${line.level} ${line.message} (org.apache.zookeeper.server.quorum.QuorumPeer)`;
   const all = logs.map(({ file, text }) => {
@@ -184,11 +184,11 @@ test.each(Object.entries(names))("servers in one log without an id are told by n
   expect(warnings.filter(({ kind }) => kind === "assumed-server")).toHaveLength(all.length);
 });
 
-describe("an object of JSON that tells more than its message", () => {
+describe("a JSON line with more than a message", () => {
   const object = (sid: number, message: string, stack = "") =>
     `${JSON.stringify({ "@timestamp": "2026-11-22T09:42:08.070Z", message, thread_name: `QuorumPeer[myid=${sid}]`, ...(stack && { stack_trace: stack }) })}\n`;
 
-  test("has its server in the name of the thread", async () => {
+  test("the server is taken from the thread name", async () => {
     const { records } = await read(object(1, "LOOKING") + object(2, "LOOKING") + object(1, "FOLLOWING"));
     expect(records.map(({ sid, stream }) => [sid, stream])).toEqual([
       [1, 0],
@@ -197,7 +197,7 @@ describe("an object of JSON that tells more than its message", () => {
     ]);
   });
 
-  test("has failures in its exception, too", async () => {
+  test("failures in the exception are found too", async () => {
     const stack =
       "java.lang.RuntimeException: My id 4 not in the peer list\n\tat org.apache.zookeeper.server.quorum.QuorumPeer.start(QuorumPeer.java:1)";
     const { records } = await read(object(4, "Unexpected exception, exiting abnormally", stack), {
@@ -209,7 +209,7 @@ describe("an object of JSON that tells more than its message", () => {
     ]);
   });
 
-  test("has the text of its exception beside that of the line, however long", async () => {
+  test("the exception's message is kept separate from the line's, however long it is", async () => {
     const error = {
       type: "java.net.UnknownHostException",
       message: `zoo1.example: Name or service not known${" ".repeat(99)}.`,
@@ -225,7 +225,7 @@ describe("an object of JSON that tells more than its message", () => {
   });
 });
 
-test("a failure known by a part of its text is not taken for the whole line", async () => {
+test("a failure recognized by part of its text does not take the whole line as its message", async () => {
   const log =
     "zk-1 zookeeper 2026-11-22 09:42:08,070 [myid:1] - ERROR [main:QuorumPeerMain@99] - Invalid config, exiting abnormally\n";
   const { records } = await read(log, { patterns: failurePatterns });
@@ -234,7 +234,7 @@ test("a failure known by a part of its text is not taken for the whole line", as
   ]);
 });
 
-test("dates are written as they are read", () => {
+test("formatting a date is the inverse of parsing it", () => {
   fc.assert(
     fc.property(fc.integer({ min: -700_000, max: 2_900_000 }), (days) => {
       const [year, month, day] = dateOf(days).split("-").map(Number);

@@ -17,7 +17,7 @@ const inOrder = (all: object) => Object.keys(all).map((name, at) => [name, at] a
 // A version does not depend on the recording, nor a prefix on what stands behind it: each recording meets every layout
 // and every prefix once, and over the recordings every layout meets every version, every prefix the four layouts.
 describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", ({ logs, turn }) => {
-  test("as it is: what grep counts is read, by the server of the file", async () => {
+  test("every line that grep counts is read and attributed to the file's server", async () => {
     for (const { file, text } of logs) {
       const { records, warnings } = await read(text);
       const count = (kind: string) => records.filter(({ entry }) => entry.kind === kind).length;
@@ -44,7 +44,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     }
   });
 
-  test.each(inOrder(layouts))("in the layout: %s", async (layout, at) => {
+  test.each(inOrder(layouts))("the records are the same in the layout: %s", async (layout, at) => {
     for (const { text } of logs) {
       const log = written(logged(text).map(inTurn(versions, at + turn)), layoutOf(layout), () => "");
       const { records, warnings } = await read(log, { year: 2026 });
@@ -53,7 +53,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     }
   });
 
-  test.each(inOrder(prefixes))("behind the prefix: %s", async (name, at) => {
+  test.each(inOrder(prefixes))("the records are the same after the prefix: %s", async (name, at) => {
     const prefix = prefixes[name] as (line: Logged, sid: string) => string;
     for (const { file, text } of logs) {
       const sid = /\d+/.exec(file)?.[0] as string;
@@ -64,7 +64,9 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     }
   });
 
-  test.each(inOrder(prefixes))("all servers in one log, behind the prefix: %s", async (name, at) => {
+  test.each(
+    inOrder(prefixes),
+  )("the records are the same with all servers in one log, after the prefix: %s", async (name, at) => {
     const prefix = prefixes[name] as (line: Logged, sid: string) => string;
     const named = /compose|prefix|syslog|journald/.test(name);
     const all = logs.map(({ file, text }) => ({ sid: /\d+/.exec(file)?.[0] as string, lines: logged(text) }));
@@ -106,7 +108,7 @@ describe("times", () => {
     expect(record?.at).toBe(stamp.replace(/[[\]]/g, ""));
   });
 
-  test("a zone is that of times that show none", async () => {
+  test("the given time zone applies to timestamps without one", async () => {
     const zone = async (stamp: string, zone: number | string) => (await at(stamp, { zone }))?.ms;
     expect(await zone("2026-11-22 09:54:13,058", 8 * 3_600_000)).toBe(Date.parse("2026-11-22T01:54:13.058Z"));
     expect(await zone("2026-11-22 09:54:13,058", "Asia/Shanghai")).toBe(Date.parse("2026-11-22T01:54:13.058Z"));
@@ -119,7 +121,7 @@ describe("times", () => {
     await expect(zone("2026-01-01 12:00:00,000", "No/Where")).rejects.toThrow(RangeError);
   });
 
-  test("a year that is not shown is the one given, and the next when the months begin anew", async () => {
+  test("a missing year is the given one, and advances when the months wrap around", async () => {
     const line = (month: string) => `${month} 09:54:13 zk-1 zookeeper[1]: ${look}`;
     const log = [line("Nov 30"), line("Dec 31"), line("Jan  1"), line("Mar  1"), line("Feb 28"), ""].join("\n");
     const days = async (options = {}) =>
@@ -128,7 +130,7 @@ describe("times", () => {
     expect((await days())[0]).toBe("2000-11-30");
   });
 
-  test("times without a date are of one day after another", async () => {
+  test("timestamps without a date are assigned to consecutive days", async () => {
     const line = (time: string) =>
       `${time} [QuorumPeer[myid=2](plain=0.0.0.0:2181)(secure=disabled)] INFO o.a.z.Some - `;
     const said = "New election. My id = 2, proposed zxid=0x0";
@@ -153,7 +155,7 @@ describe("times", () => {
     expect(forwarded.records.map(({ sid, at }) => [sid, at])).toEqual([[2, "2026-11-22T09:54:13.058Z"]]);
   });
 
-  test("a clock that goes backwards is told once, with its line and how far", async () => {
+  test("a clock that goes backwards is reported once, with its line and the size of the jump", async () => {
     const stamps = ["09:00:05,000", "09:00:04,001", "09:00:01,000", "09:00:00,000"];
     const { records, warnings } = await read(stamps.map((time) => `2026-11-22 ${time} ${look}\n`).join(""));
     expect(records).toHaveLength(4);
@@ -161,7 +163,7 @@ describe("times", () => {
   });
 });
 
-test("what the system says in Chinese is read as in English", async () => {
+test("Chinese system messages are read like the English ones", async () => {
   const log = (exception: string) =>
     `2026-11-22 09:42:08,070 [myid:1] - WARN  [a:B@1] - Cannot open channel to 3 at election address zk3/10.0.0.3:3888\n${exception}\n`;
   const cause = async (bytes: string | Uint8Array) => (await read(bytes)).records[0]?.cause;

@@ -33,14 +33,14 @@ const joins = (ms: number): readonly Said[] => [
   [ms, 1, unlisted(4)],
 ];
 
-describe("members of an ensemble that is reconfigured", () => {
-  test("a server that followed without a vote has one since the next change", () => {
+describe("the members of a reconfigured ensemble", () => {
+  test("a server that followed without a vote becomes a voter at the next change", () => {
     const history = historyOf([...led, ...joins(10_000), [20_000, 1, reconfigured]]);
     expect(history?.first.voters).toEqual([1, 2, 3]);
     expect(history?.changes).toMatchObject([{ voters: [1, 2, 3, 4], record: { line: 20_000 } }]);
   });
 
-  test("one that was removed stays so when others come", () => {
+  test("a removed server stays removed when others are added", () => {
     const removed: readonly Said[] = [...led, [20_000, 1, reconfigured], [21_000, 1, unlisted(3)]];
     const more: readonly Said[] = [...removed, ...joins(25_000), [30_000, 1, reconfigured]];
     expect(historyOf(more)?.changes.map(({ voters }) => voters)).toEqual([
@@ -51,18 +51,18 @@ describe("members of an ensemble that is reconfigured", () => {
     expect(historyOf(back)?.changes.at(-1)?.voters).toEqual([1, 2, 3, 4]);
   });
 
-  test("a configuration has the last word on who is left", () => {
+  test("a configuration determines the final members", () => {
     const history = historyOf([...led, [20_000, 1, reconfigured]], { voters: [1], observers: [2] });
     expect(history?.changes).toMatchObject([{ voters: [1], observers: [2] }]);
   });
 
-  test("lines about one change are one", () => {
+  test("several lines about one change count as one change", () => {
     const changes = [20_000, 20_100, 21_500].map((ms): Said => [ms, 1, reconfigured]);
     const history = historyOf([...led, ...changes, [22_000, 1, unlisted(3)]]);
     expect(history?.changes).toMatchObject([{ voters: [1, 2], record: { line: 20_000 } }]);
   });
 
-  test("without a change that is seen there is no history", () => {
+  test("there is no history if the logs show no change", () => {
     expect(historyOf([...led, [20_000, 1, reconfigured]])).toBeUndefined();
     // A new ensemble numbers its first configuration before it serves.
     const joining: Entry = { kind: "phase", state: "LEADING", phase: "synchronization", mode: null };
@@ -72,7 +72,7 @@ describe("members of an ensemble that is reconfigured", () => {
   });
 });
 
-test("a clock that is put back does not put later lines first", () => {
+test("a clock that is set back does not reorder lines", () => {
   const said: readonly Said[] = [
     [10_000, 1, reconfigured],
     [2_000, 1, voter(2)],

@@ -264,7 +264,7 @@ test.each(texts)("%s: %s", async (_, message, entry) => {
   expect(await said(message)).toEqual([entry]);
 });
 
-test("every kind of entry has its texts here", () => {
+test("every kind of entry has sample messages here", () => {
   const all: Record<Exclude<Entry["kind"], "failure">, true> = {
     start: true,
     look: true,
@@ -290,7 +290,7 @@ test("every kind of entry has its texts here", () => {
   expect(new Set(texts.map(([, , entry]) => entry.kind))).toEqual(new Set(Object.keys(all)));
 });
 
-describe("what is none of these", () => {
+describe("unrelated messages are not recognized", () => {
   const others = [
     "LEADING - LEADER ELECTION TOOK - 3 MS",
     "I am LOOKING",
@@ -308,7 +308,7 @@ describe("what is none of these", () => {
   });
 });
 
-test("no text is taken for whole before its end, and none loses its meaning by what follows", () => {
+test("a truncated message is not accepted as complete, and trailing text does not change a message's meaning", () => {
   for (const [, message, entry] of texts) {
     const parsed = (text: string) => electionPatterns.map(({ parse }) => parse(text, "main")).find(Boolean);
     if (entry.kind !== "notification" && entry.kind !== "sending") continue;
@@ -323,7 +323,7 @@ test("no text is taken for whole before its end, and none loses its meaning by w
   }
 });
 
-test("every text has one of the words by which its pattern is looked for", () => {
+test("every message contains one of its pattern's keywords", () => {
   for (const [, message] of texts) {
     const found = electionPatterns.find(({ parse }) => parse(message, "main"));
     // Something stands before every message, and a blank between.
@@ -331,14 +331,14 @@ test("every text has one of the words by which its pattern is looked for", () =>
   }
 });
 
-test("words are long enough to be looked for fast", () => {
+test("keywords are long enough for a fast search", () => {
   const short = [...electionPatterns, ...failurePatterns].flatMap(({ words }) =>
     words.filter((word) => word.length < 8),
   );
   expect(short).toEqual([]);
 });
 
-test("whatever stands before a message, it says the same", () => {
+test("a message is parsed the same way whatever precedes it", () => {
   const reader = new LineReader([...electionPatterns, ...failurePatterns], []);
   const told = (line: string) => reader.says(line)?.replace(/ +(?=")/g, "");
   const logs = readdirSync(logsFolder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".log"));
@@ -356,11 +356,11 @@ test("whatever stands before a message, it says the same", () => {
   }
 });
 
-test("a quorum peer that starts is not told twice where DEBUG lines are there", async () => {
+test("a start is reported only once in a log with DEBUG lines", async () => {
   expect(await said("Starting quorum peer", "QuorumPeer[myid=1]/0:0:0:0:0:0:0:0:2181")).toEqual([]);
 });
 
-test("what 3.4 says in an exception is found there", async () => {
+test("a message that 3.4 logs as an exception is found", async () => {
   const text = [
     "2026-11-22 09:42:08,070 [myid:1] - INFO  [QuorumPeer[myid=1]/0.0.0.0:2181:Leader@496] - Shutdown called",
     "java.lang.Exception: shutdown Leader! reason: Only 1 followers, need 1",

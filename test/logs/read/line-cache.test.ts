@@ -38,7 +38,7 @@ const days = ["2026-11-22 09", "2026-11-22 23", "2026-12-31 00", "2028-02-29 17"
 const again = days.flatMap((day) => recorded.map((line): Logged => ({ ...line, at: day + line.at.slice(13) })));
 
 describe.each(Object.entries(layouts))("%s", (_, layout) => {
-  test("behind every prefix", () => {
+  test("cached and uncached parsing agree after every prefix", () => {
     for (const prefix of Object.values(prefixes)) {
       const { known, alone } = readBoth(written(again, layout, (line) => prefix(line, "1")));
       expect(known).toEqual(alone);
@@ -48,7 +48,7 @@ describe.each(Object.entries(layouts))("%s", (_, layout) => {
 
 const at = (time: string, message = "LOOKING") => `${time} [myid:1] - INFO  [main:QuorumPeer@1] - ${message}\n`;
 
-test("a line is taken apart twice, however often it comes", () => {
+test("a line is parsed only twice, however often it repeats", () => {
   const times = Array.from({ length: 50 }, (_, second) => `2026-11-22 09:42:${10 + second},${100 + second}`);
   const { known, alone, apart } = readBoth(times.map((time) => at(time)).join(""));
   expect(known).toEqual(alone);
@@ -65,13 +65,13 @@ test.each([
     "it tells the zone beside another",
     [9, 9, 9, 8].map((n) => `{"log":"${at(`2026-11-22 0${n}:42:08,070`).trim()}","time":"2026-11-22T01:42:08Z"}\n`),
   ],
-])("a time is no mere stamp where %s", (_, lines) => {
+])("a line is not cached by its timestamp if %s", (_, lines) => {
   const { known, alone } = readBoth(lines.join(""));
   expect(alone).toHaveLength(lines.length);
   expect(known).toEqual(alone);
 });
 
-test("more lines than there is room for drive out others, and none is taken for another", () => {
+test("a full cache evicts lines and never confuses one with another", () => {
   const lines = Array.from({ length: 6000 }, (_, n) => at("2026-11-22 09:42:08,070", `Notification time out: ${n}`));
   const { known, alone } = readBoth([...lines.map((line) => line.repeat(3)), ...lines].join(""));
   expect(known.map((one) => (one as ParsedLine).entry)).toEqual(alone.map(({ entry }) => entry));

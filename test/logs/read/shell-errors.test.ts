@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
-test("what a user may not look at is no fault of a server, as it is where a script says so", async () => {
+test("a permission error from a user's command is not a server fault, but one from a script is", async () => {
   const denied = "cat: /data/myid: Permission denied\n";
   const told = async (text: string) => (await run(["diagnose", "a"], { files: { a: text } })).out;
   expect(await told(denied)).toContain("could not write its files");

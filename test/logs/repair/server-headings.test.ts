@@ -43,13 +43,13 @@ test.each([
   "zoo1_1  | ",
   "[pod/zk-0/zookeeper] ",
   "ZooKeeper 3.8.4",
-])("%j is no title", async (line) => {
+])("%j is not a heading", async (line) => {
   const text = `${line}\n${log}`;
   expect(hasServerHeadings(text.split("\n"))).toBe(false);
   expect(await shown(text, 5)).toBe(text);
 });
 
-test("servers that all have the id 1 are told apart by them", async () => {
+test("headings distinguish servers that all have the id 1", async () => {
   const one = logOf(1, [0, "LOOKING"], [60, "Notification time out: 51200 ms"]);
   const { findings } = await diagnosed({
     "mail.txt": `Server 1:\n${one}\nServer 2:\n${one.replaceAll(":00,", ":01,")}`,
@@ -57,7 +57,7 @@ test("servers that all have the id 1 are told apart by them", async () => {
   expect(findings[0]).toMatchObject({ kind: "duplicate-sid", evidence: [{ line: 2 }, { line: 6 }] });
 });
 
-test("no file is named that nobody has", async () => {
+test("a warning never names a generated file name", async () => {
   const text = `Log of node 2:\n${log}\n`;
   expect((await read(text, { file: "mail.txt" })).warnings).toEqual([
     { file: "mail.txt", kind: "assumed-server", args: [2] },

@@ -75,7 +75,7 @@ test.each<[string, (text: string) => string]>([
   expect(await told(change)).toEqual(await told((text) => text));
 });
 
-test("fields before each entry, and none before its exception", async () => {
+test("exceptions are found if entries have a prefix of fields and their stack traces do not", async () => {
   const fields = await told((text) => text.replace(/^(\d{4}\S+ \S+) .*?@\d+\] - /gm, "$1 tid=main level=INFO msg="));
   expect(fields.findings).toEqual((await told((text) => text)).findings);
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { recordings } from "../support/recordings.ts";
 
-test("a log whose first characters were not copied says the same", async () => {
+test("a log copied without its first characters is read like the original", async () => {
   const logs = recordings.find(({ name }) => name === "no-quorum")?.logs ?? [];
   const told = async (length: number) => {
     const files = Object.fromEntries(logs.map(({ file, text }) => [file, text.slice(length)]));

@@ -13,8 +13,8 @@ const heard =
   "Notification: my state:LOOKING; n.sid:2, n.state:LOOKING, n.leader:2, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, " +
   "message format version:0x2, n.config version:0x0";
 
-describe("finding words", () => {
-  test("finds what a plain search finds, whatever is rare in the text", () => {
+describe("keyword search", () => {
+  test("the search agrees with a naive one, whatever the sample", () => {
     const textOf = (letters: readonly string[], minLength: number, maxLength: number) =>
       fc.array(fc.constantFrom(...letters), { minLength, maxLength }).map((all) => all.join(""));
     const words = fc.uniqueArray(textOf(["a", "b", "c"], 4, 7), { minLength: 1, maxLength: 4 });
@@ -36,8 +36,8 @@ describe("finding words", () => {
   });
 });
 
-describe("pieces", () => {
-  test("where the bytes are cut changes nothing", async () => {
+describe("chunks", () => {
+  test("chunk boundaries do not affect the result", async () => {
     const text = recordings[0]?.logs[0]?.text.split("\n").slice(75, 200).join("\r\n") as string;
     const whole = await read(text);
     expect(whole.records.length).toBeGreaterThan(20);
@@ -45,7 +45,7 @@ describe("pieces", () => {
     for (let piece = 1; piece < 400; piece += piece < 40 ? 1 : 11) expect(await read(text, { piece })).toEqual(whole);
   });
 
-  test("a log larger than what is held at once is read like one that is not", async () => {
+  test("a log larger than the buffer is read like a small one", async () => {
     const { text } = recordings[4]?.logs[0] ?? { text: "" };
     const once = (await read(text)).records;
     const times = 60;
@@ -64,7 +64,7 @@ describe("pieces", () => {
     }
   });
 
-  test("nothing of what stands at the end of a piece is lost", async () => {
+  test("nothing at the end of a chunk is lost", async () => {
     // The lines move over the places where what is held is full.
     for (const length of [2 ** 21 - 400, 2 ** 21 - 100, 2 ** 21, 2 ** 21 + 100]) {
       const filler = `${"x".repeat(99)}\n`.repeat(length / 100);
@@ -80,7 +80,7 @@ describe("pieces", () => {
 });
 
 describe("long lines", () => {
-  test("are cut, told, and cost nothing", async () => {
+  test("long lines are truncated and reported, at little cost", async () => {
     const long = "LOOKING LEADING Notification ".repeat(1_000_000);
     const log = Buffer.concat([Buffer.from(looking), Buffer.from(`${front}${long}\n`), Buffer.from(looking)]);
     const started = performance.now();
@@ -90,7 +90,7 @@ describe("long lines", () => {
     expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "long-line", args: [1] }]);
   });
 
-  test("say what their beginnings say", async () => {
+  test("the start of a long line is still parsed", async () => {
     const { records, warnings } = await read(
       `${front}Shutdown called. For the reason ${"y".repeat(3_000_000)}\n${looking}${front}Cannot open channel to 3 at election address ${"z".repeat(100_000)}\n`,
     );
@@ -112,26 +112,26 @@ describe("long lines", () => {
     "] ",
     ":a",
     " | ",
-  ])("of %j over and over are taken apart as fast as others", async (part) => {
+  ])("a long line of repeated %j is parsed as fast as others", async (part) => {
     const log = `2026-11-22 09:42:08,070 INFO ${part.repeat(65_000 / part.length)} LOOKING\n`.repeat(20);
     const started = performance.now();
     await read(`${looking}${log}`);
     expect(performance.now() - started).toBeLessThan(2000);
   });
 
-  test("at the end of the log, without an end", async () => {
+  test("a long last line without a line break is handled", async () => {
     const { records } = await read(`${looking}${"x".repeat(5_000_000)}`);
     expect(records).toHaveLength(1);
   });
 });
 
-describe("half lines", () => {
-  test("a last line without its end is read when it is whole", async () => {
+describe("truncated lines", () => {
+  test("a last line without a line break is read if it is complete", async () => {
     expect((await read(`${looking}${front}${heard}`)).records).toHaveLength(2);
     expect((await read(`${looking}${front}LEADING`)).records).toHaveLength(2);
   });
 
-  test("half a number is no number", async () => {
+  test("a number that may be truncated is not used", async () => {
     for (const half of [look, look.slice(0, -4), `${front}Notification time out: 40`, `${front}Notification: my st`]) {
       const { records, warnings } = await read(`${looking}${half}`);
       expect(records).toHaveLength(1);
@@ -140,15 +140,15 @@ describe("half lines", () => {
     expect((await read(`${looking}${look}\n`)).records).toHaveLength(2);
   });
 
-  test("a notification of an unknown form is told, with how many there are", async () => {
+  test("notifications in an unknown format are reported with their count", async () => {
     const { records, warnings } = await read(`${looking}${`${front}Notification: by pigeon\n`.repeat(3)}`);
     expect(records).toHaveLength(1);
     expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "unknown-notification", args: [3] }]);
   });
 });
 
-describe("bytes that are no text", () => {
-  test("junk around lines hides none of them", async () => {
+describe("bytes that are not text", () => {
+  test("junk around lines does not hide them", async () => {
     const junk = fc.sample(fc.uint8Array({ minLength: 0, maxLength: 3000 }), { numRuns: 200, seed: 4 });
     const log = junk.flatMap((bytes) => [Buffer.from("\n"), Buffer.from(looking), bytes]);
     const { records } = await read(Buffer.concat(log));
@@ -172,14 +172,14 @@ describe("bytes that are no text", () => {
     );
   });
 
-  test("UTF-16 is read, with and without the order turned", async () => {
+  test("UTF-16 is read in both byte orders", async () => {
     const little = Buffer.from(`\ufeff${looking}${look}\n`, "utf16le");
     for (const log of [little, Buffer.from(little).swap16()]) {
       for (const piece of [1, 3, 1000]) expect((await read(log, { piece })).records).toHaveLength(2);
     }
   });
 
-  test("a byte order mark, CRLF and a wrong encoding", async () => {
+  test("a byte order mark, CRLF and a wrong encoding are tolerated", async () => {
     const { records, warnings } = await read(
       Buffer.concat([
         Buffer.from(`\ufeff${looking.replace("\n", "\r\n")}`),
@@ -194,7 +194,7 @@ describe("bytes that are no text", () => {
     expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "not-utf8", args: [1] }]);
   });
 
-  test("what could move a cursor or turn a line around is taken out of texts", async () => {
+  test("characters that could move the cursor or reverse a line are removed", async () => {
     const evil = "zoo3\x1b[2J\x1b]0;title\x07\x9b1m\u202e\u2066\x00\x7f\x08/10.0.0.1:3888";
     const { records } = await read(
       `${front}Cannot open channel to 3 at election address ${evil}\njava.net.ConnectException: \x1b[31mno\u2028\n`,
@@ -203,7 +203,7 @@ describe("bytes that are no text", () => {
     expect(records[0]?.cause).toBe("java.net.ConnectException: no");
   });
 
-  test("an empty log, and one of something else, are told", async () => {
+  test("an empty log and an unrelated file are reported", async () => {
     for (const log of ["", "nothing of the kind\n"]) {
       expect(await read(log)).toEqual({ records: [], warnings: [{ file: "some.log", kind: "nothing", args: [] }] });
     }
@@ -226,7 +226,7 @@ describe("causes", () => {
   });
 });
 
-test("an exception behind a name is no line of an unknown layout", async () => {
+test("an exception after a name prefix is not treated as an unknown layout", async () => {
   const log = `${looking}java.lang.RuntimeException: My id 10 not in the peer list\n`.replace(/^(?=.)/gm, "zk-a_1  | ");
   const { records, warnings } = await read(log, { patterns: [...electionPatterns, ...failurePatterns] });
   expect([records.length, warnings]).toEqual([2, []]);

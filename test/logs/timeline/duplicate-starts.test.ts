@@ -14,7 +14,7 @@ async function statesWith(second: string): Promise<object> {
   return Object.fromEntries(result.servers.map(({ sid, state }) => [sid, state]));
 }
 
-test("a server whose second process finds its port in use goes on", async () => {
+test("a server keeps running if a second process finds its port in use", async () => {
   const second = textOf("22");
   expect(await statesWith(second)).toEqual({ 1: "FOLLOWING", 2: "FOLLOWING", 3: "LEADING" });
   // For any other reason it is the server itself that does not come back.

@@ -19,7 +19,7 @@ async function elections(name: string, kept: RegExp): Promise<Listed[]> {
 const outcomes = (all: readonly Listed[]) =>
   all.map(({ looking, outcome }) => ({ looking: looking.map(({ sid }) => sid).sort(), outcome }));
 
-describe("lines that somebody kept show the same elections as the whole log", () => {
+describe("filtered logs show the same elections as the whole log", () => {
   test.each([
     ["states and votes", /LOOKING$|FOLLOWING$|LEADING$|Notification: |Starting quorum peer|Have quorum/],
     ["states in any line", /LOOKING|FOLLOWING|LEADING/],
@@ -34,7 +34,7 @@ describe("lines that somebody kept show the same elections as the whole log", ()
   });
 });
 
-test("no reason is told that no line shows", async () => {
+test("no reason is reported that the lines do not show", async () => {
   const told = (await elections("rejoin-established", /Notification: /)).map(({ looking }) => looking[0]?.reason);
   expect(told).toEqual(["start", "start", "start", "left", "restart"]);
   const own = `2026-12-24 09:57:48,120 [myid:1] - INFO  [X:Y@1] - Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:1, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x100000002, message format version:0x2, n.config version:0x0\n`;

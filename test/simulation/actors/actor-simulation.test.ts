@@ -40,7 +40,7 @@ function came({ events }: Ran): string[] {
 }
 
 describe("messages", () => {
-  test("arrive after the latency, in order on one connection, however it varies", async () => {
+  test("messages on one connection arrive in order, even if the latency varies", async () => {
     const texts = ["a", "b", "c", "d", "e", "f"];
     for (const seed of [1, 2, 3]) {
       const run = await ran([all, ...texts.map((text) => say(1, 2, text)), { wait: 100 }], {
@@ -51,7 +51,7 @@ describe("messages", () => {
     }
   });
 
-  test("of different connections in the same millisecond come in an order that the seed draws", async () => {
+  test("messages from different connections in the same millisecond arrive in an order that depends on the seed", async () => {
     const orders = new Set<string>();
     for (let seed = 1; seed <= 20; seed++) {
       const run = await ran([all, say(1, 3, "one"), say(2, 3, "two"), { wait: 5 }], { network: { seed } });
@@ -60,7 +60,7 @@ describe("messages", () => {
     expect([...orders].sort()).toEqual(["1 3 one,1 3 two", "1 3 two,1 3 one"]);
   });
 
-  test("wait for a paused process, and 1 ms more; it first does what its timers ask for; signs of life are dropped", async () => {
+  test("messages wait until 1 ms after a process resumes and its timers have fired, and heartbeats are dropped", async () => {
     const run = await ran([
       all,
       { pause: [2], for: 0 },
@@ -82,7 +82,7 @@ describe("messages", () => {
     expect(came(timed)).toEqual(["31 2 late", "31 2 mail"]);
   });
 
-  test("wait for the network to be whole; the service is with the larger side", async () => {
+  test("messages wait until a partition is healed, and the service is on the larger side", async () => {
     const run = await ran([
       all,
       { partition: [[1], [2, 3]], for: 0 },
@@ -101,7 +101,7 @@ describe("messages", () => {
     expect(came(run).slice(2).sort()).toEqual(["20 2 over", "20 zookeeper far"]);
   });
 
-  test("of which nothing comes are told and kept like others, but no step waits for them", async () => {
+  test("redundant messages are traced and buffered like others, but no step waits for them", async () => {
     const redundant = (to: number) => ({ command: { say: { from: 1, to, text: "again", redundant: true } } });
     const network = { latency: 80 };
     const kept = await ran(
@@ -117,7 +117,7 @@ describe("messages", () => {
     expect(ended.events.filter(({ type }) => type === "message")).toHaveLength(1);
   });
 
-  test("to and from who crashes are lost, and nobody hears what is sent to who is down", async () => {
+  test("messages to and from a crashed server are lost, as are those sent to a server that is down", async () => {
     const run = await ran([
       all,
       say(1, 2, "to"),
@@ -131,7 +131,7 @@ describe("messages", () => {
     expect(run.result.servers[1]).toMatchObject({ sid: 2, state: "DOWN", leader: null });
   });
 
-  test("that get lost come later, and signs of life do not", async () => {
+  test("lost messages are retransmitted, but lost heartbeats are not", async () => {
     const lossy = { network: { loss: 0.5, seed: 3 } };
     const texts = Array.from({ length: 40 }, (_, at) => `m${at}`);
     const run = await ran([all, ...texts.map((text) => say(1, 2, text)), { wait: 5000 }], lossy);
@@ -145,7 +145,7 @@ describe("messages", () => {
     expect(came(nothing)).toEqual([]);
   });
 
-  test("that are signs of life are neither told nor counted", async () => {
+  test("heartbeats are neither traced nor counted", async () => {
     const { events, result } = await ran([all, say(1, 2, "beat", { heartbeat: true }), { wait: 5 }]);
     expect(events.some(({ type }) => type === "message")).toBe(false);
     expect(result.messages).toBe(0);
@@ -153,7 +153,7 @@ describe("messages", () => {
 });
 
 describe("timers", () => {
-  test("of one name replace each other, and die with the process", async () => {
+  test("a timer replaces one of the same name, and a crash cancels it", async () => {
     const run = await ran([
       all,
       wake(1, "a", 10),
@@ -165,7 +165,7 @@ describe("timers", () => {
     expect(came(run)).toEqual(["0 1 alone 2", "0 3 alone 2", "30 1 a"]);
   });
 
-  test("of a range are drawn from it, by the seed", async () => {
+  test("a timer's delay is drawn from its range using the seed", async () => {
     const times = new Set<number>();
     for (let seed = 1; seed <= 30; seed++) {
       const steps = [all, wake(1, "a", [10, 13]), { wait: 40 }];
@@ -178,25 +178,25 @@ describe("timers", () => {
 });
 
 describe("a step", () => {
-  test("ends when nothing new happened for as long as the protocol says", async () => {
+  test("a step ends when nothing new has happened for the protocol's quiet period", async () => {
     const late = (ms: number) =>
       ran([all, { command: { wake: { sid: 1, name: "a", ms } } }], { fakeProtocol: { quiet: 50 } });
     expect(came(await late(49))).toEqual(["49 1 a"]);
     expect(came(await late(50))).toEqual([]);
   });
 
-  test("finds servers that crash unnoticed by who is paused, until it goes on", async () => {
+  test("a paused server notices another server's crash only when it resumes", async () => {
     const run = await ran([all, { pause: [1], for: 0 }, { fail: [2] }, { resume: [1] }]);
     expect(came(run)).toEqual(["0 3 alone 2", "1 1 alone 2"]);
   });
 
-  test("writes to whoever believes to lead", async () => {
+  test("a write goes to every server that considers itself the leader", async () => {
     const run = await ran([all, { command: { lead: 2 } }, { write: 4 }]);
     expect(came(run)).toEqual(["0 2 write 4"]);
     expect(run.result).toMatchObject({ leader: 2, eligible: [1, 2, 3], highest: "0x7" });
   });
 
-  test("writes to a leader that was paused before it reads who leads now", async () => {
+  test("a write reaches a resumed leader before it learns that it was replaced", async () => {
     const steps = [all, { command: { lead: 2 } }, { pause: [2], for: 0 }, say(1, 2, "it is over"), { wait: 30 }];
     const run = await ran([...steps, { resume: [2], for: 0 }, { write: 4 }]);
     expect(came(run)).toEqual(["30 2 write 4", "31 2 it is over"]);
@@ -207,15 +207,15 @@ describe("a step", () => {
     expect(came(gone).filter((line) => line.includes("over"))).toEqual([]);
   });
 
-  test("begins after a leader is put in office, which nothing tells of", async () => {
+  test("the initial leader is set up before the first step, without events", async () => {
     const { events, result } = await ran([{ start: [3] }], { leader: 1 });
     expect(events.map(({ type, sid }) => `${type} ${sid ?? ""}`)).toEqual(["step ", "state 3", "settled "]);
     expect(result.servers.map(({ state }) => state)).toEqual(["LEADING", "FOLLOWING", "LOOKING"]);
   });
 });
 
-describe("what is told of a run", () => {
-  test("of the quiet time nothing is wanted: the last step alone ends when the protocol is at rest", async () => {
+describe("run options", () => {
+  test("with untilRest, only the last step ends as soon as the protocol is at rest", async () => {
     const wakes = (name: string, ms: number) => ({ command: { wake: { sid: 1, name, ms } } });
     const steps = [all, wakes("a", 20), wakes("b", 30)];
     const text = JSON.stringify({ protocol: "fakeProtocol", servers: 3, steps, fakeProtocol: { quiet: 50 } });
@@ -237,14 +237,14 @@ describe("what is told of a run", () => {
     expect(endsAt(true, true, { ...cluster.network, loss: 0.1 })).toEqual([0, 20, 50]);
   });
 
-  test("a timer that is awaited holds the step, if it was set before the quiet began", async () => {
+  test("an awaited timer keeps a step running if it was set before the quiet period", async () => {
     const awaited = (ms: number) => ({ command: { wake: { sid: 1, name: "a", ms, awaited: true } } });
     expect(came(await ran([all, awaited(500)], { fakeProtocol: { quiet: 50 } }))).toEqual(["500 1 a"]);
     const paused = await ran([all, { ...awaited(500), for: 0 }, { pause: [1] }], { fakeProtocol: { quiet: 50 } });
     expect(came(paused)).toEqual([]);
   });
 
-  test("one opening serves many runs, none of which leaves a trace in it", async () => {
+  test("one initial state can be shared by many runs, and none of them modifies it", async () => {
     const text = JSON.stringify({
       protocol: "fakeProtocol",
       servers: 3,

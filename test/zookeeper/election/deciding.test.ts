@@ -5,15 +5,15 @@ import { from, handled, hears, looking, take, timesOut, vote } from "./harness.t
 /** Server 1 of five, waiting out finalizeWait: itself, 2 and 3 vote for 3. */
 const finalizing = hears(looking({ voters: 5 }), from(3, vote(3)), from(1, vote(3)), from(2, vote(3)));
 
-describe("while finalizeWait runs", () => {
-  test("it begins with a quorum for the proposal, and not before", () => {
+describe("during finalizeWait", () => {
+  test("finalizeWait begins only when the proposal has a quorum", () => {
     const two = hears(looking({ voters: 5 }), from(3, vote(3)), from(1, vote(3)));
     expect(two.state.finalizing).toBe(false);
     expect(finalizing.state.finalizing).toBe(true);
     expect(finalizing.done.poll).toBe(200);
   });
 
-  test("the votes of another election or with another zxid or epoch do not count towards it", () => {
+  test("votes from another election or with another zxid or epoch do not count towards the quorum", () => {
     const begun = hears(looking({ voters: 3 }), from(1, vote(1)));
     for (const other of [vote(1, 1n), vote(1, 0n, 1)]) {
       expect(hears(begun, from(2, other)).state.finalizing, "adopted, with one vote of its own").toBe(false);
@@ -21,7 +21,7 @@ describe("while finalizeWait runs", () => {
     expect(hears(begun, from(2, vote(1), { electionEpoch: 0 })).state.finalizing).toBe(false);
   });
 
-  test("a vote that is no better is dropped, and the wait begins anew", () => {
+  test("a vote that is not better is dropped and restarts finalizeWait", () => {
     const after = hears(finalizing, from(4, vote(2)));
     expect(handled(after)).toBe("kept sid");
     expect(after.state).toEqual(finalizing.state);
@@ -29,7 +29,7 @@ describe("while finalizeWait runs", () => {
     expect(after.done.poll).toBe(200);
   });
 
-  test("a better vote ends it: the vote is adopted and the count goes on", () => {
+  test("a better vote ends finalizeWait and is adopted", () => {
     const after = hears(finalizing, from(5, vote(5)));
     expect(handled(after)).toBe("adopted sid");
     expect(after.state).toMatchObject({ finalizing: false, proposal: vote(5) });
@@ -37,7 +37,7 @@ describe("while finalizeWait runs", () => {
     expect(after.done.poll).toBe(200);
   });
 
-  test("a better vote that does not count ends it all the same, and its own next notification resumes it", () => {
+  test("a better vote from an older election interrupts finalizeWait until the server receives its own vote again", () => {
     const older = hears(finalizing, from(5, vote(5), { electionEpoch: 0 }));
     expect(handled(older)).toBe("replied electionEpoch");
     expect(older.state).toMatchObject({ finalizing: false, proposal: vote(3) });
@@ -48,26 +48,26 @@ describe("while finalizeWait runs", () => {
     expect(timesOut(own).state.peerState).toBe("FOLLOWING");
   });
 
-  test("a better vote of a server that has decided ends it too", () => {
+  test("a better vote from a server that has decided also ends finalizeWait", () => {
     const after = hears(finalizing, from(5, vote(5), { state: "LEADING", electionEpoch: 4 }));
     expect(after.state).toMatchObject({ finalizing: false, peerState: "LOOKING", proposal: vote(3) });
   });
 });
 
 describe("when finalizeWait has passed", () => {
-  test("it follows the server that the quorum proposes", () => {
+  test("the server follows the leader that the quorum proposes", () => {
     const { state, done } = timesOut(finalizing);
     expect(state).toMatchObject({ peerState: "FOLLOWING", finalizing: false, logicalClock: 1 });
     expect(state.current).toEqual({ vote: vote(3), electionEpoch: 1, round: 2 });
     expect(done).toMatchObject({ sent: [], poll: undefined, decided: { via: "quorum", supporters: [1, 2, 3] } });
   });
 
-  test("it leads if that is itself", () => {
+  test("the server leads if the quorum proposes it", () => {
     const own = hears(looking({ sid: 3 }), from(3, vote(3)), from(1, vote(3), { round: 2 }));
     expect(timesOut(own).state.peerState).toBe("LEADING");
   });
 
-  test("an observer observes", () => {
+  test("an observer becomes OBSERVING", () => {
     const seen = hears(looking({ sid: 9 }), from(1, vote(3)), from(3, vote(3)));
     expect(timesOut(seen).state.peerState).toBe("OBSERVING");
   });
@@ -76,20 +76,20 @@ describe("when finalizeWait has passed", () => {
 describe("after the decision", () => {
   const decided = timesOut(finalizing);
 
-  test("the epoch that is established becomes its vote's peerEpoch; zxid and electionEpoch stay", () => {
+  test("the established epoch becomes the vote's peerEpoch, while zxid and electionEpoch stay the same", () => {
     const { state } = take(decided.state, { kind: "established", epoch: 7 });
     expect(state.current).toEqual({ vote: vote(3, 0n, 7), electionEpoch: 1, round: 2 });
     expect(state.peerState).toBe("FOLLOWING");
   });
 
-  test("a new election begins one higher, with nothing of the old one", () => {
+  test("a new election increments the logical clock and discards the old votes", () => {
     const { state } = take(decided.state, { kind: "look", zxid: 5n, currentEpoch: 1 });
     expect(state).toMatchObject({ peerState: "LOOKING", logicalClock: 2, proposal: vote(1, 5n, 1), round: 1 });
     expect(state.recvset.supporters(vote(3), 1, false)).toEqual([]);
     expect(state.current.vote, "it still reports its old leader to observers").toEqual(vote(3));
   });
 
-  test("no wait can end, and before it no epoch can be established", () => {
+  test("a timeout after the decision and an established epoch before it are both rejected", () => {
     expect(() => timesOut(decided)).toThrow("server 1 is FOLLOWING and cannot time out");
     expect(() => take(looking().state, { kind: "established", epoch: 1 })).toThrow("LOOKING");
   });

@@ -105,30 +105,34 @@ function sorted(done: Done): Done {
   return { ...done, decided: decided && { ...decided, supporters: [...decided.supporters].sort((a, b) => a - b) } };
 }
 
-test("every life of a server is the same as in Java: state, notifications, answers, waits, decisions", property, () => {
-  const seen = { quorum: 0, joined: 0 };
-  fc.assert(
-    fc.property(life, ({ voters, sid, clock, events }) => {
-      const twin = new JavaServer(sid, voters, clock);
-      let server = newServer(selfOf(sid, voters), clock);
-      for (const event of events) {
-        const input = inputOf(event, server);
-        if (!input) continue;
-        const expected = twinDoes(twin, input);
-        const { state, effects } = stepElection(server, input);
-        server = state;
-        const done = doneBy(effects, server);
-        expect(text(observable(server))).toBe(text(observableTwin(twin)));
-        if (expected) expect(text(done)).toBe(text(sorted(expected)));
-        if (done.decided) seen[done.decided.via]++;
-      }
-    }),
-    runs(500),
-  );
-  expect(Math.min(seen.quorum, seen.joined), "lives that decide").toBeGreaterThan(0);
-});
+test(
+  "any input sequence gives the same state, notifications, replies, timeouts and decisions as the Java code",
+  property,
+  () => {
+    const seen = { quorum: 0, joined: 0 };
+    fc.assert(
+      fc.property(life, ({ voters, sid, clock, events }) => {
+        const twin = new JavaServer(sid, voters, clock);
+        let server = newServer(selfOf(sid, voters), clock);
+        for (const event of events) {
+          const input = inputOf(event, server);
+          if (!input) continue;
+          const expected = twinDoes(twin, input);
+          const { state, effects } = stepElection(server, input);
+          server = state;
+          const done = doneBy(effects, server);
+          expect(text(observable(server))).toBe(text(observableTwin(twin)));
+          if (expected) expect(text(done)).toBe(text(sorted(expected)));
+          if (done.decided) seen[done.decided.via]++;
+        }
+      }),
+      runs(500),
+    );
+    expect(Math.min(seen.quorum, seen.joined), "lives that decide").toBeGreaterThan(0);
+  },
+);
 
-test("a step leaves its state as it was, and the same step again gives the same", property, () => {
+test("a step does not modify its input state and is repeatable", property, () => {
   fc.assert(
     fc.property(life, ({ voters, sid, clock, events }) => {
       let server = newServer(selfOf(sid, voters), clock);

@@ -8,8 +8,8 @@ import { doneBy } from "./step-results.ts";
 const reports = (sid: number, leader: number, more: Partial<Notification> = {}): Notification =>
   from(sid, vote(leader, 0n, 1), { state: sid === leader ? "LEADING" : "FOLLOWING", round: 2, ...more });
 
-describe("it joins the leader that a quorum and the leader itself report", () => {
-  test("of the election it is in", () => {
+describe("joining a leader that a quorum and the leader itself report", () => {
+  test("a server joins the leader of its own election", () => {
     const one = hears(looking({ sid: 1 }), reports(2, 3));
     expect(handled(one)).toBe("kept quorum");
     const after = hears(one, reports(3, 3));
@@ -19,7 +19,7 @@ describe("it joins the leader that a quorum and the leader itself report", () =>
     expect(after.done).toMatchObject({ sent: [], poll: undefined, decided: { via: "joined", supporters: [2, 3] } });
   });
 
-  test("of the election it is in, also while their votes have the peerEpochs of before and after it was established", () => {
+  test("a server joins the leader of its own election even if the reports have the old and the new peerEpoch", () => {
     const before = reports(2, 3, { vote: vote(3, 0n, 0) });
     const after = hears(looking({ sid: 1 }), before, reports(3, 3));
     expect(handled(after)).toBe("joined established");
@@ -30,7 +30,7 @@ describe("it joins the leader that a quorum and the leader itself report", () =>
   test.each([
     ["older", 5],
     ["newer", 1],
-  ])("of an %s election, whose electionEpoch it takes on", (_, clock) => {
+  ])("a server joins the leader of an %s election and adopts its electionEpoch", (_, clock) => {
     const after = hears(
       looking({ sid: 1, clock }),
       reports(2, 3, { electionEpoch: 3 }),
@@ -39,31 +39,31 @@ describe("it joins the leader that a quorum and the leader itself report", () =>
     expect(after.state).toMatchObject({ peerState: "FOLLOWING", logicalClock: 3, current: { electionEpoch: 3 } });
   });
 
-  test("also when they decided in different elections and with different zxids", () => {
+  test("a server joins even if the others decided in different elections and with different zxids", () => {
     const older = reports(2, 3, { electionEpoch: 2, vote: vote(3, 8n, 1) });
     const after = hears(looking({ sid: 1, clock: 7 }), older, reports(3, 3, { electionEpoch: 4 }));
     expect(handled(after)).toBe("joined established");
     expect(after.state.logicalClock).toBe(4);
   });
 
-  test("even if its own vote is better than the leader's", () => {
+  test("a server joins even if its own vote is better than the leader's", () => {
     const best = looking({ sid: 1, zxid: 99n, currentEpoch: 9, clock: 2 });
     expect(hears(best, reports(2, 3), reports(3, 3)).state.peerState).toBe("FOLLOWING");
   });
 
-  test("an observer observes", () => {
+  test("an observer that joins becomes OBSERVING", () => {
     expect(hears(looking({ sid: 9 }), reports(2, 3), reports(3, 3)).state.peerState).toBe("OBSERVING");
   });
 });
 
-describe("it waits", () => {
-  test("while too few report that leader", () => {
+describe("waiting before joining", () => {
+  test("a server waits while too few servers report the leader", () => {
     const after = hears(looking({ voters: 5, clock: 4 }), reports(2, 3), reports(3, 3), reports(4, 5), reports(3, 3));
     expect(handled(after)).toBe("kept quorum");
     expect(after.state.peerState).toBe("LOOKING");
   });
 
-  test("while those that report it disagree on its epoch", () => {
+  test("a server waits while the reports disagree on the leader's epoch", () => {
     const after = hears(looking({ clock: 4 }), reports(2, 3, { vote: vote(3, 0n, 2) }), reports(3, 3));
     expect(handled(after)).toBe("kept quorum");
   });
@@ -71,7 +71,7 @@ describe("it waits", () => {
   test.each([
     ["same", 1],
     ["another", 4],
-  ])("until the leader itself says that it leads, in the %s election", (_, clock) => {
+  ])("a server waits until the leader itself reports LEADING, in the %s election", (_, clock) => {
     const begun = looking({ voters: 5, sid: 1, clock });
     const without = hears(begun, reports(2, 5), reports(3, 5), reports(4, 5));
     expect(handled(without)).toBe("kept leader");
@@ -81,7 +81,7 @@ describe("it waits", () => {
     expect(hears(notYet, reports(5, 5)).state.peerState).toBe("FOLLOWING");
   });
 
-  test("when it is itself reported as leader of another election than its own", () => {
+  test("a server waits if it is reported as the leader of another election", () => {
     const reported = (subject: Subject) => hears(subject, reports(2, 1), reports(3, 1));
     const other = reported(looking({ sid: 1, clock: 4 }));
     expect(handled(other)).toBe("kept leader");
@@ -89,12 +89,12 @@ describe("it waits", () => {
     expect(own.state.peerState).toBe("LEADING");
   });
 
-  test("without sending or answering anything", () => {
+  test("a waiting server neither sends nor replies", () => {
     expect(hears(looking(), reports(2, 3)).done).toMatchObject({ sent: [], answers: [], poll: 200 });
   });
 });
 
-describe("servers of older releases count reports in other ways", () => {
+describe("older releases count reports differently", () => {
   /** What S1 makes of a follower's and the leader's own report, in that order, as that release. */
   const hearsAs = (release: ReportRelease, clock: number, follower: Notification): string => {
     const { state } = looking({ sid: 1, clock });
@@ -108,7 +108,7 @@ describe("servers of older releases count reports in other ways", () => {
     ["3.4.0", "kept quorum", "kept quorum"],
     ["3.4.6", "kept quorum", "joined established"],
     ["3.6.0", "joined established", "joined established"],
-  ] as const)("%s, of its own election: peerEpochs differ, %s; zxids differ, %s", (release, epochs, zxids) => {
+  ] as const)("%s, reports from the same election: different peerEpochs give %s, different zxids give %s", (release, epochs, zxids) => {
     expect([hearsAs(release, 1, otherEpoch), hearsAs(release, 1, otherZxid)]).toEqual([epochs, zxids]);
   });
 
@@ -116,11 +116,11 @@ describe("servers of older releases count reports in other ways", () => {
     ["3.4.0", "kept quorum", "kept quorum"],
     ["3.4.6", "kept quorum", "joined established"],
     ["3.6.0", "kept quorum", "joined established"],
-  ] as const)("%s, of another election: peerEpochs differ, %s; zxids differ, %s", (release, epochs, zxids) => {
+  ] as const)("%s, reports from another election: different peerEpochs give %s, different zxids give %s", (release, epochs, zxids) => {
     expect([hearsAs(release, 4, otherEpoch), hearsAs(release, 4, otherZxid)]).toEqual([epochs, zxids]);
   });
 
-  test("up to 3.5 the leader's own report must have come out of election before votes still being cast count with it", () => {
+  test("up to 3.5, LOOKING votes count together with a leader's report only if that report is in outofelection", () => {
     const begun = (release: ReportRelease) => {
       const { state } = looking({ voters: 5, sid: 1 });
       const old = { ...state, self: { ...state.self, reports: reportRules[release] } };
@@ -132,14 +132,14 @@ describe("servers of older releases count reports in other ways", () => {
   });
 });
 
-test("reports of its own election count for its proposal together with votes still being cast, if all is equal", () => {
+test("reports from the same election count together with LOOKING votes if all fields are equal", () => {
   const begun = hears(looking({ voters: 5, sid: 1 }), from(3, vote(3)), from(1, vote(3)));
   const after = hears(begun, from(2, vote(3), { state: "FOLLOWING" }), from(1, vote(3)));
   expect(after.state.finalizing).toBe(true);
   expect(timesOut(after).done.decided).toEqual({ via: "quorum", supporters: [1, 2, 3] });
 });
 
-test("reports of another election are forgotten neither when it joins a newer election nor when it waits in vain", () => {
+test("reports from another election are kept after a timeout or a switch to a newer election", () => {
   const begun = hears(looking({ voters: 3, sid: 1, clock: 2 }), reports(2, 3));
   const newer = timesOut(hears(begun, from(2, vote(2), { electionEpoch: 6 })));
   expect(hears(newer, reports(3, 3)).state.peerState).toBe("FOLLOWING");

@@ -9,7 +9,7 @@ import { javaContainsQuorum } from "./java-reference.ts";
 const majority = (size: number): Voter[] =>
   Array.from({ length: size }, (_, index) => ({ sid: index + 1, weight: 1, group: 0 }));
 
-describe("a majority is more than half of all voters, up or not", () => {
+describe("a majority is more than half of all voters, including those that are down", () => {
   test.each([
     [1, 1],
     [2, 2],
@@ -17,7 +17,7 @@ describe("a majority is more than half of all voters, up or not", () => {
     [4, 3],
     [5, 3],
     [9, 5],
-  ])("of %i voters it takes %i", (size, need) => {
+  ])("%i voters need %i votes", (size, need) => {
     const verifier = new QuorumVerifier(majority(size));
     const sids = majority(size).map(({ sid }) => sid);
     expect(verifier.containsQuorum(sids.slice(0, need))).toBe(true);
@@ -25,20 +25,20 @@ describe("a majority is more than half of all voters, up or not", () => {
   });
 });
 
-test("strangers and repetitions count for nothing", () => {
+test("unknown and repeated sids do not count", () => {
   const verifier = new QuorumVerifier(majority(3));
   expect(verifier.containsQuorum([1, 1, 77, 78])).toBe(false);
   expect(verifier.indexOf(77)).toBeUndefined();
   expect(verifier.containsQuorum([])).toBe(false);
 });
 
-test("of three groups of three, two need two supporters each", () => {
+test("with three groups of three, two groups need two supporters each", () => {
   const verifier = new QuorumVerifier(majority(9).map((voter) => ({ ...voter, group: Math.ceil(voter.sid / 3) })));
   expect(verifier.containsQuorum([1, 2, 4, 5])).toBe(true);
   expect(verifier.containsQuorum([1, 2, 3, 4, 7])).toBe(false);
 });
 
-test("a group without weight is left out, and nobody decides when all are", () => {
+test("a group of weight 0 is ignored, and there is no quorum if all groups have weight 0", () => {
   const voters = [
     { sid: 1, weight: 1, group: 1 },
     { sid: 2, weight: 0, group: 2 },
@@ -60,7 +60,7 @@ test("half of a group's weight is not enough", () => {
   expect(verifier.containsQuorum([1, 3])).toBe(true);
 });
 
-test("every subset of every ensemble is judged as by Java", property, () => {
+test("every subset of every ensemble gets the same result as in the Java code", property, () => {
   fc.assert(
     fc.property(votersOf(7), (voters) => {
       const verifier = new QuorumVerifier(voters);
@@ -74,7 +74,7 @@ test("every subset of every ensemble is judged as by Java", property, () => {
   );
 });
 
-test("support is the same whether voters are added at once, one by one, or added and taken away", property, () => {
+test("support is the same whether voters are added at once, one by one, or added and removed", property, () => {
   fc.assert(
     fc.property(votersOf(7), fc.array(fc.nat(6), { maxLength: 20 }), (voters, toggles) => {
       const verifier = new QuorumVerifier(voters);

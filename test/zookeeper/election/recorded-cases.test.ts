@@ -126,7 +126,7 @@ function text({ outcome, sent }: Pick<Case, "outcome" | "sent">): string[] {
 test.each([
   ["step", Stepping],
   ["the twin", Twin],
-] as const)("%s does what the real class did", (_, Subject) => {
+] as const)("%s behaves like the real FastLeaderElection class", (_, Subject) => {
   const differences = cases.flatMap((each) => {
     const { servers, server } = each;
     const voters = servers.filter(({ role }) => role === undefined);
@@ -140,7 +140,7 @@ test.each([
   expect(differences).toEqual([]);
 });
 
-test("the recorded cases are of servers that join, decide and go on looking, and of observers", () => {
+test("the recorded cases cover joining, deciding, staying LOOKING and observers", () => {
   expect(new Set(cases.map(({ outcome }) => outcome.state))).toEqual(
     new Set(["FOLLOWING", "LEADING", "LOOKING", "OBSERVING"]),
   );

@@ -15,7 +15,7 @@ describe("a server that has decided", () => {
   test.each<[PeerState, Subject]>([
     ["FOLLOWING", follower],
     ["LEADING", leader],
-  ])("%s answers a LOOKING one with its decision, whatever its election, and changes nothing", (state, subject) => {
+  ])("a %s server replies to a LOOKING server from any election with its decision, and keeps its state", (state, subject) => {
     for (const electionEpoch of [1, 2, 9]) {
       const after = hears(subject, from(2, vote(2, 9n, 9), { electionEpoch }));
       expect(handled(after)).toBe("replied looking");
@@ -26,13 +26,13 @@ describe("a server that has decided", () => {
     }
   });
 
-  test("answers with the epoch that has been established since", () => {
+  test("the reply has the epoch that was established after the decision", () => {
     const established = take(follower.state, { kind: "established", epoch: 5 });
     const [answer] = hears(established, from(2, vote(2))).done.answers;
     expect(answer?.notification.vote).toEqual(vote(3, 0n, 5));
   });
 
-  test.each<PeerState>(["FOLLOWING", "LEADING", "OBSERVING"])("ignores one that is %s", (state) => {
+  test.each<PeerState>(["FOLLOWING", "LEADING", "OBSERVING"])("a notification from a %s server is ignored", (state) => {
     const after = hears(follower, from(2, vote(2, 9n, 9), { state, electionEpoch: 9 }));
     expect(handled(after)).toBe("ignored decided");
     expect(after.done.answers).toEqual([]);
@@ -42,7 +42,7 @@ describe("a server that has decided", () => {
 describe("an observer's notification is answered at once", () => {
   const asks = from(9, vote(null), { electionEpoch: 1 });
 
-  test("by a LOOKING server with the vote it settled on last, which is itself at first, under its clock of now", () => {
+  test("a LOOKING server replies with its current clock and its last decided vote, which is initially for itself", () => {
     const adopted = hears(looking({ voters: 5, sid: 1, clock: 4 }), from(2, vote(2), { electionEpoch: 4 }));
     const after = hears(adopted, asks);
     expect(handled(after)).toBe("replied observer");
@@ -55,27 +55,27 @@ describe("an observer's notification is answered at once", () => {
     ]);
   });
 
-  test("by one that has decided with its decision", () => {
+  test("a server that has decided replies with its decision", () => {
     expect(hears(leader, asks).done.answers).toMatchObject([
       { to: 9, notification: { from: 3, vote: vote(3), electionEpoch: 2, state: "LEADING" } },
     ]);
   });
 
-  test("whatever state it says it is in", () => {
+  test("an observer gets a reply whatever state it reports", () => {
     for (const state of ["FOLLOWING", "OBSERVING"] as const) {
       expect(hears(follower, { ...asks, state }).done.answers).toHaveLength(1);
     }
   });
 });
 
-describe("an observer answers no voter, who would answer back without end", () => {
-  test("while it is LOOKING in a newer election", () => {
+describe("an observer never replies to a voter, which would cause an endless exchange", () => {
+  test("an observer does not reply while it is LOOKING in a newer election", () => {
     const after = hears(looking({ sid: 9, clock: 4 }), from(1, vote(1), { electionEpoch: 2 }));
     expect(handled(after)).toBe("ignored observer");
     expect(after.done.answers).toEqual([]);
   });
 
-  test("when it has decided", () => {
+  test("an observer does not reply after it has decided", () => {
     expect(observer.state.peerState).toBe("OBSERVING");
     const after = hears(observer, from(1, vote(1)));
     expect(handled(after)).toBe("ignored observer");

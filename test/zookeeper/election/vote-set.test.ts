@@ -77,26 +77,30 @@ function said({ vote, electionEpoch, state }: Notification): unknown {
   return [vote.leader, String(vote.zxid), vote.peerEpoch, electionEpoch, state];
 }
 
-test("every version counts as a walk over all votes does, also after newer ones were made of it", property, () => {
-  fc.assert(
-    fc.property(history, ({ voters, puts, asked }) => {
-      const verifier = new QuorumVerifier(voters);
-      const versions: Version[] = [{ set: VoteSet.empty(verifier), naive: new Map() }];
-      for (const { notification, of } of puts) {
-        // Usually of the newest, sometimes of an older one.
-        const base = versions[of > 10 ? versions.length - 1 : of % versions.length];
-        if (base) versions.push(put(verifier, base, notification));
-      }
-      const all = [...puts.map(({ notification }) => notification), ...asked];
-      for (const version of versions) compare(verifier, version, all);
-    }),
-    runs(80),
-  );
-});
+test(
+  "every version of a set agrees with a naive count, even after newer versions were derived from it",
+  property,
+  () => {
+    fc.assert(
+      fc.property(history, ({ voters, puts, asked }) => {
+        const verifier = new QuorumVerifier(voters);
+        const versions: Version[] = [{ set: VoteSet.empty(verifier), naive: new Map() }];
+        for (const { notification, of } of puts) {
+          // Usually of the newest, sometimes of an older one.
+          const base = versions[of > 10 ? versions.length - 1 : of % versions.length];
+          if (base) versions.push(put(verifier, base, notification));
+        }
+        const all = [...puts.map(({ notification }) => notification), ...asked];
+        for (const version of versions) compare(verifier, version, all);
+      }),
+      runs(80),
+    );
+  },
+);
 
 const three: Voter[] = [1, 2, 3].map((sid) => ({ sid, weight: 1, group: 0 }));
 
-test("an ensemble of hundreds of voters is counted right, and its empty set stays empty", () => {
+test("a set with hundreds of voters counts correctly, and the shared empty set stays empty", () => {
   const voters = Array.from({ length: 300 }, (_, sid) => ({ sid, weight: 1, group: 0 }));
   const verifier = new QuorumVerifier(voters);
   let set = VoteSet.empty(verifier);
@@ -108,14 +112,14 @@ test("an ensemble of hundreds of voters is counted right, and its empty set stay
   expect(VoteSet.empty(verifier).supporters(vote, 1, "all")).toEqual([]);
 });
 
-test("a repetition gives the same set", () => {
+test("a repeated notification returns the same set", () => {
   const verifier = new QuorumVerifier(three);
   const notification = notified(1, "LOOKING", 0n);
   const set = VoteSet.empty(verifier).put(0, 1, notification);
   expect(set.put(0, 1, { ...notification, vote: { ...notification.vote }, round: 7 })).toBe(set);
 });
 
-test("votes of servers that have decided are equal when leader and peerEpoch are; one that is LOOKING needs all four", () => {
+test("decided votes match on leader and peerEpoch, but a LOOKING vote must match in all four fields", () => {
   const verifier = new QuorumVerifier(three);
   const decided = VoteSet.empty(verifier)
     .put(0, 1, notified(1, "FOLLOWING", 5n))

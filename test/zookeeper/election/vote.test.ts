@@ -21,7 +21,7 @@ describe("the higher peerEpoch wins, then the higher zxid, then the higher sid",
   });
 });
 
-test("zxids are compared to the last of their 64 bits", () => {
+test("zxids are compared in all 64 bits", () => {
   const big = 2n ** 53n;
   expect(compareVotes(vote(1, big + 1n, 0), vote(9, big, 0), 1)).toEqual({ wins: true, by: "zxid" });
   expect(compareVotes(vote(1, 2n ** 64n - 2n, 0), vote(9, 2n ** 64n - 3n, 0), 1)).toEqual({ wins: true, by: "zxid" });
@@ -37,13 +37,13 @@ test("a candidate of weight 0 never wins", () => {
   expect(compareVotes(vote(9, 9n, 9), noVote, 0)).toEqual({ wins: false, by: "weight" });
 });
 
-test("every vote beats that of a server which may not vote, and that one beats none", () => {
+test("the vote of a non-voting server loses to every other vote", () => {
   expect(compareVotes(vote(0, 0n, 0), noVote, 1).wins).toBe(true);
   expect(compareVotes(noVote, vote(0, 0n, 0), 1).wins).toBe(false);
   expect(compareVotes(noVote, noVote, 1)).toEqual({ wins: false, by: "equal" });
 });
 
-test("of two different votes exactly one wins, and winning is transitive", property, () => {
+test("exactly one of two different votes wins, and the order is transitive", property, () => {
   const any = voteFor([0, 1, 2, null]);
   const beats = (a: Vote, b: Vote) => compareVotes(a, b, 1).wins;
   // A vote for nobody has no numbers of its own.

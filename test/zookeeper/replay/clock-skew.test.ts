@@ -50,7 +50,7 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
   const files = Object.keys(logs);
   const amounts = [150, 700, -700, -5 * second, 3 * hour, -24 * hour];
 
-  test.each(amounts)("one clock is %i ms off", async (ms) => {
+  test.each(amounts)("one clock that is %i ms off is corrected", async (ms) => {
     for (const [index, file] of files.entries()) {
       const trace = await traced(shifted(logs, file, ms), { config });
       expect(outcomes(trace)).toEqual(outcomes(original));
@@ -68,26 +68,29 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
   });
 
   // Of the article's log nothing but its start is before the line where the clock is put back.
-  test.skipIf(name.startsWith("article"))("a clock is put back by an hour in the middle of a log", async () => {
-    for (const file of files) {
-      const length = (logs[file] ?? "").split("\n").length;
-      for (const from of [Math.floor(length / 3), Math.floor((2 * length) / 3)]) {
-        const trace = await traced({ ...logs, [file]: ahead(logs[file] ?? "", -hour, from) }, { config });
-        expect(outcomes(trace)).toEqual(outcomes(original));
-        expect(trace.divergences).toEqual([]);
-        expect(trace.warnings).toMatchObject([{ file, kind: "clock-backwards" }]);
+  test.skipIf(name.startsWith("article"))(
+    "a clock that is set back by an hour in the middle of a log is handled",
+    async () => {
+      for (const file of files) {
+        const length = (logs[file] ?? "").split("\n").length;
+        for (const from of [Math.floor(length / 3), Math.floor((2 * length) / 3)]) {
+          const trace = await traced({ ...logs, [file]: ahead(logs[file] ?? "", -hour, from) }, { config });
+          expect(outcomes(trace)).toEqual(outcomes(original));
+          expect(trace.divergences).toEqual([]);
+          expect(trace.warnings).toMatchObject([{ file, kind: "clock-backwards" }]);
+        }
       }
-    }
-  });
+    },
+  );
 });
 
-test.each(recorded)("%s: what is not wrong is not told", async (name) => {
+test.each(recorded)("%s: skew is reported only for clocks that are wrong", async (name) => {
   const { header } = await traced(logsOf(name), { config: configOf(name) });
   const skewed: Record<string, number[]> = { "skewed-clocks": [2, 3], "time-zones": [2, 3] };
   expect(Object.keys(header.logs?.skew ?? {}).map(Number)).toEqual(skewed[name] ?? []);
 });
 
-test("clocks of a recording that were set wrong on purpose", async () => {
+test("the skew is measured in a recording with deliberately wrong clocks", async () => {
   const { header, elections } = await traced(logsOf("skewed-clocks"));
   const { 2: behind = 0, 3: before = 0 } = header.logs?.skew ?? {};
   expect(Math.abs(behind + 120 * second)).toBeLessThan(150);
@@ -101,7 +104,7 @@ test("clocks of a recording that were set wrong on purpose", async () => {
   ]);
 });
 
-test("an ensemble that is restarted every day, with the same votes, has no clock that is a day off", async () => {
+test("daily restarts with identical votes are not mistaken for a skew of one day", async () => {
   const logs = logsOf("ensemble-restarts");
   const days = Object.entries(logs).map(([file, text]) => {
     const starts = text.split(/^(?=.*Reading configuration from)/m).filter(Boolean);
@@ -118,7 +121,7 @@ test("an ensemble that is restarted every day, with the same votes, has no clock
   expect(elections.map(({ outcome }) => outcome)).toEqual([...aDay, ...aDay, ...aDay]);
 });
 
-test("a server on a new host votes as the one before it did, of which there is no log", async () => {
+test("a server on a new host that votes like its unlogged predecessor causes no skew", async () => {
   const hears = (sid: number, at: number, from: number) =>
     `2026-11-22 10:00:${String(at).padStart(2, "0")},000 [myid:${sid}] - INFO  [main:FastLeaderElection@1] - Notification: my state:LOOKING; n.sid:${from}, n.state:LOOKING, n.leader:${from}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0\n`;
   const old = hears(2, 1, 1).repeat(3);

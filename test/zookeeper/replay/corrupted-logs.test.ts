@@ -54,7 +54,7 @@ describe.each(names)("%s", (name) => {
     expect(changed.result).toEqual(original.result);
   });
 
-  test("one log is cut in any kind of line", async () => {
+  test("the replay survives one log being truncated in any kind of line", async () => {
     const [[file, text] = ["", ""]] = Object.entries(logs);
     for (const kind of kinds) {
       const at = within(text, kind);
@@ -63,14 +63,14 @@ describe.each(names)("%s", (name) => {
     }
   });
 
-  test("all logs are cut in any kind of line", async () => {
+  test("the replay survives all logs being truncated in any kind of line", async () => {
     for (const kind of kinds) {
       await valid(each(logs, (text) => text.slice(0, within(text, kind))));
       await valid(each(logs, (text) => text.slice(within(text, kind))));
     }
   });
 
-  test("lines are shuffled", async () => {
+  test("the replay survives shuffled lines", async () => {
     for (let seed = 1; seed <= 3; seed++) {
       const chance = numbers(seed);
       const shuffled = each(logs, (text) => {
@@ -85,7 +85,7 @@ describe.each(names)("%s", (name) => {
     }
   });
 
-  test("numbers are anything", async () => {
+  test("the replay survives arbitrary numbers", async () => {
     const odd = [
       "0xffffffffffffffff",
       "0x0",

@@ -28,19 +28,19 @@ const vote = (leader: number, counter: number, electionEpoch = 1) => {
   return { kind: "vote", vote: { leader, zxid: 0x100000000n + BigInt(counter), peerEpoch: 1 }, electionEpoch };
 };
 
-test("nothing is named where nothing is changed", async () => {
+test("unchanged logs have no divergence", async () => {
   expect(await places(untouched)).toEqual([]);
 });
 
-describe("one change is named where it is", () => {
-  test("a vote of its own", async () => {
+describe("a single change is reported at its line", () => {
+  test("a changed own vote is reported", async () => {
     const found = await places(changed("zookeeper-4.log", [107], (line) => line.replace("n.leader:1", "n.leader:5")));
     const place = "zookeeper-4.log:107";
     expect(found[0]).toEqual({ sid: 4, place, expected: vote(1, 8), found: vote(5, 8) });
     expect(found.filter((one) => one.place === place).length).toBe(1);
   });
 
-  test("LEADING where it has to follow", async () => {
+  test("LEADING instead of FOLLOWING is reported", async () => {
     const leads = (line: string) => line.replace("following", "leading").replace("FOLLOWING", "LEADING");
     expect(await places(changed("zookeeper-1.log", [203, 204], leads))).toEqual([
       {
@@ -52,7 +52,7 @@ describe("one change is named where it is", () => {
     ]);
   });
 
-  test("FOLLOWING where it has to lead", async () => {
+  test("FOLLOWING instead of LEADING is reported", async () => {
     const follows = (line: string) => line.replace("leading", "following").replace("LEADING", "FOLLOWING");
     expect(await places(changed("zookeeper-2.log", [123, 124], follows))).toEqual([
       {
@@ -64,7 +64,7 @@ describe("one change is named where it is", () => {
     ]);
   });
 
-  test("a notification that was never received", async () => {
+  test("a missing notification is reported", async () => {
     // Server 1 hears of 2 only in line 172; without it, nothing makes it vote for 2 in what is then line 172.
     const found = await places(changed("zookeeper-1.log", [172], () => null));
     const place = "zookeeper-1.log:172";
@@ -74,14 +74,14 @@ describe("one change is named where it is", () => {
     expect(found.slice(1)).toMatchObject([{ sid: 1, place: "zookeeper-1.log:202", expected: { kind: "none" } }]);
   });
 
-  test("the zxid it begins with", async () => {
+  test("a changed initial zxid is reported", async () => {
     const later = (line: string) => line.replace("zxid=0x100000008", "zxid=0x100000009");
     const found = await places(changed("zookeeper-2.log", [89], later));
     expect(found[0]).toEqual({ sid: 2, place: "zookeeper-2.log:90", expected: vote(2, 9), found: vote(2, 8) });
     expect(found.length).toBe(1);
   });
 
-  test("a decision that comes before a quorum", async () => {
+  test("a decision before a quorum is reported", async () => {
     // Server 4's three votes, of which one makes the quorum, are not received.
     const found = await places(changed("zookeeper-2.log", [120, 121, 122], () => null));
     expect(found).toEqual([
@@ -97,7 +97,7 @@ describe("one change is named where it is", () => {
   test.each([
     ["the first of several lines about a state", "zookeeper-1.log", [203]],
     ["the line LOOKING", "zookeeper-2.log", [88]],
-  ])("not so where nothing is lost by it: %s", async (_, file, lines) => {
+  ])("removing a redundant line is not reported: %s", async (_, file, lines) => {
     expect(await places(changed(file, lines, () => null))).toEqual([]);
   });
 });
@@ -107,7 +107,7 @@ test.each([
   "cold-start-sequential",
   "hierarchical",
   "debug-staggered",
-])("a vote in %s, with another zxid, is named once", async (name) => {
+])("a vote with a changed zxid in %s is reported once", async (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
   let tried = 0;
   for (const [file, text] of Object.entries(logs)) {

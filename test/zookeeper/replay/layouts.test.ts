@@ -58,7 +58,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
   const original = await traced(logs);
   const expected = told(original);
 
-  test.each(inOrder(Object.keys(layouts)))("in the layout: %s", async (layout, at) => {
+  test.each(inOrder(Object.keys(layouts)))("the result is the same in the layout: %s", async (layout, at) => {
     const version = inTurn(versions, at + turn);
     const trace = await traced(
       rewritten(logs, (text) => written(logged(text).map(version), layoutOf(layout), () => "")),
@@ -70,7 +70,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     expect(times).toEqual(original.events.map(({ at = "" }) => at.slice(shown)));
   });
 
-  test.each(inOrder(Object.keys(prefixes)))("behind the prefix: %s", async (name, at) => {
+  test.each(inOrder(Object.keys(prefixes)))("the result is the same after the prefix: %s", async (name, at) => {
     const [prefix, layout] = [prefixes[name] as Prefix, layoutOf(inTurn(prefixed, at + turn))];
     const trace = await traced(
       rewritten(logs, (text, sid) => written(logged(text), layout, (line) => prefix(line, sid))),
@@ -82,7 +82,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
   const named = Object.keys(prefixes).filter((prefix) => /compose|prefix|syslog|journald/.test(prefix));
   test.each(
     inOrder(name === "duplicate-myid" ? named : Object.keys(prefixes)),
-  )("all servers in one stream, behind the prefix: %s", async (prefix, at) => {
+  )("the result is the same with all servers in one stream, after the prefix: %s", async (prefix, at) => {
     const all = Object.entries(logs).map(([file, text]) => ({ sid: sidOf(file), lines: logged(text) }));
     const layout = layoutOf(named.includes(prefix) ? inTurn(prefixed, at + turn) : "Apache's");
     const trace = await traced({ "-": interleaved(all, layout, prefixes[prefix] as Prefix) });
@@ -92,7 +92,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
   });
 
   // Of two servers with one id, nothing tells which went on in which file.
-  test.skipIf(name === "duplicate-myid")("rolled, whichever of the files comes first", async () => {
+  test.skipIf(name === "duplicate-myid")("rolled logs give the same result in any file order", async () => {
     for (const part of [0.2, 0.7]) {
       const parts = Object.entries(logs).map(([file, text]) => {
         const lines = text.split(/(?<=\n)/);
@@ -111,7 +111,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
   });
 });
 
-test("packed, in a directory", async () => {
+test("compressed logs in a directory are read", async () => {
   const folder = mkdtempSync(join(tmpdir(), "zk-elect-"));
   try {
     for (const [file, text] of Object.entries(logsOf("leader-crash"))) {

@@ -27,8 +27,8 @@ const trace = async (files: Record<string, string>, ...options: string[]) => {
   return out;
 };
 
-describe("a leadership that is handed over without an election", () => {
-  test("ends the trace with the new leader", async () => {
+describe("a leadership handover without an election", () => {
+  test("the trace ends with the new leader", async () => {
     const result = (await trace(files)).trimEnd().split("\n").at(-1) as string;
     const { leader, servers } = JSON.parse(result) as { leader: number; servers: Event[] };
     expect(leader).toBe(2);
@@ -39,7 +39,7 @@ describe("a leadership that is handed over without an election", () => {
     ]);
   });
 
-  test("has a line in the list", async () => {
+  test("the handover appears in the list of elections", async () => {
     const list = JSON.parse(await trace(files, "--list", "--json")) as { outcome: Event; looking: Event[] }[];
     expect(list.map(({ outcome }) => outcome)).toMatchObject([
       { kind: "elected", leader: 3 },
@@ -49,8 +49,8 @@ describe("a leadership that is handed over without an election", () => {
   });
 });
 
-describe("who leads is what servers say", () => {
-  test("a follower's own vote counts, though its line is missing", async () => {
+describe("the leader is taken from the servers' own logs", () => {
+  test("a follower's own vote counts even if its line is missing", async () => {
     const log =
       line(1, "00,100", "New election. My id = 1, proposed zxid=0x0") +
       line(1, "00,200", heard(3, 3)) +
@@ -59,7 +59,7 @@ describe("who leads is what servers say", () => {
     expect(election?.outcome).toEqual({ kind: "elected", leader: 3, supporters: [1, 3] });
   });
 
-  test("of a follower that heard of nobody, the leader is not made up", async () => {
+  test("no leader is invented for a follower that logged no notifications", async () => {
     const log = line(1, "00,100", "New election. My id = 1, proposed zxid=0x0") + line(1, "00,500", "FOLLOWING");
     expect(await trace({ "a.log": log }, "--list")).toContain("S1 follows a leader that no log names");
   });

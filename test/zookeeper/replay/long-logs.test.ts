@@ -31,7 +31,7 @@ test.each([
   expect(await ways(times)).toEqual(await ways(3));
 });
 
-test("a server that writes its first line after a pause has one election, not one more as it is heard", async () => {
+test("a server whose first line follows a pause gets one election, with no extra one inferred from its votes", async () => {
   const at = day.indexOf("zoo5-1");
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield* [day.slice(0, at), "", day.slice(at)].map((text) => Buffer.from(text));

@@ -18,7 +18,7 @@ describe("servers whose log is missing", () => {
   }
 });
 
-describe("servers that stay off when all are started again", () => {
+describe("servers that stay down when the ensemble is restarted", () => {
   const first = (sid: number, leader: number): Said[] => [
     [0, `Starting quorum peer, myid=${sid}`],
     [1, `New election. My id = ${sid}, proposed zxid=0x0`],
@@ -35,7 +35,7 @@ describe("servers that stay off when all are started again", () => {
     [62, sid === 2 ? "LEADING" : "FOLLOWING"],
   ];
 
-  test("neither lead nor follow when the next election begins", async () => {
+  test("servers that stay down neither lead nor follow when the next election begins", async () => {
     const { events } = await traced({
       "1.log": logOf(1, ...first(1, 3), ...again(1)),
       "2.log": logOf(2, ...first(2, 3), ...again(2)),
@@ -49,7 +49,7 @@ describe("servers that stay off when all are started again", () => {
   });
 });
 
-test("who says why it looks again was not started anew, though its votes are of the same round", async () => {
+test("a server that logs why it starts an election is not treated as restarted, even with the same electionEpoch", async () => {
   const givesUp: Said = [
     30,
     "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ 3 ]",
@@ -66,7 +66,7 @@ test("who says why it looks again was not started anew, though its votes are of 
   expect(looks).toMatchObject([{ from: "DOWN" }, { from: "LEADING", reason: "quorum-lost" }]);
 });
 
-test("what a server hears just before it looks for a leader itself belongs to its election", async () => {
+test("notifications received just before a server starts LOOKING belong to that election", async () => {
   const log = logOf(
     3,
     [0, "Starting quorum peer, myid=3"],

@@ -39,7 +39,7 @@ describe.each(recorded)("%s", async (name) => {
   });
 });
 
-test.each(["zookeeper-1.log", "zookeeper-2.log", "zookeeper-4.log"])("%s shows who leads", async (file) => {
+test.each(["zookeeper-1.log", "zookeeper-2.log", "zookeeper-4.log"])("%s shows the leader", async (file) => {
   const name = "rejoin-established";
   const { result, elections, header } = await traced({ [file]: logsOf(name)[file] ?? "" }, { config: configOf(name) });
   expect(result.servers.find(({ sid }) => `zookeeper-${sid}.log` === file)).toMatchObject({
@@ -50,7 +50,7 @@ test.each(["zookeeper-1.log", "zookeeper-2.log", "zookeeper-4.log"])("%s shows w
   expect(header.cluster.servers.length).toBe(5);
 });
 
-describe("with only the lines that are nothing but a state", () => {
+describe("with only the bare state lines", () => {
   const isState = /(?: - |[^\w:])(?:LOOKING|FOLLOWING|LEADING|OBSERVING)$/;
   const statesOf = (logs: Logs): Logs =>
     Object.fromEntries(

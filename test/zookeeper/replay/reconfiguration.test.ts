@@ -11,7 +11,7 @@ const sidsOf = (servers: readonly { readonly sid: number }[]) => servers.map(({ 
 describe("a removed server", () => {
   const logs = logsOf("removed-member");
 
-  test("votes until the line that removes it, and does not count after that", async () => {
+  test("a removed server votes until the line that removes it, and does not count afterwards", async () => {
     const { header, events, result } = await traced(logs);
     expect(sidsOf(votersIn(header.cluster.servers))).toEqual([1, 2, 3]);
     const changes = events.filter((event): event is MembersEvent => event.type === "members");
@@ -20,7 +20,7 @@ describe("a removed server", () => {
     expect(result.servers.filter(({ member }) => member === false)).toMatchObject([{ sid: 3 }]);
   });
 
-  test("is gone when its leader loses it: nobody else calls it", async () => {
+  test("a removed server is down once its leader loses it, because no other server dials it", async () => {
     const { events, result } = await traced(logs);
     expect(result.servers.map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
     const end = events.find((event) => event.type === "state" && event.sid === 3 && event.to === "DOWN");
@@ -31,7 +31,7 @@ describe("a removed server", () => {
     expect(going.result.servers.at(-1)).toMatchObject({ sid: 3, state: "FOLLOWING", member: false });
   });
 
-  test("has no part in what comes after it", async () => {
+  test("a removed server does not appear in later elections", async () => {
     const { out } = await run(["trace", ...Object.keys(logs), "--election", "3"], { files: logs });
     const [header, ...rest] = out
       .trimEnd()
@@ -41,7 +41,7 @@ describe("a removed server", () => {
     expect(sidsOf(rest.at(-1).servers)).toEqual([1, 2]);
   });
 
-  test("did not lead because it is no member", async () => {
+  test("a removed server is explained as not leading because it is not a member", async () => {
     const { out } = await run(["explain", ...Object.keys(logs), "--why-not", "3"], { files: logs });
     expect(out).toContain("No member: it has no vote and cannot lead.");
   });
@@ -49,7 +49,7 @@ describe("a removed server", () => {
   test.each([
     ["en", ["Since the members changed, S1 and S2 vote, so 2 votes are needed.", "04:30:52: members now S1", "1 of 2"]],
     ["zh-CN", ["成员变更后，由 S1、S2 投票，需要 2 票。", "04:30:52 成员变为 S1、S2", "1/2"]],
-  ])("is told in %s", async (language, texts) => {
+  ])("the removal is reported in %s", async (language, texts) => {
     const { out } = await run(["trace", ...Object.keys(logs), "--format", "table", "--lang", language], {
       files: logs,
     });
@@ -58,10 +58,10 @@ describe("a removed server", () => {
   });
 });
 
-describe("servers that join, and take over", () => {
+describe("servers that join and take over", () => {
   const logs = logsOf("left-behind");
 
-  test("vote from when they are added", async () => {
+  test("new servers vote from the time they are added", async () => {
     const { header, events, divergences } = await traced(logs);
     expect(header.cluster.servers.map(({ role, member = true }) => [role, member])).toEqual([
       ...[1, 2, 3].map(() => ["participant", true]),
@@ -76,7 +76,7 @@ describe("servers that join, and take over", () => {
     expect(divergences).toEqual([]);
   });
 
-  test("are a quorum without those who left", async () => {
+  test("new servers form a quorum without those that left", async () => {
     const { result } = await traced(logs);
     expect(result.leader).toBe(4);
     expect(result.servers.map(({ state }) => state)).toEqual(["DOWN", "DOWN", "LOOKING", "LEADING", "FOLLOWING"]);
@@ -89,7 +89,7 @@ describe("servers that join, and take over", () => {
       "change to S3, S4 and S5, and S4 takes over",
     ],
     ["zh-CN", "S4 是 Leader：成员变更时由它接任，没有经过选举。", "成员变为 S3、S4、S5，由 S4 接任 Leader"],
-  ])("are explained in %s", async (language, answer, story) => {
+  ])("the new servers are explained in %s", async (language, answer, story) => {
     // Lines are broken at any word.
     const words = (text: string) => text.replace(/\s+/g, "");
     const { out } = await run(["explain", ...Object.keys(logs), "--lang", language], { files: logs });
@@ -100,7 +100,7 @@ describe("servers that join, and take over", () => {
   });
 });
 
-test("the latest of several configurations says who is left, where no log does", async () => {
+test("the newest configuration gives the final members if no log does", async () => {
   const { out } = await runIn(logsFolder, ["trace", "3.8.0-reconfig-add-server", "--all"]);
   const changes = out.split("\n").filter((line) => line.includes('"type":"members"'));
   expect(changes.map((line) => JSON.parse(line).voters)).toEqual([

@@ -26,14 +26,14 @@ describe.each(recorded)("%s", async (name) => {
     expect(result.notifications).toBe(logged.length);
   });
 
-  test("is a trace, as readers of traces want it", async () => {
+  test("the result is a valid trace", async () => {
     expect(await read(ndjson(lines))).toEqual(lines);
     expect(header).toMatchObject({ source: "log", logs: { files: Object.keys(logs) } });
     const times = events.map(({ t }) => t);
     expect(times).toEqual([...times].sort((a, b) => a - b));
   });
 
-  test.skipIf(!isObserved(name))("ends as was observed", () => {
+  test.skipIf(!isObserved(name))("the trace ends in the recorded state", () => {
     const seen = new Map<number, string | undefined>();
     // Whoever is not in the last round of looks is gone.
     const observed = textOf(name, "observed.txt").replace(/^[\d:]{8} /gm, "");
@@ -56,12 +56,12 @@ describe.each(recorded)("%s", async (name) => {
     expect(result.leader).toBe(name in disagreeing ? result.leader : (leaders[0] ?? null));
   });
 
-  test("the protocol agrees", () => {
+  test("the logs agree with the election algorithm", () => {
     const judged = divergences.filter(({ unknown }) => !unknown);
     expect(judged.map(({ record: { file, line } }) => `${file}:${line}`)).toEqual(disagreeing[name] ?? []);
   });
 
-  test("every event is from a line that says so", () => {
+  test("every event cites a log line that supports it", () => {
     const mistaken = events.filter((event) => {
       const line = lineAt(logs, event.log);
       return !line.includes(event.at ?? "?") || !says(line, event);

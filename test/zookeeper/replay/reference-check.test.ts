@@ -6,13 +6,16 @@ import { wrongIn } from "./support/check-against-logs.ts";
 import { sane, variant } from "./support/log-variants.ts";
 import { logsOf, traced } from "./support/recordings.ts";
 
-test.each(sane)("of the recording %s", async (name) => {
+test.each(sane)("the trace of recording %s passes the reference check", async (name) => {
   const files = logsOf(name);
   expect(wrongIn({ files, lines: await traced(files) }, true)).toEqual([]);
 });
 
 // Their servers disagree on who the members are, or on who is who: no one reading of an election fits all of them.
-test.each(["members-disagree", "unlisted-follower"])("of what can be told of %s", async (name) => {
+test.each([
+  "members-disagree",
+  "unlisted-follower",
+])("the trace of %s passes the checks that apply when servers disagree on the members", async (name) => {
   const files = logsOf(name);
   expect(wrongIn({ files, lines: await traced(files) }, false)).toEqual([]);
 });
@@ -24,7 +27,7 @@ const always =
 /** Logs that are cut to a few lines may have none of them. */
 const ofElections = /otification|LOOKING|LEADING|FOLLOWING|OBSERVING/;
 
-test("of recordings that are damaged, put together, or from clocks that are wrong", property, async () => {
+test("the basic checks hold for damaged and combined recordings, and for wrong clocks", property, async () => {
   await fc.assert(
     fc.asyncProperty(variant, async ({ logs, whole }) => {
       fc.pre(Object.values(logs).some((text) => ofElections.test(text)));

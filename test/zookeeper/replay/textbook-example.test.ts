@@ -26,7 +26,7 @@ function votes(lines: readonly TraceLine[], sid: number) {
   }));
 }
 
-test("it is the election of the article", () => {
+test("the recording shows the election from the article", () => {
   expect(votes(real, 4)).toEqual([
     { leader: 4, counter: 7n, was: undefined, by: "initial" },
     { leader: 1, counter: 8n, was: 4, by: "zxid" },
@@ -34,12 +34,12 @@ test("it is the election of the article", () => {
   ]);
 });
 
-test.each([1, 2, 3, 4, 5])("server %i votes alike", (sid) => {
+test.each([1, 2, 3, 4, 5])("server %i votes as in the simulation", (sid) => {
   expect(votes(real, sid)).toEqual(votes(simulated, sid));
   expect(votes(real, sid).length).toBe([2, 1, 0, 3, 0][sid - 1]);
 });
 
-describe("what is explained", () => {
+describe("the explanation of the recording", () => {
   const [log, told] = [explain(real), explain(simulated)];
 
   test("the same leader is elected by the same servers, for the same reason", () => {
@@ -51,14 +51,14 @@ describe("what is explained", () => {
     expect(log.answer).toMatchObject({ kind, leader, supporters, support, by, field });
   });
 
-  test("the others lose for the same reasons", () => {
+  test("the other servers lose for the same reasons", () => {
     const reasons = ({ others }: typeof log) =>
       others.map(({ sid, criterion, comparison }) => ({ sid, criterion, rule: comparison?.rule }));
     expect(reasons(log)).toEqual(reasons(told));
     expect(reasons(log).map(({ criterion }) => criterion)).toEqual(["sid", "down", "zxid", "down"]);
   });
 
-  test("nothing in it is wrong", () => {
+  test("the explanation has no false statement", () => {
     // Phases before broadcast are in a trace from logs only, and no part of the explanation.
     expect(wrongIn(log, real).filter((wrong) => !/^complete: phase/.test(wrong))).toEqual([]);
   });

@@ -31,13 +31,13 @@ async function servesWith(loaded: string) {
   return serves?.detail;
 }
 
-test("what the snapshot has beyond the cut stays in the tree", async () => {
+test("snapshot transactions beyond the truncation point stay in the data tree", async () => {
   expect(await servesWith("0x100000006")).toMatchObject({
     zxid: 0x1_0000_0005n,
     inTree: [[0x1_0000_0006n, 0x1_0000_0006n]],
   });
 });
 
-test("nothing stays where it ends before that", async () => {
+test("nothing stays in the data tree if the snapshot ends before the truncation point", async () => {
   expect(await servesWith("0x100000005")).not.toHaveProperty("inTree");
 });

@@ -17,7 +17,7 @@ function told({ outcome, looking }: ElectionSummary): string {
 }
 
 describe.each(recorded)("%s", (name) => {
-  test("has the same elections", async () => {
+  test("whole-second timestamps give the same elections", async () => {
     const elections = async (logs: Logs) => (await traced(logs, { config: configOf(name) })).elections;
     const [exact, coarse] = [await elections(logsOf(name)), await elections(inSeconds(logsOf(name)))];
     const leaders = (all: readonly ElectionSummary[]) =>

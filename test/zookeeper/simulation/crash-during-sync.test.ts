@@ -15,7 +15,7 @@ async function left(release: string, at: string) {
   return `${acceptedEpoch} ${currentEpoch} ${zxidText(lastZxid)}`;
 }
 
-describe("what is on its disk", () => {
+describe("the data on disk after a crash during synchronization", () => {
   test.each([
     ["3.8.0", "epoch-accepted", "2 1 1:8"],
     ["3.8.0", "epoch-written", "2 2 1:8"],
@@ -36,7 +36,7 @@ test.each([
   ["3.8.0", ["1:8", "1:9"]],
   ["3.8.5", ["1:9", "1:9"]],
   ["3.9.3", ["1:9", "1:9"]],
-])("the next election counts that: %s", async (release, expected) => {
+])("the next election uses the data on disk: %s", async (release, expected) => {
   const steps = [...begin, { fail: [1], at: "epoch-written", for: 1 }, { fail: [3] }, { restart: [1, 2] }];
   const told = await simulated({ servers, leader: 3, release, steps });
   expect(told.result.leader).toBe(1);
@@ -45,14 +45,14 @@ test.each([
   expect(had).toEqual(expected);
 });
 
-test("a leader, too: with its currentEpoch written it has told nobody how to come up to date", async () => {
+test("a leader that crashes after writing currentEpoch has not started to synchronize any follower", async () => {
   const steps = [{ start: [1, 2, 3] }, { fail: [3], at: "epoch-written", for: 1 }];
   const told = await simulated({ servers, steps });
   expect(told.of("epoch", ({ file }) => file === "currentEpoch").map(({ sid }) => sid)).toEqual([3]);
   expect(told.of("phase", ({ phase }) => phase === "synchronization")).toEqual([]);
 });
 
-test("from 3.8.5 on it may not start again: its transactions are newer than its currentEpoch (loadDataBase)", async () => {
+test("since 3.8.5, a server may fail to restart because its transactions are newer than its currentEpoch (loadDataBase)", async () => {
   const before = [{ fail: [1] }, { fail: [2] }, { restart: [2] }, { write: 1 }, { restart: [1] }];
   const steps = [...before, { fail: [1], at: "transactions-written" }, { restart: [1] }, { pause: [1] }, { fail: [1] }];
   const told = await simulated({ servers, leader: 3, release: "3.9.3", steps });
@@ -62,7 +62,7 @@ test("from 3.8.5 on it may not start again: its transactions are newer than its 
   expect(told.result.leader).toBe(3);
 });
 
-test("who never comes so far fails when the step before is over, and the trace does not say otherwise", async () => {
+test("a server that never reaches the crash point fails after the previous step, and the trace omits the crash point", async () => {
   const steps = [{ start: [1, 2, 3] }, { write: 1 }, { fail: [1], at: "epoch-written" }];
   const told = await simulated({ servers, steps });
   expect(told.of("step").at(-1)?.action).toEqual({ fail: [1] });

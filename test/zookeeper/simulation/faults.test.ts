@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { simulated } from "./run-scenario.ts";
 
 describe("a crash is noticed at once", () => {
-  test("by the followers, who elect another leader", async () => {
+  test("the followers notice a leader's crash at once and elect another leader", async () => {
     const told = await simulated({ servers: 3, leader: 3, steps: [{ fail: [3] }] });
     expect(told.changes()).toEqual([
       "0 3 DOWN crash",
@@ -14,13 +14,13 @@ describe("a crash is noticed at once", () => {
     ]);
   });
 
-  test("by a leader that loses its quorum, who gives up when it next looks: once a tick (Leader.lead)", async () => {
+  test("a leader that loses its quorum steps down at its next check, once per tick (Leader.lead)", async () => {
     const told = await simulated({ servers: 3, leader: 3, steps: [{ fail: [1] }, { fail: [2] }] });
     expect(told.changes()).toEqual(["0 1 DOWN crash", "0 2 DOWN crash", "2000 3 LOOKING quorum-lost"]);
     expect(told.result.leader).toBeNull();
   });
 
-  test("ticks count from when it began to serve; until it looks, it goes on proposing", async () => {
+  test("a leader's ticks count from when it began serving, and it keeps proposing until its next check", async () => {
     const servers = [1, 2, 3].map((sid) => ({ sid }));
     const lost = [{ start: [1, 2, 3] }, { wait: 3000 }, { fail: [1, 2], for: 900 }, { write: 2, for: 1 }];
     const told = await simulated({ servers, steps: [...lost, { wait: 3000 }] });
@@ -31,7 +31,7 @@ describe("a crash is noticed at once", () => {
     expect(told.of("commit")).toEqual([]);
   });
 
-  test("but an observer is no part of that quorum", async () => {
+  test("an observer does not count towards the leader's quorum", async () => {
     const servers = [1, 2, 3].map((sid) => ({ sid })).concat([{ sid: 4, role: "observer" } as { sid: number }]);
     const kept = await simulated({ servers, leader: 3, steps: [{ fail: [4, 1] }] });
     expect(kept.result.leader).toBe(3);
@@ -39,7 +39,7 @@ describe("a crash is noticed at once", () => {
     expect(lost.result.servers.slice(2).map(({ state }) => state)).toEqual(["LOOKING", "LOOKING"]);
   });
 
-  test("with what was in flight, sent by or for the crashed server", async () => {
+  test("messages in flight to or from a crashed server are lost", async () => {
     const told = await simulated({
       servers: 3,
       network: { latency: 50 },
@@ -51,7 +51,7 @@ describe("a crash is noticed at once", () => {
   });
 });
 
-test("a restarted server has what it had logged, and a logical clock that begins anew", async () => {
+test("a restarted server keeps its log and resets its logical clock", async () => {
   const servers = [1, 2, 3].map((sid) => ({ sid, zxid: sid, electionEpoch: 7 }));
   const told = await simulated({ servers, steps: [{ start: [1, 2, 3] }, { fail: [1] }, { restart: [1] }] });
   const initial = told.of("vote", ({ sid, by }) => sid === 1 && by === "initial");
@@ -61,7 +61,7 @@ test("a restarted server has what it had logged, and a logical clock that begins
   ]);
 });
 
-test("a server that first starts beside a leader in office begins with logical clock 0 (FLETest.testJoin)", async () => {
+test("a server that first starts after the initial leader begins with logical clock 0 (FLETest.testJoin)", async () => {
   const told = await simulated({ servers: 3, leader: 2, steps: [{ start: [3] }, { fail: [3] }, { restart: [3] }] });
   const own = told.of("vote", ({ sid, by }) => sid === 3 && by === "initial");
   expect(own.map(({ electionEpoch }) => electionEpoch)).toEqual([1, 1]);
@@ -72,7 +72,7 @@ test("a server that first starts beside a leader in office begins with logical c
 describe("silence is noticed after syncLimit ticks", () => {
   const timing = { tickTime: 300, syncLimit: 4 };
 
-  test("of a paused leader, which joins the new one when it wakes", async () => {
+  test("a paused leader is replaced, and joins the new leader when it resumes", async () => {
     const told = await simulated({ servers: 3, leader: 3, timing, steps: [{ pause: [3] }, { resume: [3] }] });
     expect(told.changes()).toEqual([
       "1200 1 LOOKING leader-silent",
@@ -86,7 +86,7 @@ describe("silence is noticed after syncLimit ticks", () => {
     expect(joined).toMatchObject({ via: "joined", electionEpoch: 2, supporters: [1, 2] });
   });
 
-  test("by both sides of a partition; the smaller elects nobody until it is healed", async () => {
+  test("both sides notice a partition, and the smaller one elects no leader until it is healed", async () => {
     const cut = {
       partition: [
         [4, 5],
@@ -111,7 +111,7 @@ describe("silence is noticed after syncLimit ticks", () => {
     ]);
   });
 
-  test("but not when it is over before", async () => {
+  test("a silence shorter than syncLimit ticks goes unnoticed", async () => {
     for (const steps of [
       [{ pause: [3], for: 1199 }, { resume: [3] }],
       [{ partition: [[3], [1, 2]], for: 1199 }, { heal: true }],
@@ -122,13 +122,13 @@ describe("silence is noticed after syncLimit ticks", () => {
     }
   });
 
-  test("of too many paused followers, by the leader", async () => {
+  test("the leader steps down if too many followers are paused", async () => {
     const told = await simulated({ servers: 3, leader: 3, timing, steps: [{ pause: [1, 2] }] });
     expect(told.changes()).toEqual(["1200 3 LOOKING quorum-lost"]);
   });
 });
 
-test("a paused server does nothing, and then handles in order what has come", async () => {
+test("a paused server does nothing, and handles its pending messages in order when it resumes", async () => {
   const told = await simulated({
     servers: 3,
     steps: [{ start: [1] }, { pause: [1] }, { start: [2, 3] }, { resume: [1] }],
@@ -144,7 +144,7 @@ test("a paused server does nothing, and then handles in order what has come", as
   expect(told.servers[0]).toBe("1 FOLLOWING 3");
 });
 
-test("what had come to a paused server is gone when that crashes", async () => {
+test("a paused server's pending messages are lost if it crashes", async () => {
   const steps = [{ start: [1] }, { pause: [1] }, { start: [2], for: 10 }, { fail: [1] }, { restart: [1], for: 0 }];
   const told = await simulated({ servers: 3, steps: [...steps, { pause: [1], for: 0 }, { resume: [1], for: 0 }] });
   expect(told.of("receive", ({ sid, from }) => sid === 1 && from === 2)).toEqual([]);
@@ -164,7 +164,7 @@ test("a follower whose leader died before it could connect tries for 400 ms", as
   ]);
 });
 
-test("a leader that no quorum comes to follow gives up after initLimit ticks", async () => {
+test("a leader that never gets a quorum steps down after initLimit ticks", async () => {
   const timing = { tickTime: 300, initLimit: 5 };
   const told = await simulated({ servers: 3, timing, steps: [{ start: [2, 3], for: 201 }, { partition: [[3], [2]] }] });
   const gaveUp = told.changes(1).filter((change) => /quorum-never|unreachable/.test(change));

@@ -25,7 +25,7 @@ function choices(events: readonly TraceEvent[], from: number, ms: number): strin
 
 const partial = "servers: 4\nsteps: [{ start: [1, 2, 3, 4] }, { partition: [[1, 2], [2, 3], [4]] }]\n";
 
-test("what goes round is told after a few rounds, and the expectation decides the exit code", async () => {
+test("a livelock is reported after a few cycles, and the expectation decides the exit code", async () => {
   const inVain = await run(["simulate", "c.yaml"], { files: { "c.yaml": `${partial}expect: { leader: 4 }` } });
   expect(inVain.code).toBe(1);
   expect(inVain.out.replace(/\s+/g, " ")).toContain(
@@ -43,14 +43,14 @@ test("what goes round is told after a few rounds, and the expectation decides th
   }
 });
 
-test("a new step goes on from there", async () => {
+test("the next step continues from a livelock", async () => {
   const cluster = await read(partial.replace("] }]", "] }, { heal: true }]"));
   const settled = eventsOf(cluster).filter((event) => event.type === "settled");
   expect(settled).toMatchObject([{ leader: 4 }, { leader: null, repeats: 604 }, { leader: 4 }]);
   expect(settled.at(-1)).not.toHaveProperty("repeats");
 });
 
-test("with chance in the network, too, it comes to an end", async () => {
+test("a livelock is also detected on a network with randomness", async () => {
   const cluster = await read(`${partial}network: { latency: [1, 20], loss: 0.1 }`);
   expect(eventsOf(cluster).at(-1)).toMatchObject({ type: "settled", leader: null, repeats: expect.any(Number) });
 });
@@ -61,7 +61,7 @@ const link = fc
   .tuple(fc.constantFrom(...sids), fc.constantFrom(...sids))
   .map(([from, to]): LinkEnds[] => (from === to ? [] : [{ from, to }]));
 
-test("what is said to go on for ever does go on, when it is let", property, async () => {
+test("a reported livelock really continues if the simulation runs on", property, async () => {
   const servers = sids.map((sid) => ({ sid }));
   const found = new Set<number | undefined>();
   const groups = fc.array(someSids, { minLength: 1, maxLength: 4 });

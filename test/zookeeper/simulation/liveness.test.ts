@@ -61,7 +61,7 @@ function recovered({ cluster, conditions }: Run, up: readonly Server[]): Cluster
   };
 }
 
-test("fewer participants than any quorum needs decide on nobody", property, () => {
+test("too few participants for a quorum never decide on a leader", property, () => {
   let most = 0;
   fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
@@ -82,7 +82,7 @@ test("fewer participants than any quorum needs decide on nobody", property, () =
   expect(most).toBeGreaterThan(3);
 });
 
-test("servers that are cut off from every quorum decide on nobody", property, () => {
+test("servers that are cut off from every quorum never decide on a leader", property, () => {
   fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
       const groups: number[][] = [];
@@ -104,7 +104,7 @@ test("servers that are cut off from every quorum decide on nobody", property, ()
   );
 });
 
-test("once nothing fails any more, all that are up end on one leader, if they are a quorum", property, () => {
+test("after the last fault, the running servers agree on one leader if they form a quorum", property, () => {
   let elected = 0;
   fc.assert(
     fc.property(shuffled, fc.nat(3), ({ run, order }, down) => {

@@ -30,7 +30,7 @@ function exchange(network: Network, now = 0): string[] {
 }
 
 describe("one unsent notification per destination", () => {
-  test("a broadcast replaces what has not left yet, for every voter", () => {
+  test("a broadcast replaces the unsent notification for every voter", () => {
     const network = networkOf(4);
     network.queue(0, 1, notification(0, 7));
     network.broadcast(0, notification(0, 8));
@@ -38,7 +38,7 @@ describe("one unsent notification per destination", () => {
     expect(exchange(network)).toEqual(["0>1:9", "0>2:9"]);
   });
 
-  test("an answer replaces it for its destination alone", () => {
+  test("a reply replaces only the unsent notification for its destination", () => {
     const network = networkOf(4);
     network.queue(0, 3, notification(0, 6));
     network.broadcast(0, notification(0, 8));
@@ -46,7 +46,7 @@ describe("one unsent notification per destination", () => {
     expect(exchange(network)).toEqual(["0>2:9", "0>1:8", "0>3:6"]);
   });
 
-  test("what cannot leave waits, the newest alone, until there is a connection", () => {
+  test("without a connection, only the newest notification is kept until there is one", () => {
     const network = networkOf(2);
     network.broadcast(0, notification(0, 8));
     expect(exchange(network)).toEqual(["0>1:8"]);
@@ -57,7 +57,7 @@ describe("one unsent notification per destination", () => {
   });
 });
 
-test("haveDelivered: true unless something waits for every other voter", () => {
+test("haveDelivered is true unless a notification is waiting for every other voter", () => {
   const network = networkOf(1);
   expect(network.haveDelivered(0)).toBe(true);
   network.broadcast(0, notification(0, 8));
@@ -69,8 +69,8 @@ test("haveDelivered: true unless something waits for every other voter", () => {
   expect(new Network(1, [0], steady).haveDelivered(0)).toBe(false);
 });
 
-describe("a connection that is made anew carries the last notification again", () => {
-  test("after a crash at the other end, not after one's own", () => {
+describe("a new connection resends the last notification", () => {
+  test("a server resends after the receiver's crash, but not after its own", () => {
     const network = networkOf(2);
     network.broadcast(0, notification(0, 8));
     network.broadcast(1, notification(1, 9));
@@ -80,7 +80,7 @@ describe("a connection that is made anew carries the last notification again", (
     expect(exchange(network)).toEqual(["0>1:8"]);
   });
 
-  test("after a partition, in both directions, but not on connections that stood", () => {
+  test("after a partition, both directions resend, but unbroken connections do not", () => {
     const network = networkOf(3);
     for (const server of [0, 1, 2]) network.broadcast(server, notification(server, server));
     exchange(network);
@@ -90,7 +90,7 @@ describe("a connection that is made anew carries the last notification again", (
     expect(exchange(network).sort()).toEqual(["0>2:0", "1>2:1", "2>0:2", "2>1:2"]);
   });
 
-  test("from a paused server only when it goes on", () => {
+  test("a paused server resends only when it resumes", () => {
     const network = networkOf(2);
     network.broadcast(0, notification(0, 8));
     exchange(network);
@@ -103,7 +103,7 @@ describe("a connection that is made anew carries the last notification again", (
     expect(exchange(network)).toEqual(["0>2:8"]);
   });
 
-  test("but not instead of something newer that a paused server has still to send", () => {
+  test("a resend does not replace a newer notification that a paused server has queued", () => {
     const network = networkOf(3);
     network.broadcast(0, notification(0, 8));
     exchange(network);
@@ -116,8 +116,8 @@ describe("a connection that is made anew carries the last notification again", (
   });
 });
 
-describe("what is in flight", () => {
-  test("is lost with the crash of the sender or the receiver, and with a partition between them", () => {
+describe("notifications in flight", () => {
+  test("a notification is lost if its sender or receiver crashes, or a partition separates them", () => {
     for (const cut of [
       (network: Network) => network.close(0),
       (network: Network) => network.close(1),
@@ -132,7 +132,7 @@ describe("what is in flight", () => {
     }
   });
 
-  test("takes from min to max ms, and none overtakes another on its connection", () => {
+  test("a notification takes from min to max ms and never overtakes another on its connection", () => {
     const network = networkOf(3, { latency: { min: 5, max: 60 }, loss: 0, seed: 3 });
     for (let vote = 0; vote < 200; vote++) {
       network.broadcast(0, notification(0, vote));
@@ -157,7 +157,7 @@ describe("what is in flight", () => {
     expect(delays.size).toBeGreaterThan(20);
   });
 
-  test("is lost as often as the loss says", () => {
+  test("notifications are lost at the configured rate", () => {
     const network = networkOf(2, { ...steady, loss: 0.25, seed: 5 });
     let arrived = 0;
     for (let vote = 0; vote < 2000; vote++) {
@@ -169,7 +169,7 @@ describe("what is in flight", () => {
   });
 });
 
-test("a late starter first hears the old votes of those that have decided, then their answers", async () => {
+test("a server that starts late first receives the old votes of the decided servers, then their replies", async () => {
   const told = await simulated({ servers: 3, steps: [{ start: [1] }, { start: [2] }, { start: [3] }] });
   const heard = told.of("receive", ({ sid, from }) => sid === 3 && from !== 3);
   expect(heard.map(({ from, state, vote }) => `${from} ${state} ${vote.leader} ${vote.peerEpoch}`)).toEqual([
@@ -180,7 +180,7 @@ test("a late starter first hears the old votes of those that have decided, then 
   ]);
 });
 
-test("a server alone is heard by the next one as soon as that starts", async () => {
+test("a lone server's vote reaches the next server as soon as that one starts", async () => {
   const told = await simulated({ servers: 3, steps: [{ start: [1] }, { start: [2] }] });
   const [first] = told.of("receive", ({ sid, from }) => sid === 2 && from === 1);
   expect(first).toMatchObject({ t: told.began(1) + 1, vote: { leader: 1 } });

@@ -41,7 +41,7 @@ async function differences(line: string): Promise<string[]> {
   });
 }
 
-test("every recorded case comes out as the real servers decided it, field by field", async () => {
+test("every recorded case has the same result as on real servers, field by field", async () => {
   expect(lines).toHaveLength(144);
   const all = await Promise.all(lines.map(differences));
   expect(all.flat()).toEqual([]);

@@ -11,7 +11,7 @@ import { OutcomeCheck } from "./checks/outcome.ts";
 import { SafetyCheck } from "./checks/safety.ts";
 import { ServersCheck } from "./checks/servers.ts";
 
-test("notifications are received as they were sent, in order, in time", property, () => {
+test("notifications arrive unchanged, in order and on time", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new DeliveryCheck(cluster);
@@ -26,7 +26,7 @@ test("notifications are received as they were sent, in order, in time", property
   );
 });
 
-test("every server votes, waits, counts, decides and answers as in Java", property, () => {
+test("every server votes, waits, counts, decides and replies like the Java code", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new ServersCheck(cluster);
@@ -37,7 +37,7 @@ test("every server votes, waits, counts, decides and answers as in Java", proper
   );
 });
 
-test("no election breaks what must always hold", property, () => {
+test("no election violates the safety properties", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new SafetyCheck(cluster);
@@ -47,7 +47,7 @@ test("no election breaks what must always hold", property, () => {
   );
 });
 
-test("the result is what the events came to, and the same when nobody listens", property, () => {
+test("the result matches the events, and is the same without an event listener", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new OutcomeCheck(cluster);

@@ -34,12 +34,12 @@ describe.each(Object.entries(stories))("%s", async (name, steps) => {
   const { lines: recorded } = await traced(logsOf(name), { config: configOf(name) });
   const simulated = await linesOf({ servers: 3, timing, steps });
 
-  test.each([1, 2, 3])("server %i goes through the same", (sid) => {
+  test.each([1, 2, 3])("server %i goes through the recorded phases", (sid) => {
     const real = historyOf(sid, recorded);
     expect(asFarAs(real, historyOf(sid, simulated))).toEqual(real);
   });
 
-  test("the last zxids are those that were observed", () => {
+  test("the last zxids match the recording", () => {
     const { servers } = simulated.at(-1) as ResultEvent;
     const zxids = servers.map(({ sid, lastZxid = -1n }) => `server ${sid}: Zxid: ${hexZxid(lastZxid)}`);
     expect(zxids).toEqual(

@@ -15,18 +15,18 @@ for (const { of, cluster } of [...stories, builtIn]) {
     const { lines: recorded } = await traced(logsOf(name), { config: configOf(name) });
     const simulated = await linesOf(cluster);
 
-    test("every server goes through the same", () => {
+    test("every server goes through the recorded phases", () => {
       const [told, seen] = [staysOf(simulated), staysOf(recorded)];
       for (const [sid, expected] of seen) {
         expect({ sid, stays: asFarAsRecorded(told.get(sid) ?? [], expected) }).toEqual({ sid, stays: expected });
       }
     });
 
-    test("leaders come in the same order, with the same epochs", () => {
+    test("the leaders and their epochs match the recording", () => {
       expect(terms(simulated)).toEqual(terms(recorded));
     });
 
-    test("the last zxids are those that were observed", () => {
+    test("the last zxids match the recording", () => {
       const { servers } = simulated.at(-1) as ResultEvent;
       const observed = observedZxids(name);
       for (const { sid, lastZxid } of servers) {

@@ -16,7 +16,7 @@ function phases(told: Told, step = 0): string[] {
   });
 }
 
-test("every message takes a latency: six of them, one after another, establish an epoch", async () => {
+test("establishing an epoch takes six consecutive message latencies", async () => {
   const told = await simulated({ servers: 3, network: { latency: 10 } });
   expect(phases(told)).toEqual([
     "220 1 discovery",
@@ -40,7 +40,7 @@ test("every message takes a latency: six of them, one after another, establish a
   ]);
 });
 
-test("with no latency all of it happens in one instant, and in the same order", async () => {
+test("without latency, an epoch is established in one instant and in the same order", async () => {
   const told = await simulated({ servers: 3, network: { latency: 0 }, steps: [{ start: [1, 2, 3] }, { write: 2 }] });
   expect(phases(told).map((text) => text.replace(/^200 /, ""))).toEqual([
     "1 discovery",
@@ -56,14 +56,14 @@ test("with no latency all of it happens in one instant, and in the same order", 
   expect(told.of("commit").map(({ t, count, servers }) => [t, count, servers])).toEqual([[200, 2, [1, 2, 3]]]);
 });
 
-describe("a leader gives up initLimit ticks after it last came a step further", () => {
-  test("in discovery, when nobody connects", async () => {
+describe("a leader steps down initLimit ticks after its last progress", () => {
+  test("a leader steps down in discovery if no learner connects", async () => {
     const told = await simulated({ servers: 3, timing, steps: [{ start: [2, 3], for: 202 }, { fail: [2] }] });
     expect(told.changes(1)).toEqual(["202 2 DOWN crash", "1702 3 LOOKING quorum-never"]);
     expect(told.of("epoch")).toEqual([]);
   });
 
-  test("in discovery, when no quorum acknowledges the epoch: only the leader has accepted it", async () => {
+  test("a leader steps down in discovery if no quorum acknowledges the epoch, which only the leader has accepted", async () => {
     const told = await simulated({
       servers: 3,
       timing,
@@ -84,7 +84,7 @@ describe("a leader gives up initLimit ticks after it last came a step further", 
     ]);
   });
 
-  test("in synchronization, when no quorum is up to date: the epoch is spent, the next one is higher", async () => {
+  test("a leader steps down if no quorum synchronizes, and the next epoch is higher", async () => {
     const told = await simulated({
       servers: 3,
       timing,
@@ -112,8 +112,8 @@ describe("a leader gives up initLimit ticks after it last came a step further", 
   });
 });
 
-describe("a follower that cannot come up to date in time looks again", () => {
-  test("it waits initLimit ticks for its leader's next word, and syncLimit ticks for UPTODATE", async () => {
+describe("a follower that cannot synchronize in time starts a new election", () => {
+  test("a follower waits initLimit ticks for the leader's next packet, and syncLimit ticks for UPTODATE", async () => {
     const told = await simulated({
       servers: 3,
       timing,
@@ -130,7 +130,7 @@ describe("a follower that cannot come up to date in time looks again", () => {
     expect(told.changes(1)).toEqual(["806 1 LOOKING sync-timeout", "806 2 LOOKING sync-timeout"]);
   });
 
-  test("when it was paused: the others have gone on, and it joins them with a snapshot", async () => {
+  test("a follower that was paused rejoins with a snapshot after the others have moved on", async () => {
     const told = await simulated({
       servers: 3,
       timing,
@@ -141,7 +141,7 @@ describe("a follower that cannot come up to date in time looks again", () => {
     expect(told.result.servers.map(({ lastZxid }) => zxidText(lastZxid ?? -1n))).toEqual(["1:0", "0:0", "1:0"]);
   });
 
-  test("but not when its pause is short: it reads what has come meanwhile", async () => {
+  test("after a short pause, a follower reads its pending packets and continues", async () => {
     const told = await simulated({
       servers: 3,
       timing,
@@ -154,10 +154,10 @@ describe("a follower that cannot come up to date in time looks again", () => {
 
 const zxids = (told: Told) => told.result.servers.map(({ lastZxid }) => zxidText(lastZxid ?? -1n));
 
-describe("a write that reaches only some", () => {
+describe("a write that reaches only some servers", () => {
   const begin = [{ start: [1, 2, 3, 4, 5] }, { write: { n: 2, reach: [3] } }];
 
-  test("is logged by those and the leader, and not committed", async () => {
+  test("the write is logged by those servers and the leader, but not committed", async () => {
     const told = await simulated({ servers: 5, steps: begin });
     expect(told.of("propose").map(({ sid, count, reach }) => [sid, count, reach])).toEqual([[5, 2, [3]]]);
     expect(told.of("logged").map(({ sid, count }) => [sid, count])).toEqual([[3, 2]]);
@@ -165,13 +165,13 @@ describe("a write that reaches only some", () => {
     expect(zxids(told)).toEqual(["0:0", "0:0", "1:2", "0:0", "1:2"]);
   });
 
-  test("goes on with the next step, unless that fails the leader", async () => {
+  test("the write continues in the next step, unless that step crashes the leader", async () => {
     const told = await simulated({ servers: 5, steps: [...begin, { wait: 1 }] });
     expect(told.of("commit").map(({ count, servers }) => [count, servers])).toEqual([[2, [1, 2, 3, 4, 5]]]);
     expect(zxids(told)).toEqual(["1:2", "1:2", "1:2", "1:2", "1:2"]);
   });
 
-  test("and of the leader alone is lost with it: when it comes back it is truncated", async () => {
+  test("a write that only the leader has is lost with it, and truncated when it returns", async () => {
     const told = await simulated({
       servers: 5,
       steps: [
@@ -190,7 +190,7 @@ describe("a write that reaches only some", () => {
     expect(zxids(told)).toEqual(["1:1", "1:1", "1:1", "2:0", "1:1"]);
   });
 
-  test("survives when who has it takes part in the next election: then it counts", async () => {
+  test("the write survives if a server that has it takes part in the next election", async () => {
     const told = await simulated({ servers: 5, steps: [...begin, { fail: [5] }, { restart: [5] }] });
     expect(told.result.leader).toBe(3);
     expect(zxids(told)).toEqual(["1:2", "1:2", "2:0", "1:2", "1:2"]);
@@ -198,7 +198,7 @@ describe("a write that reaches only some", () => {
 });
 
 describe("a follower that does not acknowledge a proposal", () => {
-  test("is dropped with the first ping after syncLimit ticks; two a tick (LearnerHandler.SyncLimitCheck)", async () => {
+  test("the follower is dropped at the first ping after syncLimit ticks, with two pings per tick (LearnerHandler.SyncLimitCheck)", async () => {
     const steps = [{ wait: 300 }, { write: { n: 1, reach: [1] }, for: 60_000 }];
     const told = await simulated({ servers: 2, leader: 2, steps });
     const [lost, gaveUp] = told.of("state");
@@ -208,7 +208,7 @@ describe("a follower that does not acknowledge a proposal", () => {
     expect(told.of("commit")).toEqual([]);
   });
 
-  test("and not before the next step lets its acknowledgement go, however often that happens", async () => {
+  test("the follower is not dropped if the next step releases its acknowledgement, however often that happens", async () => {
     const writes = [1, 2, 3].flatMap(() => [{ write: { n: 1, reach: [1] }, for: 9000 }, { wait: 100 }]);
     const told = await simulated({ servers: 3, leader: 3, steps: writes });
     expect(told.of("state")).toEqual([]);
@@ -216,7 +216,7 @@ describe("a follower that does not acknowledge a proposal", () => {
   });
 });
 
-describe("a snapshot that a leader took of what nobody else has", () => {
+describe("a leader's snapshot with a write that no other server has", () => {
   const servers = [1, 2, 3].map((sid) => ({ sid, zxid: "1:8" }));
   const steps = [
     { write: { n: 1, reach: [] } },
@@ -228,7 +228,7 @@ describe("a snapshot that a leader took of what nobody else has", () => {
   ];
   const nine = [[0x1_0000_0009n, 0x1_0000_0009n]];
 
-  test("outlives a TRUNC: the write stays in the tree (ZOOKEEPER-1549)", async () => {
+  test("the write survives a TRUNC in the data tree (ZOOKEEPER-1549)", async () => {
     const told = await simulated({ servers, leader: 3, steps });
     const [back] = told.of("phase", ({ sid, detail }) => sid === 3 && detail.mode === "TRUNC");
     expect(back?.detail).toMatchObject({ inTree: nine });
@@ -236,7 +236,7 @@ describe("a snapshot that a leader took of what nobody else has", () => {
     expect(zxids(told)).toEqual(["1:8", "2:0", "1:8"]);
   });
 
-  test("makes the write come back, if nothing was written since: its zxid wins the next election", async () => {
+  test("the write comes back if nothing was written since, because its zxid wins the next election", async () => {
     const told = await simulated({
       servers,
       leader: 3,
@@ -251,7 +251,7 @@ describe("a snapshot that a leader took of what nobody else has", () => {
   });
 });
 
-test("a connection keeps the order of what it carries, and loses nothing: what the network loses comes later", async () => {
+test("a connection keeps packets in order and retransmits those that the network loses", async () => {
   for (let seed = 1; seed <= 20; seed++) {
     const network = { latency: [1, 80], loss: 0.3, seed };
     const told = await simulated({

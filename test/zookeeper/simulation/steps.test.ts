@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { simulated } from "./run-scenario.ts";
 
 describe("a step runs until the cluster settles", () => {
-  test("with a leader, once nothing is left to happen", async () => {
+  test("with a leader, a step ends when no events are left", async () => {
     const told = await simulated({ servers: 3, steps: [{ start: [1, 2, 3] }, { wait: 5 }] });
     expect(told.of("settled").map(({ t, leader }) => [t, leader])).toEqual([
       [208, 3],
@@ -12,7 +12,7 @@ describe("a step runs until the cluster settles", () => {
     expect(told.began(1)).toBe(208);
   });
 
-  test("without one, when each LOOKING server has sent its vote again once", async () => {
+  test("without a leader, a step ends when each LOOKING server has resent its vote once", async () => {
     const told = await simulated({ servers: 5, steps: [{ start: [1, 2] }] });
     const last = told.of("vote").at(-1)?.t ?? 0;
     const again = told.of("timeout", ({ t }) => t > last);
@@ -22,7 +22,7 @@ describe("a step runs until the cluster settles", () => {
     expect(told.result).toMatchObject({ leader: null, electionEpoch: 1 });
   });
 
-  test("or for as long as `for` says, settled or not", async () => {
+  test("a step with `for` runs for that time, settled or not", async () => {
     const early = await simulated({ servers: 3, steps: [{ start: [1, 2, 3], for: 100 }] });
     expect(early.result).toMatchObject({ t: 100, leader: null });
     expect(early.of("settled")).toEqual([]);
@@ -30,7 +30,7 @@ describe("a step runs until the cluster settles", () => {
     expect(late.result).toMatchObject({ t: 5000, leader: 3 });
   });
 
-  test("`wait` lets its time pass and then settles; with `for`, the longer of both", async () => {
+  test("`wait` lets its time pass and then settles; with `for`, the longer time applies", async () => {
     const told = await simulated({ servers: 5, steps: [{ start: [1, 2] }, { wait: 10_000 }] });
     const wait = told.began(1);
     const waits = told.of("timeout", ({ sid, t }) => sid === 1 && t <= wait + 10_000).map(({ wait }) => wait);
@@ -40,7 +40,7 @@ describe("a step runs until the cluster settles", () => {
     expect(both.result.t).toBe(200 + 30 + 20);
   });
 
-  test("also when two servers that wait equally long would keep each other from sending", async () => {
+  test("a step settles even if two servers with equal timeouts would keep postponing each other", async () => {
     // Server 3 is not heard by 2 before that looks anew; it has then long come to wait for the maximum.
     const timing = { maxNotificationInterval: 400, finalizeWait: 1, tickTime: 100, syncLimit: 1 };
     const told = await simulated({
@@ -52,7 +52,7 @@ describe("a step runs until the cluster settles", () => {
     expect(told.servers.slice(1)).toEqual(["2 FOLLOWING 3", "3 LEADING 3"]);
   });
 
-  test("also when an observer is in a newer election than the voters", async () => {
+  test("a step settles even if an observer is in a newer election than the voters", async () => {
     const servers = [{ sid: 1 }, { sid: 2 }, { sid: 3, role: "observer" }];
     const steps = [{ start: [1, 2, 3] }, { fail: [1] }, { fail: [2] }, { restart: [1] }];
     const told = await simulated({ servers, steps });
@@ -60,14 +60,14 @@ describe("a step runs until the cluster settles", () => {
     expect(told.events.length).toBeLessThan(300);
   });
 
-  test("also when notifications take no time", async () => {
+  test("a step settles even if notifications have no latency", async () => {
     const told = await simulated({ servers: 3, network: { latency: 0 }, steps: [{ start: [1, 2, 3] }] });
     expect(told.result).toMatchObject({ leader: 3, t: 200 });
   });
 });
 
 describe("until: elected", () => {
-  test("leaves votes and epochs as decided", async () => {
+  test("votes and epochs stay as they were at the decision", async () => {
     const told = await simulated({ servers: [1, 2, 3].map((sid) => ({ sid, zxid: sid, epoch: 4 })), until: "elected" });
     expect(told.result.servers.map(({ currentEpoch, peerEpoch }) => [currentEpoch, peerEpoch])).toEqual([
       [4, 4],
@@ -80,7 +80,7 @@ describe("until: elected", () => {
 });
 
 describe("until: established", () => {
-  test("makes the highest epoch of the quorum, plus one, the currentEpoch of all that follow", async () => {
+  test("the quorum's highest epoch plus one becomes the currentEpoch of all followers", async () => {
     const servers = [
       { sid: 1, epoch: 2 },
       { sid: 2, epoch: 5 },
@@ -96,7 +96,7 @@ describe("until: established", () => {
     ]);
   });
 
-  test("late joiners hear votes with that epoch, while results keep the vote as it was decided", async () => {
+  test("late joiners receive votes with the new epoch, while the result keeps the vote as it was decided", async () => {
     const told = await simulated({ servers: 3, steps: [{ start: [1, 2] }, { start: [3] }] });
     expect(told.of("decide", ({ sid }) => sid === 3)[0]?.vote).toEqual({ leader: 2, zxid: 0n, peerEpoch: 1 });
     expect(told.result.servers.map(({ peerEpoch }) => peerEpoch)).toEqual([0, 0, 1]);
@@ -106,7 +106,7 @@ describe("until: established", () => {
 describe("write", () => {
   const servers = [1, 2, 3].map((sid) => ({ sid }));
 
-  test("gives the leader and those it hears the same new last zxid, in the established epoch", async () => {
+  test("a write gives the leader and its reachable followers the same new last zxid in the established epoch", async () => {
     const told = await simulated({ servers, steps: [{ start: [1, 2] }, { write: 3 }, { write: 2 }] });
     expect(told.of("commit").map(({ sid, count, zxid, servers }) => [sid, count, zxid, servers])).toEqual([
       [2, 3, 0x1_0000_0003n, [1, 2]],
@@ -114,7 +114,7 @@ describe("write", () => {
     ]);
   });
 
-  test("shows in the next election; who was cut off, or joins later, differs", async () => {
+  test("a write affects the next election, in which servers that were cut off or joined later differ", async () => {
     const cut = { partition: [[1], [2, 3]] };
     const missed = await simulated({
       servers,
@@ -132,14 +132,14 @@ describe("write", () => {
     expect(third?.vote.zxid).toBe(0x1_0000_0001n);
   });
 
-  test("does nothing without a leader in office", async () => {
+  test("a write does nothing if there is no leader", async () => {
     const told = await simulated({ servers, steps: [{ start: [1] }, { write: 3 }] });
     expect(told.of("commit")).toEqual([]);
   });
 });
 
-describe("who may decide", () => {
-  test("one voter alone, two voters together, and no observer", async () => {
+describe("quorums", () => {
+  test("a single voter decides by itself, two voters need each other, and observers do not count", async () => {
     expect((await simulated({ servers: 1 })).result).toMatchObject({ leader: 1, t: 200 });
     expect((await simulated({ servers: 2 })).result.leader).toBe(2);
     expect((await simulated({ servers: 2, steps: [{ start: [2] }] })).result.leader).toBeNull();
@@ -150,7 +150,7 @@ describe("who may decide", () => {
     for (const { supporters } of told.of("tally")) expect(supporters.filter((sid) => sid > 2)).toEqual([]);
   });
 
-  test("the majority of groups, by weight; a server without weight can only follow", async () => {
+  test("a majority of groups decides by weight, and a server of weight 0 can only follow", async () => {
     const servers = [1, 2, 3, 4, 5, 6].map((sid) => ({ sid, group: Math.ceil(sid / 2), weight: sid === 6 ? 0 : 1 }));
     const enough = await simulated({ servers, steps: [{ start: [1, 2, 5, 6] }] });
     expect(enough.result.leader).toBe(5);
@@ -164,12 +164,12 @@ describe("the seed", () => {
   const random = { servers: 7, network: { latency: [1, 80], loss: 0.2 } };
   const run = async (seed: number) => (await simulated({ ...random, network: { ...random.network, seed } })).events;
 
-  test("decides: the same seed gives the same events, another one others", async () => {
+  test("the same seed gives the same events, and another seed gives different ones", async () => {
     expect(await run(4)).toEqual(await run(4));
     expect(await run(5)).not.toEqual(await run(4));
   });
 
-  test("changes nothing where there is no chance", async () => {
+  test("the seed has no effect on a network without randomness", async () => {
     const [one, two] = await Promise.all([1, 2].map((seed) => simulated({ servers: 5, network: { seed } })));
     expect(one?.events).toEqual(two?.events);
   });

@@ -10,14 +10,14 @@ import {
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, logOf, logText } from "./builders.ts";
 
-describe("a process that starts (loadDataBase)", () => {
-  test("has applied all that it logged, and remembers of it what came after its snapshot", () => {
+describe("starting a process (loadDataBase)", () => {
+  test("a server applies its whole log and keeps the transactions after its snapshot in memory", () => {
     const history = disk("1:1-1:8", { snapshot: "1:5" });
     expect([history.zxid, history.processed].map(zxidText)).toEqual(["1:8", "1:8"]);
     expect(logText(history.committedLog)).toBe("1:6-1:8");
   });
 
-  test("ends with its snapshot when it has logged nothing since", () => {
+  test("the last zxid is the snapshot's if nothing was logged after it", () => {
     const history = disk("1:1-1:8", { snapshot: "2:0" });
     expect([history.zxid, history.processed].map(zxidText)).toEqual(["2:0", "2:0"]);
     expect(history.committedLog).toEqual([]);
@@ -26,13 +26,13 @@ describe("a process that starts (loadDataBase)", () => {
 
 /** addCommittedProposal of 3.8: `if (committedLog.size() > commitLogCount) remove the first`, before the new one is added. */
 describe("committed proposals in memory", () => {
-  test("are one more than commitLogCount says", () => {
+  test("memory holds one more proposal than commitLogCount", () => {
     expect(logText(disk("1:1-1:8", { count: 3 }).committedLog)).toBe("1:5-1:8");
     expect(logText(disk("1:1-1:4", { count: 3 }).committedLog)).toBe("1:1-1:4");
     expect(logText(disk("1:1-1:4", { count: 0 }).committedLog)).toBe("1:4");
   });
 
-  test("come with what is applied, and the oldest go", () => {
+  test("applied proposals are added and the oldest are evicted", () => {
     const history = logTransactions(disk("1:1-1:3", { count: 3 }), logOf("1:4-1:6"));
     expect([history.zxid, history.processed].map(zxidText)).toEqual(["1:6", "1:3"]);
     expect(logText(history.committedLog)).toBe("1:1-1:3");
@@ -42,22 +42,22 @@ describe("committed proposals in memory", () => {
     expect(commit(applied, z("1:4"), 3)).toBe(applied);
   });
 
-  test("are, once a leader is left, all that is logged (fastForwardDataBase)", () => {
+  test("leaving a leader applies everything that is logged (fastForwardDataBase)", () => {
     const left = fastForward(logTransactions(disk("1:1-1:3"), logOf("1:4")), 500);
     expect([left.zxid, left.processed].map(zxidText)).toEqual(["1:4", "1:4"]);
     expect(logText(left.committedLog)).toBe("1:1-1:4");
   });
 });
 
-describe("a log cut off (truncateLog)", () => {
-  test("ends there, and the process knows only what is left", () => {
+describe("truncating a log (truncateLog)", () => {
+  test("the log and the data in memory end at the truncation point", () => {
     const left = truncateHistory(disk("1:1-1:8"), z("1:6"), 500);
     expect(logText(left.log)).toBe("1:1-1:6");
     expect([left.zxid, left.processed].map(zxidText)).toEqual(["1:6", "1:6"]);
     expect(logText(left.committedLog)).toBe("1:1-1:6");
   });
 
-  test("leaves a snapshot that was taken beyond that, and with it what it has (ZOOKEEPER-1549)", () => {
+  test("a snapshot beyond the truncation point keeps its transactions (ZOOKEEPER-1549)", () => {
     const left = truncateHistory(disk("1:1-1:8", { snapshot: "1:7" }), z("1:5"), 500);
     expect([logText(left.log), logText(left.treeOnly), zxidText(left.zxid)]).toEqual(["1:1-1:5", "1:6-1:7", "1:5"]);
     // A new process counts as far as the snapshot's name says.
@@ -65,7 +65,7 @@ describe("a log cut off (truncateLog)", () => {
     expect(logText(truncateHistory(left, z("1:5"), 500).treeOnly)).toBe("1:6-1:7");
   });
 
-  test("ends where the leader says even when nothing is logged there (setlastProcessedZxid)", () => {
+  test("the last zxid is the one the leader names, even if it is not in the log (setlastProcessedZxid)", () => {
     const left = truncateHistory(disk("1:1-1:8"), z("1:0"), 500);
     expect([left.zxid, left.processed].map(zxidText)).toEqual(["1:0", "1:0"]);
     expect(left.log).toEqual([]);

@@ -20,7 +20,7 @@ function inOffice(): Leading {
 }
 
 describe("getEpochToPropose", () => {
-  test("the highest accepted epoch of a quorum and the leader, plus one; written, and told to all who wait", () => {
+  test("the leader writes the quorum's highest accepted epoch plus one and sends it to all waiting learners", () => {
     const leader = leading(5);
     expect(leader.begun).toEqual([]);
     expect(leader.comes(2, 4)).toEqual([]);
@@ -28,29 +28,29 @@ describe("getEpochToPropose", () => {
     expect(leader.state.history).toMatchObject({ acceptedEpoch: 5, currentEpoch: 1 });
   });
 
-  test("an observer is no part of the quorum, but its epoch counts", () => {
+  test("an observer does not count towards the quorum, but its epoch is considered", () => {
     const leader = leading(3);
     expect(leader.comes(9, 6, false)).toEqual([]);
     expect(leader.comes(2, 1)).toEqual(["acceptedEpoch 1>7 of 1:1 2:1 9:6", "9: LEADERINFO 7", "2: LEADERINFO 7"]);
   });
 
-  test("once it is chosen, who has accepted a higher one does not change it", () => {
+  test("a learner with a higher accepted epoch does not change an epoch that is already chosen", () => {
     const leader = leading(3);
     leader.comes(2, 1);
     expect(leader.comes(3, 9)).toEqual(["3: LEADERINFO 2"]);
   });
 
-  test("a leader that is a quorum by itself waits for nobody", () => {
+  test("a leader that is a quorum by itself does not wait", () => {
     expect(leading(1).begun).toEqual(["acceptedEpoch 1>2 of 1:1", "currentEpoch 1>2", "synchronizes 2", "serves 2"]);
   });
 
-  test("begins with a snapshot of all that it has", () => {
+  test("a new leader takes a snapshot of all its data", () => {
     expect(zxidText(leading(3).state.history.snapshot)).toBe("1:8");
   });
 });
 
 describe("waitForEpochAck", () => {
-  test("with a quorum the leader writes currentEpoch, and brings those up to date that have acknowledged", () => {
+  test("with a quorum, the leader writes currentEpoch and synchronizes the learners that have acknowledged", () => {
     const leader = leading(5);
     leader.comes(2, 1);
     leader.comes(3, 1);
@@ -65,7 +65,7 @@ describe("waitForEpochAck", () => {
     ]);
   });
 
-  test("-1 is no acknowledgement, but such a follower is brought up to date with the others", () => {
+  test("an ACKEPOCH of -1 does not count, but that follower is synchronized with the others", () => {
     const leader = leading(3);
     leader.comes(2, 1);
     leader.comes(3, 1);
@@ -99,7 +99,7 @@ describe("waitForEpochAck", () => {
     expect(leader.state.learners.has(2)).toBe(!isAhead);
   });
 
-  test("when the election is finished nobody is refused: who is ahead is truncated", () => {
+  test("after the epoch is accepted, a follower that is ahead is truncated instead of refused", () => {
     const leader = leading(3);
     leader.comes(2, 1);
     leader.acksEpoch(2, 1, "1:8");
@@ -120,7 +120,7 @@ describe("waitForNewLeaderAck", () => {
     expect(logText(history.log)).toBe("1:1-1:8");
   });
 
-  test("an observer is told as well, but does not count", () => {
+  test("an observer also gets UPTODATE, but does not count towards the quorum", () => {
     const leader = leading(3);
     leader.comes(9, 1, false);
     leader.comes(2, 1);
@@ -130,7 +130,7 @@ describe("waitForNewLeaderAck", () => {
     expect(leader.acks(2, "2:0")).toEqual(["serves 2", "9: UPTODATE", "2: UPTODATE"]);
   });
 
-  test("who comes later serves as soon as it has acknowledged, once", () => {
+  test("a late learner gets UPTODATE once, as soon as it acknowledges", () => {
     const leader = inOffice();
     leader.comes(3, 0);
     expect(leader.acksEpoch(3, 0, "1:8")).toEqual(["3: DIFF 1:8 []", "3: NEWLEADER 2"]);
@@ -147,7 +147,7 @@ describe("propose and tryToCommit", () => {
     expect(logText(leader.state.history.committedLog)).toBe("1:1-1:8 2:1-2:2");
   });
 
-  test("in order: an acknowledgement stands for all before it, an older one for nothing new", () => {
+  test("an acknowledgement covers all earlier proposals, and an older one changes nothing", () => {
     const leader = leading(5);
     for (const sid of [2, 3, 4]) leader.comes(sid, 1);
     for (const sid of [2, 3, 4]) leader.acksEpoch(sid, 1, "1:8");
@@ -162,7 +162,7 @@ describe("propose and tryToCommit", () => {
     expect(leader.acks(3, "2:2")).toEqual([]);
   });
 
-  test("an observer hears of it when it is committed, and never earlier", () => {
+  test("an observer receives a transaction only after it is committed", () => {
     const leader = leading(3);
     leader.comes(9, 1, false);
     leader.comes(2, 1);
@@ -175,17 +175,17 @@ describe("propose and tryToCommit", () => {
     expect(leader.acks(2, "2:3")).toEqual(["committed 1 2:3", "9: INFORM 2:3", "2: COMMIT 2:3"]);
   });
 
-  test("a leader alone commits at once", () => {
+  test("a leader that is the only voter commits at once", () => {
     expect(leading(1).write(2)).toEqual(["proposed 2 2:2", "committed 2 2:2"]);
   });
 
-  test("nothing is proposed by a leader that does not serve yet", () => {
+  test("a leader that is not serving yet cannot propose", () => {
     expect(() => leading(3).write(1)).toThrow("does not serve");
   });
 });
 
 describe("startForwarding", () => {
-  test("what is proposed and open goes to a follower before NEWLEADER, not to an observer", () => {
+  test("uncommitted proposals are sent to a follower before NEWLEADER, but not to an observer", () => {
     const leader = inOffice();
     leader.write(2);
     leader.comes(3, 1);
@@ -194,7 +194,7 @@ describe("startForwarding", () => {
     expect(leader.acksEpoch(9, 1, "1:8")).toEqual(["9: DIFF 1:8 []", "9: NEWLEADER 2"]);
   });
 
-  test("a follower that is not ready gets what is proposed meanwhile, behind what it got", () => {
+  test("a synchronizing follower receives new proposals after its earlier packets", () => {
     const leader = inOffice();
     leader.comes(3, 1);
     leader.acksEpoch(3, 1, "1:8");
@@ -202,13 +202,13 @@ describe("startForwarding", () => {
     expect(leader.acks(2, "2:1")).toEqual(["committed 1 2:1", "2: COMMIT 2:1", "3: COMMIT 2:1"]);
   });
 
-  test("one that has only connected gets nothing", () => {
+  test("a learner that has only connected receives no proposals", () => {
     const leader = inOffice();
     leader.comes(3, 1);
     expect(leader.write(1)).toEqual(["proposed 1 2:1", "2: PROPOSAL 2:1"]);
   });
 
-  test("what was committed meanwhile is in the DIFF", () => {
+  test("transactions committed in the meantime are included in the DIFF", () => {
     const leader = inOffice();
     leader.write(2);
     leader.acks(2, "2:1");
@@ -218,7 +218,7 @@ describe("startForwarding", () => {
 });
 
 describe("zxid rollover", () => {
-  test("counter 0xffffffff forces another election; what fits is proposed before", () => {
+  test("counter 0xffffffff forces a new election, after the transactions that fit are proposed", () => {
     const last = makeZxid(2) + 0xffff_fffcn;
     const history = { ...disk("", { snapshot: "2:0", epoch: 2 }), zxid: last, processed: last };
     const followers = new Map([[2, { zxid: last, votes: true }]]);
@@ -232,7 +232,7 @@ describe("zxid rollover", () => {
   });
 });
 
-test("a leader put in office has committed what a quorum has, unless it is said", () => {
+test("by default, an initial leader has committed the transactions that a quorum has", () => {
   const followers = new Map([
     [2, { zxid: z("1:6"), votes: true }],
     [3, { zxid: z("1:4"), votes: true }],

@@ -39,7 +39,7 @@ const newLeader = { kind: "NEWLEADER", epoch: 2 } as const;
 const upToDate = { kind: "UPTODATE" } as const;
 
 describe("registerWithLeader", () => {
-  test("it says what epoch it has accepted", () => {
+  test("a learner reports its accepted epoch", () => {
     expect(registrationPacket(learner({ accepted: 3 }).state)).toEqual({
       kind: "FOLLOWERINFO",
       acceptedEpoch: 3,
@@ -53,11 +53,11 @@ describe("registerWithLeader", () => {
     expect(one.state.history).toMatchObject({ acceptedEpoch: 5, currentEpoch: 1 });
   });
 
-  test("the one that it has accepted already is acknowledged with -1", () => {
+  test("an epoch that is already accepted is acknowledged with -1", () => {
     expect(learner({ accepted: 2 }).hears({ kind: "LEADERINFO", epoch: 2 })).toEqual(["9: ACKEPOCH -1 1:8"]);
   });
 
-  test("with a lower one it leaves", () => {
+  test("a learner leaves a leader with a lower epoch", () => {
     const one = learner({ accepted: 3 });
     expect(one.hears({ kind: "LEADERINFO", epoch: 2 })).toEqual(["leave leader-behind"]);
     expect(one.state.history.acceptedEpoch).toBe(3);
@@ -65,7 +65,7 @@ describe("registerWithLeader", () => {
 });
 
 describe("a DIFF", () => {
-  test("is written with NEWLEADER, then currentEpoch, then the acknowledgement", () => {
+  test("on NEWLEADER, a learner writes the DIFF, then currentEpoch, and then acknowledges", () => {
     const one = syncing();
     expect(one.hears(diff("2:1", "2:1"))).toEqual(["DIFF behind 1:8>2:1 -[] +[2:1]"]);
     expect(logText(historyAfterShutdown(one.state).log)).toBe("1:1-1:8");
@@ -75,7 +75,7 @@ describe("a DIFF", () => {
     expect(one.state.history).toMatchObject({ currentEpoch: 2, snapshot: 0n, zxid: z("2:1") });
   });
 
-  test("without content leaves its last zxid, though the epoch has begun", () => {
+  test("an empty DIFF keeps the last zxid, although a new epoch has begun", () => {
     const one = syncing();
     expect(one.hears({ ...diff("1:8", ""), why: "same" })).toEqual(["DIFF same 1:8>1:8 -[] +[]"]);
     one.hears(newLeader);
@@ -85,7 +85,7 @@ describe("a DIFF", () => {
 });
 
 describe("a TRUNC", () => {
-  test("is done at once; a snapshot comes with NEWLEADER", () => {
+  test("a TRUNC takes effect at once, and a snapshot is taken on NEWLEADER", () => {
     const one = syncing();
     expect(one.hears(trunc("1:6"))).toEqual(["TRUNC ahead 1:8>1:6 -[1:7-1:8] +[]"]);
     expect(logText(historyAfterShutdown(one.state).log)).toBe("1:1-1:6");
@@ -93,7 +93,7 @@ describe("a TRUNC", () => {
     expect(zxidText(one.state.history.snapshot)).toBe("1:6");
   });
 
-  test("goes on with what the leader has instead", () => {
+  test("the leader's transactions follow a TRUNC", () => {
     const one = syncing();
     expect(one.hears(trunc("1:6", "1:7 2:1"))).toEqual(["TRUNC ahead 1:8>2:1 -[1:7-1:8] +[1:7 2:1]"]);
     one.hears(newLeader);
@@ -103,7 +103,7 @@ describe("a TRUNC", () => {
 });
 
 describe("a SNAP", () => {
-  test("brings what the leader's tree has beside its log", () => {
+  test("a SNAP includes transactions that are only in the leader's data tree", () => {
     const one = syncing();
     const told = one.hears(snap("2:0", "1:1-1:7", "1:9"));
     expect(told).toEqual(["SNAP too-far 1:8>2:0 -[1:8] +[] in the tree [1:9]"]);
@@ -111,7 +111,7 @@ describe("a SNAP", () => {
     expect(logText(one.state.history.treeOnly)).toBe("1:9");
   });
 
-  test("ends with the leader's zxid, and is written with NEWLEADER", () => {
+  test("a SNAP ends at the leader's zxid and is written on NEWLEADER", () => {
     const one = syncing();
     expect(one.hears(snap("2:0", "1:1-1:7 1:10"))).toEqual(["SNAP too-far 1:8>2:0 -[1:8] +[1:10]"]);
     one.hears(newLeader);
@@ -120,7 +120,7 @@ describe("a SNAP", () => {
     expect(committedLog).toEqual([]);
   });
 
-  test("is lost when the learner leaves before NEWLEADER", () => {
+  test("a SNAP is lost if the learner leaves before NEWLEADER", () => {
     const one = syncing();
     one.hears(snap("2:0", "1:1-1:7"));
     const left = historyAfterShutdown(one.state);
@@ -129,8 +129,8 @@ describe("a SNAP", () => {
   });
 });
 
-describe("what comes before UPTODATE", () => {
-  test("committed before NEWLEADER: it is written with that", () => {
+describe("proposals that arrive before UPTODATE", () => {
+  test("a proposal committed before NEWLEADER is written on NEWLEADER", () => {
     const one = syncing();
     one.hears({ ...diff("1:8", ""), why: "same" });
     expect(one.hears(proposal("2:1-2:2"))).toEqual([]);
@@ -139,7 +139,7 @@ describe("what comes before UPTODATE", () => {
     expect(logText(one.state.history.log)).toBe("1:1-1:8 2:1");
   });
 
-  test("not committed: up to 3.8.6 and 3.9.2 it is logged with NEWLEADER, up to 3.8.4 and 3.9.1 after the epoch", () => {
+  test("up to 3.8.6 and 3.9.2 an uncommitted proposal is logged on NEWLEADER, up to 3.8.4 and 3.9.1 after the epoch", () => {
     const hears = (order: SyncOrder) => {
       const one = syncing({ order });
       one.hears(diff("1:8", ""));
@@ -153,7 +153,7 @@ describe("what comes before UPTODATE", () => {
     ]);
   });
 
-  test("not committed: from 3.9.3 on it is logged and acknowledged once UPTODATE has come", () => {
+  test("since 3.9.3, an uncommitted proposal is logged and acknowledged after UPTODATE", () => {
     const one = syncing();
     one.hears(diff("1:8", ""));
     one.hears(proposal("2:1"));
@@ -166,7 +166,7 @@ describe("what comes before UPTODATE", () => {
     expect([zxid, processed].map(zxidText)).toEqual(["2:2", "2:1"]);
   });
 
-  test("an observer logs what it was informed of, and acknowledges nothing of it", () => {
+  test("an observer logs INFORM packets without acknowledging them", () => {
     const one = syncing({ votes: false });
     one.hears(diff("1:8", ""));
     one.hears(newLeader);
@@ -183,7 +183,7 @@ describe("in broadcast", () => {
     return one;
   }
 
-  test("a follower logs and acknowledges at once, and applies what is committed", () => {
+  test("a follower logs and acknowledges proposals at once, and applies them when they are committed", () => {
     const one = serving();
     expect(one.hears(proposal("2:1-2:3"))).toEqual(["logged 3 2:3", "9: ACK 2:3"]);
     one.hears(commit("2:2"));
@@ -191,7 +191,7 @@ describe("in broadcast", () => {
     expect([zxid, processed].map(zxidText)).toEqual(["2:3", "2:2"]);
   });
 
-  test("an observer logs what is committed already", () => {
+  test("an observer logs transactions that are already committed", () => {
     expect(serving(false).hears({ kind: "INFORM", log: logOf("2:1-2:2") })).toEqual(["logged 2 2:2"]);
   });
 });

@@ -44,7 +44,7 @@ function plain(log: TransactionLog): bigint[] {
   );
 }
 
-test("everything is asked of runs as it would be asked of single zxids", () => {
+test("operations on zxid ranges agree with the same operations on single zxids", () => {
   const zxid = fc.tuple(fc.nat(4), fc.nat(7)).map(([epoch, counter]) => z(`${epoch}:${counter}`));
   fc.assert(
     fc.property(some, some, zxid, fc.nat(20), (one, other, at, count) => {

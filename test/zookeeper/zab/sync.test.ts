@@ -33,7 +33,7 @@ describe("a leader that has proposals from 1:3 to 1:8 in memory", () => {
   ])("%s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
 });
 
-describe("a leader whose proposals are of two epochs, 1:3 to 1:5 and 2:1 to 2:2", () => {
+describe("a leader with proposals from two epochs, 1:3 to 1:5 and 2:1 to 2:2", () => {
   const leader = disk("1:1-1:5 2:1-2:2", { snapshot: "1:2" });
 
   test.each([
@@ -47,14 +47,14 @@ describe("a leader whose proposals are of two epochs, 1:3 to 1:5 and 2:1 to 2:2"
     ["2:0", "DIFF 2:2 new-epoch [2:1-2:2] 2:2"],
   ])("%s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
 
-  test("a TRUNC within an epoch, with what the leader has instead", () => {
+  test("a follower that diverged within an epoch gets a TRUNC and then the leader's proposals", () => {
     // The first in memory above 2:4 is 2:6, before it stands 2:2.
     const gap = disk("1:1-1:5 2:1-2:2 2:6-2:7", { snapshot: "1:2" });
     expect(plan("2:4", gap)).toBe("TRUNC 2:2 diverged [2:6-2:7] 2:7");
   });
 });
 
-describe("a leader that serves, and has proposed nothing in its epoch 2", () => {
+describe("a serving leader that has proposed nothing in its epoch 2", () => {
   test.each([
     // peerLastZxid == lastProcessedZxid
     ["2:0", "DIFF 2:0 same [] 2:0"],
@@ -74,19 +74,19 @@ describe("a leader that serves, and has proposed nothing in its epoch 2", () => 
   });
 });
 
-test("only what the leader has applied counts: what is proposed and open follows later", () => {
+test("only applied transactions count, and uncommitted proposals follow later", () => {
   const leader = { ...disk("1:1-1:8"), processed: z("1:6"), committedLog: disk("1:1-1:6").committedLog };
   expect(plan("1:6", leader)).toBe("DIFF 1:6 same [] 1:6");
   expect(plan("1:8", leader)).toBe("TRUNC 1:6 ahead [] 1:6");
 });
 
-test("commitLogCount is how many a follower may lack", () => {
+test("commitLogCount is the number of transactions that a follower may lack", () => {
   const leader = disk("1:1-1:600", { count: 500 });
   expect(plan("1:100", leader)).toMatch(/^DIFF 1:600 behind \[1:101-1:600\]/);
   expect(plan("1:99", leader)).toMatch(/^SNAP/);
 });
 
-describe("what memory no longer has is read from the newest log file (getProposalsFromTxnLog)", () => {
+describe("transactions that are no longer in memory are read from the newest log file (getProposalsFromTxnLog)", () => {
   const log = { snapshot: "1:5", files: ["1:1", "1:4"] };
 
   test.each([
@@ -97,7 +97,7 @@ describe("what memory no longer has is read from the newest log file (getProposa
     ["1:3", "SNAP 1:8 too-far [] 1:8"],
   ])("%s: %s", (follower, expected) => expect(plan(follower, disk("1:1-1:8", log))).toBe(expected));
 
-  test("the only file is the one that a search for its first zxid finds, too", () => {
+  test("if there is only one log file, it also serves a follower at its first zxid", () => {
     const leader = disk("1:4-1:8", { snapshot: "1:5", files: ["1:4"] });
     expect(plan("1:4", leader)).toBe("DIFF 1:8 behind [1:5-1:8] 1:8");
     expect(plan("1:3", leader)).toBe("SNAP 1:8 too-far [] 1:8");

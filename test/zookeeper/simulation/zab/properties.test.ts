@@ -10,17 +10,21 @@ import { verifierOf } from "../arbitrary.ts";
 import { type ZabRun, zabRun } from "./arbitrary.ts";
 import { ZabCheck } from "./check.ts";
 
-test("nothing committed is lost, and everybody comes to what they have as ZooKeeper's servers do", property, () => {
-  fc.assert(
-    fc.property(zabRun, ({ cluster, committed }) => {
-      const check = new ZabCheck(traceHeader(cluster), { committed });
-      check.finish(simulate(cluster, (event) => check.add(event)));
-    }),
-    runs(200),
-  );
-});
+test(
+  "no committed transaction is lost, and every server gets its data as a real ZooKeeper server would",
+  property,
+  () => {
+    fc.assert(
+      fc.property(zabRun, ({ cluster, committed }) => {
+        const check = new ZabCheck(traceHeader(cluster), { committed });
+        check.finish(simulate(cluster, (event) => check.add(event)));
+      }),
+      runs(200),
+    );
+  },
+);
 
-test("once nothing fails any more, a write is committed, and all come to have it", property, () => {
+test("after the last fault, a write is committed and reaches every server", property, () => {
   fc.assert(
     fc.property(zabRun, (run) => {
       const cluster = recovered(run);
