@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { patience as maxBytesBeforeText } from "../src/app/files/binary-stream-guard.ts";
 import { maxRuns } from "../src/app/run/compare.ts";
-import { deepest as maxPathParts } from "../src/archives/archive.ts";
+import { maxPathDepth as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
-import { harmless, mostTimes } from "../src/archives/unpack-limit.ts";
+import { alwaysAllowedBytes, maxRatio } from "../src/archives/unpack-limit.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxTasks } from "../src/deployment/compose.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
@@ -74,7 +74,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "election lines read ahead to find members and clock skew": [windowOfOne, windowOfAll],
   "size of a configuration file": [maxConfig],
   "bytes before the first text": [maxBytesBeforeText],
-  "unpacked size": [harmless, mostTimes],
+  "unpacked size": [alwaysAllowedBytes, maxRatio],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],
   // This limit has no constant: test/app/files/mount-archives.test.ts checks the behaviour.

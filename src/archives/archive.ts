@@ -36,14 +36,14 @@ type Kind = "file" | "directory";
 /** The number of leading bytes used to detect a file's type. */
 export const headBytes = 1 << 16;
 /** The maximum directory depth. Deeper entries are skipped. */
-export const deepest = 64;
+export const maxPathDepth = 64;
 
 /** Matches programs, web pages and images, whose contents are never needed. */
-const ofNoUse = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;
+const irrelevantFile = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;
 
 /** Returns how many leading bytes to read from a file with this name. */
 export function headLengthFor(name: Uint8Array): number {
-  return ofNoUse.test(Buffer.from(name.subarray(-8)).toString("latin1")) ? 0 : headBytes;
+  return irrelevantFile.test(Buffer.from(name.subarray(-8)).toString("latin1")) ? 0 : headBytes;
 }
 
 /** The files of an archive, indexed by path. */
@@ -63,10 +63,10 @@ export class Archive {
   constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;
     this.#isBroken = isBroken;
-    const names = textsOf(stored.map(({ name }) => name));
+    const names = decodeNames(stored.map(({ name }) => name));
     for (const [at, file] of stored.entries()) {
-      const parts = partsOf(names[at] ?? "");
-      if (parts.length === 0 || parts.length > deepest || parts.includes("__MACOSX")) continue;
+      const parts = splitPath(names[at] ?? "");
+      if (parts.length === 0 || parts.length > maxPathDepth || parts.includes("__MACOSX")) continue;
       for (let depth = 0; depth < parts.length; depth++) {
         const folder = parts.slice(0, depth).join("/");
         const inIt = this.#folders.get(folder) ?? new Map<string, Kind>();
@@ -161,7 +161,7 @@ async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
 }
 
 /** Splits a path. Like tar and unzip, it drops ".." and leading slashes, so no entry is outside the archive. */
-function partsOf(name: string): string[] {
+function splitPath(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");
   return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(escapeControlCharacters);
 }
@@ -169,7 +169,7 @@ function partsOf(name: string): string[] {
 /**
  * Decodes file names. They all use the encoding of one system, and detection is more reliable on all of them together.
  */
-function textsOf(names: readonly Uint8Array[]): string[] {
+function decodeNames(names: readonly Uint8Array[]): string[] {
   const others = names.filter((name) => !isUtf8(name));
   const encoding = others.length === 0 ? undefined : detectChineseEncoding(Buffer.concat(others));
   return names.map((name) => new TextDecoder(isUtf8(name) ? "utf-8" : (encoding ?? "latin1")).decode(name));

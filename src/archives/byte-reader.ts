@@ -9,7 +9,7 @@ export async function readByteRange(raw: ByteSource, from: number, to: number): 
 }
 
 /** The read block size. Reading through this many bytes costs about as much as reopening at a later offset. */
-const fewBytes = 1 << 18;
+const blockBytes = 1 << 18;
 
 /** Buffers a byte source, so that many small reads at nearby offsets need only one real read. */
 export class BufferedReader {
@@ -30,7 +30,7 @@ export class BufferedReader {
   async behind(from: number, least: number): Promise<Buffer> {
     const end = Math.min(from + least, this.#raw.length ?? Number.POSITIVE_INFINITY);
     if (from < this.#from || end > this.#from + this.#bytes.length) {
-      this.#bytes = await readByteRange(this.#raw, from, from + Math.max(least, fewBytes));
+      this.#bytes = await readByteRange(this.#raw, from, from + Math.max(least, blockBytes));
       this.#from = from;
     }
     return this.#bytes.subarray(from - this.#from);
@@ -60,7 +60,7 @@ export class SequentialReader {
 
   async skip(count: number): Promise<void> {
     const { length } = this.#raw ?? {};
-    if (this.#raw && length !== undefined && count > this.#piece.length + fewBytes) {
+    if (this.#raw && length !== undefined && count > this.#piece.length + blockBytes) {
       await this.close();
       this.at = Math.min(this.at + count, length);
       this.#piece = new Uint8Array(0);
@@ -101,34 +101,34 @@ export class SequentialReader {
 }
 
 /** Streams a source in blocks. The file is closed between blocks, because the consumer may never ask for the next. */
-async function* inSteps(raw: ByteSource): AsyncGenerator<Uint8Array> {
+async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
   const { length = 0 } = raw;
-  for (let at = 0; at < length; at += fewBytes) yield await readByteRange(raw, at, Math.min(length, at + fewBytes));
+  for (let at = 0; at < length; at += blockBytes) yield await readByteRange(raw, at, Math.min(length, at + blockBytes));
 }
 
 /** The maximum number of suspended readers to keep. Each one holds a decompressor's memory. */
-const mostStops = 8;
+const maxSuspendedReaders = 8;
 
 /** Reads ranges of a stream that can only be decompressed from its start. Each read resumes the nearest earlier one. */
 export class RestartableReader {
   readonly #begin: () => AsyncIterable<Uint8Array>;
   /** The suspended readers, sorted by offset. */
-  #stopped: SequentialReader[] = [];
+  #suspended: SequentialReader[] = [];
 
   /** @param unpack decompresses the source's bytes */
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
-    this.#begin = () => unpack(inSteps(raw));
+    this.#begin = () => unpack(readInBlocks(raw));
   }
 
   async *part(from: number, to: number): AsyncGenerator<Uint8Array> {
-    const nearest = this.#stopped.findLast(({ at }) => at <= from);
-    this.#stopped = this.#stopped.filter((bytes) => bytes !== nearest);
+    const nearest = this.#suspended.findLast(({ at }) => at <= from);
+    this.#suspended = this.#suspended.filter((bytes) => bytes !== nearest);
     const bytes = nearest ?? new SequentialReader(this.#begin());
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
-    const stopped = [...this.#stopped, bytes].sort((a, b) => a.at - b.at);
+    const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
     // Drop the readers with the highest offsets, because they can serve the fewest later reads.
-    this.#stopped = stopped.slice(0, mostStops);
-    for (const one of stopped.slice(mostStops)) await one.close();
+    this.#suspended = stopped.slice(0, maxSuspendedReaders);
+    for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }
 }

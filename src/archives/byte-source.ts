@@ -8,8 +8,8 @@ export interface ByteSource {
 
 /** Thrown if compressed data is truncated or damaged. */
 export class BrokenArchiveError extends Error {
-  /** @param isTold true if the damage has already been reported for the enclosing archive */
-  constructor(readonly isTold = false) {
+  /** @param isReported true if the damage has already been reported for the enclosing archive */
+  constructor(readonly isReported = false) {
     super();
   }
 }

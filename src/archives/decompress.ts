@@ -23,7 +23,7 @@ export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGener
 /** Decompresses raw deflate data, as stored in a zip archive. */
 export async function* inflateRawStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const { createInflateRaw } = await import("node:zlib");
-  const inflate = unpacking(createInflateRaw({ chunkSize }));
+  const inflate = wrapZlibStream(createInflateRaw({ chunkSize }));
   try {
     for await (const piece of pieces) yield* inflate.unpack(piece);
     yield* inflate.end();
@@ -39,19 +39,19 @@ interface Gunzip {
 }
 
 /** The input size per write. Deflate expands at most about 1,000 times, so the output still fits in memory. */
-const packedBytes = 16 << 10;
+const inputChunkBytes = 16 << 10;
 /** The output chunk size for node:zlib, in bytes. Each chunk has the overhead of decompressing about 10,000 bytes. */
 const chunkSize = 128 << 10;
 
 async function startGunzip(): Promise<Gunzip> {
   const { createGunzip } = await import("node:zlib");
-  return unpacking(createGunzip({ chunkSize }));
+  return wrapZlibStream(createGunzip({ chunkSize }));
 }
 
 /**
  * Wraps a zlib stream so that all output is delivered before an error is thrown. Iterating the stream would lose it.
  */
-function unpacking(gunzip: ReturnType<typeof createGunzip>): Gunzip {
+function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
   // A failed write never calls its callback, so the error handler must resume the writer.
@@ -68,10 +68,10 @@ function unpacking(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   }
   return {
     async *unpack(piece) {
-      for (let at = 0; at < piece.length; at += packedBytes) {
+      for (let at = 0; at < piece.length; at += inputChunkBytes) {
         await new Promise<void>((done) => {
           goOn = done;
-          gunzip.write(piece.subarray(at, at + packedBytes), () => done());
+          gunzip.write(piece.subarray(at, at + inputChunkBytes), () => done());
         });
         yield* take();
       }

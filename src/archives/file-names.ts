@@ -2,9 +2,9 @@
 import { shellQuote } from "../text/shell-quote.ts";
 
 /** Matches the archive types that can be read without extracting them. */
-const read = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
+const supportedArchive = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
 /** The commands that unpack unsupported archives, by extension. Their first bytes would reveal only the compression. */
-const others: readonly (readonly [ending: RegExp, command: string])[] = [
+const unpackCommands: readonly (readonly [ending: RegExp, command: string])[] = [
   [/\.(?:tar\.xz|txz)$/i, "tar xJf"],
   [/\.(?:tar\.bz2|tbz2?)$/i, "tar xjf"],
   [/\.(?:tar\.zst|tzst)$/i, "tar --zstd -xf"],
@@ -16,13 +16,13 @@ const others: readonly (readonly [ending: RegExp, command: string])[] = [
 /**
  * Matches software releases, which are not opened. ZooKeeper's own contains a zoo_sample.cfg that is not a real setup.
  */
-const program =
+const softwareRelease =
   /^(?:(?:apache-)?zookeeper-\d+\.\d+\.\d+|kafka_\d|(?:open)?jdk|jre|node-v\d|apache-\w+-\d)(?!.*(?:logs?|data|backup|conf)\b)/i;
 
 /** Checks whether a file is named like an archive that may contain logs. */
 export function isArchiveName(path: string): boolean {
   const name = path.replace(/^.*\//s, "");
-  return read.test(name) && !program.test(name);
+  return supportedArchive.test(name) && !softwareRelease.test(name);
 }
 
 /** For one part of a split archive, returns the name of the whole archive and the command that joins the parts. */
@@ -38,5 +38,5 @@ export function parseSplitArchiveName(part: string): { readonly whole: string; r
 
 /** Returns the unpack command, without the file name, for an unsupported archive type. Otherwise undefined. */
 export function unpackCommandForName(name: string): string | undefined {
-  return others.find(([ending]) => ending.test(name))?.[1];
+  return unpackCommands.find(([ending]) => ending.test(name))?.[1];
 }

@@ -4,27 +4,27 @@ import type { ByteSource } from "./byte-source.ts";
 
 /** The maximum amount of compressed data in memory, in MB. For logs, this is several GB uncompressed. */
 export const maxMegabytes = 256;
-const mostBytes = maxMegabytes * 1e6;
+const maxBytes = maxMegabytes * 1e6;
 
 /** A memory budget for the first bytes of every archived file, and for the whole contents of some. */
 export class MemoryBudget {
-  readonly #most: number;
+  readonly #limit: number;
   #bytes = 0;
 
-  constructor(most = mostBytes) {
-    this.#most = most;
+  constructor(most = maxBytes) {
+    this.#limit = most;
   }
 
   /** True while there is room for whole files. The last quarter of the budget is reserved for first bytes. */
   get isWide(): boolean {
-    return this.#bytes < this.#most * 0.75;
+    return this.#bytes < this.#limit * 0.75;
   }
 
   /**
    * Returns a copy of the bytes, or an empty array if the budget is used up. A view would keep a larger buffer alive.
    */
   keep(packed: Uint8Array): Uint8Array {
-    if (this.#bytes >= this.#most) return new Uint8Array(0);
+    if (this.#bytes >= this.#limit) return new Uint8Array(0);
     this.#bytes += packed.length;
     return new Uint8Array(packed);
   }
@@ -37,7 +37,7 @@ export async function bufferInMemory(file: string, pieces: AsyncIterable<Uint8Ar
   for await (const piece of pieces) {
     if (piece.length > 0) parts.push(new Uint8Array(piece));
     length += piece.length;
-    if (length > mostBytes) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
+    if (length > maxBytes) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
   }
   return {
     length,

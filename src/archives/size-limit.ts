@@ -4,7 +4,7 @@ import { InputError } from "../errors/input-error.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
 import { decompress } from "./decompress.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./sniff.ts";
-import { exceedsSizeLimit, harmless, mostTimes } from "./unpack-limit.ts";
+import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
 
 /** The first bytes are never held back, because many callers need only the start of a file. */
 const passedAtOnce = 256 << 10;
@@ -12,7 +12,7 @@ const stepBytes = 16 << 10;
 /** If more output than this would be held back, it is discarded and later unpacked again. */
 const maxHeldBytes = 16 << 20;
 /** After this many packed bytes, too high a ratio exceeds the limit at once, so no output needs to be held back. */
-const decidingBytes = harmless / mostTimes;
+const decidingBytes = alwaysAllowedBytes / maxRatio;
 
 /**
  * Decompresses a stream and enforces the limit on its unpacked size.
@@ -48,7 +48,7 @@ export async function* decompressWithLimit(
         const isDecided = input.isPacked === false || input.taken > decidingBytes;
         if (isDecided) input.forget();
         // The last step may not be unpacked yet, so it does not count.
-        if (isDecided || made <= passedAtOnce || made <= (input.taken - stepBytes) * mostTimes) {
+        if (isDecided || made <= passedAtOnce || made <= (input.taken - stepBytes) * maxRatio) {
           delivered = made;
           yield* held.splice(0);
         } else if (made - delivered > maxHeldBytes) {

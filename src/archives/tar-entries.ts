@@ -28,7 +28,7 @@ export async function readTarEntries(
   const isPipe = !("part" in source);
   const parts = isPipe ? undefined : kind === "tar" ? source : new RestartableReader(source, unpack);
   const bytes = new SequentialReader(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
-  const members = readTarMembers(bytes, (name, length) => heldOf(name, length, bytes, room, parts !== source));
+  const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, room, parts !== source));
   const files: ArchiveEntry[] = [];
   const byName = new Map<string, ArchiveEntry>();
   const add = (stored: ArchiveEntry) => {
@@ -76,7 +76,7 @@ function keyOf(name: Uint8Array): string {
 }
 
 /** The buffered part of a file. Each chunk is compressed separately. */
-interface Held {
+interface BufferedFile {
   readonly head: Uint8Array;
   readonly more: readonly Uint8Array[];
   /** The total uncompressed length of the buffered chunks. */
@@ -91,13 +91,13 @@ const partBytes = 1 << 20;
  *
  * @param isAll if true, also buffers the rest of a file that may be a log, as far as the budget allows
  */
-async function heldOf(
+async function bufferFile(
   name: Uint8Array,
   all: number,
   bytes: SequentialReader,
   room: MemoryBudget,
   isAll: boolean,
-): Promise<Held> {
+): Promise<BufferedFile> {
   const begin = await bytes.take(Math.min(all, headLengthFor(name)));
   const isGzip = looksLikeGzip(begin);
   const packed = (part: Uint8Array) => room.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));

@@ -22,7 +22,7 @@ export interface TarLink {
 
 const blockBytes = 512;
 /** The maximum size of an extended header or a sparse map, in bytes. Real archives stay far below it. */
-const mostOfHeader = 1 << 20;
+const maxHeaderBytes = 1 << 20;
 
 /** Checks whether the first block has a valid tar checksum, which even the oldest tar formats have. */
 export function looksLikeTar(bytes: Uint8Array): boolean {
@@ -40,7 +40,7 @@ export async function* readTarMembers<Taken>(
   take: (name: Uint8Array, length: number) => Promise<Taken>,
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
-    let said: Said = {};
+    let said: ExtendedHeader = {};
     /** The size declared by the previous link or directory, whose data may or may not follow. */
     let unsure = 0;
     for (;;) {
@@ -55,12 +55,12 @@ export async function* readTarMembers<Taken>(
         continue;
       }
       const type = String.fromCharCode(header[156] ?? 0);
-      const stored = numberIn(header, 124, 12);
+      const stored = parseNumber(header, 124, 12);
       if (type === "L" || type === "K" || type === "x") {
-        if (stored > mostOfHeader) return false;
+        if (stored > maxHeaderBytes) return false;
         const text = await bytes.take(stored);
         await bytes.skip(padding(stored));
-        if (type === "x") said = { ...said, ...saidIn(text) };
+        if (type === "x") said = { ...said, ...parsePaxRecords(text) };
         else said = { ...said, [type === "L" ? "name" : "target"]: untilZero(text) };
         continue;
       }
@@ -72,7 +72,7 @@ export async function* readTarMembers<Taken>(
       let hasMore = type === "S" && header[482] === 1;
       while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
       const length = said.length ?? stored;
-      const name = said.name ?? nameIn(header);
+      const name = said.name ?? parseName(header);
       const { isMapped } = said;
       if (type === "1") yield { name, target: said.target ?? untilZero(header.subarray(157, 257)) };
       said = {};
@@ -97,7 +97,7 @@ export async function* readTarMembers<Taken>(
 }
 
 /** Values from extended headers, which hold what does not fit in the regular header that follows. */
-interface Said {
+interface ExtendedHeader {
   readonly name?: Uint8Array;
   /** The name that a link points to. */
   readonly target?: Uint8Array;
@@ -110,8 +110,8 @@ const slash = 0x2f;
 const latin = new TextDecoder("latin1");
 
 /** Parses pax records such as `27 path=zk1/zookeeper.log`, each of which starts with its length. */
-function saidIn(text: Uint8Array): Said {
-  const said: { -readonly [Key in keyof Said]: Said[Key] } = {};
+function parsePaxRecords(text: Uint8Array): ExtendedHeader {
+  const said: { -readonly [Key in keyof ExtendedHeader]: ExtendedHeader[Key] } = {};
   for (let at = 0; at < text.length; ) {
     const [all = "", digits, key] = /^(\d{1,7}) ([^=]+)=/.exec(latin.decode(text.subarray(at, at + 200))) ?? [];
     const length = Number(digits);
@@ -133,7 +133,7 @@ function saidIn(text: Uint8Array): Said {
  */
 async function skipMap(bytes: SequentialReader): Promise<void> {
   let text = "";
-  for (let lines = 1; text.split("\n").length <= lines && text.length < mostOfHeader; ) {
+  for (let lines = 1; text.split("\n").length <= lines && text.length < maxHeaderBytes; ) {
     const block = latin.decode(await bytes.take(blockBytes));
     if (block === "") return;
     text += block;
@@ -141,7 +141,7 @@ async function skipMap(bytes: SequentialReader): Promise<void> {
   }
 }
 
-function nameIn(header: Uint8Array): Uint8Array {
+function parseName(header: Uint8Array): Uint8Array {
   const name = untilZero(header.subarray(0, 100));
   // Only POSIX archives have a name prefix here. GNU tar stores timestamps in this field.
   const isPosix = latin.decode(header.subarray(257, 263)) === "ustar\0";
@@ -164,12 +164,12 @@ function isHeader(header: Uint8Array): boolean {
     sum += counted;
     signed += counted > 127 ? counted - 256 : counted;
   }
-  const said = numberIn(header, 148, 8);
+  const said = parseNumber(header, 148, 8);
   return said > 0 && (said === sum || said === signed);
 }
 
 /** Parses a numeric header field: octal digits, or base 256 for large values. */
-function numberIn(header: Uint8Array, from: number, length: number): number {
+function parseNumber(header: Uint8Array, from: number, length: number): number {
   const field = header.subarray(from, from + length);
   const [first = 0] = field;
   if (first >= 0x80) return field.subarray(1).reduce((all, byte) => all * 256 + byte, first & 0x3f);

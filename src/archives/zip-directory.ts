@@ -24,7 +24,7 @@ const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end
 const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
 /** The maximum length of the comment after the end record. */
 const longestComment = 0xffff;
-const unsaid = 0xffffffff;
+const zip64Marker = 0xffffffff;
 
 /** Returns the regular files in a zip archive, and whether the archive is complete. */
 export async function readZipDirectory(
@@ -36,17 +36,17 @@ export async function readZipDirectory(
   const tail = await readByteRange(raw, from, length);
   for (let at = tail.length - endBytes; at >= 0; at--) {
     if (tail.readUInt32LE(at) !== signature.end) continue;
-    const list = await listAt(raw, tail, from, at);
-    if (list) return { members: listedIn(list.bytes, list.shift), isWhole: true };
+    const list = await readCentralDirectory(raw, tail, from, at);
+    if (list) return { members: parseCentralDirectory(list.bytes, list.shift), isWhole: true };
   }
-  return { members: await oneByOne(near, length), isWhole: false };
+  return { members: await scanLocalHeaders(near, length), isWhole: false };
 }
 
 /**
  * Reads the central directory for the end record at `at`, or returns undefined if it is invalid. `shift` is the length
  * of any data before the archive, which must be added to all offsets.
  */
-async function listAt(raw: ByteSource, tail: Buffer, from: number, at: number) {
+async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
@@ -64,7 +64,7 @@ async function listAt(raw: ByteSource, tail: Buffer, from: number, at: number) {
   return size === 0 || (bytes.length > 4 && bytes.readUInt32LE(0) === signature.listed) ? { bytes, shift } : undefined;
 }
 
-function listedIn(list: Buffer, shift: number): ZipMember[] {
+function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
   const members: ZipMember[] = [];
   for (let at = 0; at + 46 <= list.length && list.readUInt32LE(at) === signature.listed; ) {
     const nameEnd = at + 46 + list.readUInt16LE(at + 28);
@@ -77,7 +77,7 @@ function listedIn(list: Buffer, shift: number): ZipMember[] {
       packed: list.readUInt32LE(at + 20),
       at: list.readUInt32LE(at + 42),
     };
-    const { name = list.subarray(at + 46, nameEnd), ...long } = saidIn(more, said);
+    const { name = list.subarray(at + 46, nameEnd), ...long } = parseExtraFields(more, said);
     const flags = list.readUInt16LE(at + 8);
     const sizes = { ...said, ...long };
     const how = { method: list.readUInt16LE(at + 10), isEncrypted: (flags & 1) === 1, isCut: false };
@@ -90,13 +90,13 @@ function listedIn(list: Buffer, shift: number): ZipMember[] {
 type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 
 /** Parses the extra fields: Zip64 sizes and offsets, and the UTF-8 version of a name in another encoding. */
-function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
+function parseExtraFields(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
   for (let at = 0; at + 4 <= more.length; ) {
     const field = more.subarray(at + 4, at + 4 + more.readUInt16LE(at + 2));
     const kind = more.readUInt16LE(at);
     if (kind === 0x7075 && field.length > 5) found.name = field.subarray(5);
-    const wide = (["length", "packed", "at"] as const).filter((key) => said[key] === unsaid);
+    const wide = (["length", "packed", "at"] as const).filter((key) => said[key] === zip64Marker);
     if (kind === 1)
       for (const [place, key] of wide.entries()) if (place * 8 + 8 <= field.length) found[key] = long(field, place * 8);
     at += 4 + field.length;
@@ -105,7 +105,7 @@ function saidIn(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
 }
 
 /** Lists the members from their local headers, for an archive without a central directory. */
-async function oneByOne(near: BufferedReader, end: number): Promise<ZipMember[]> {
+async function scanLocalHeaders(near: BufferedReader, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
   // The first member follows a marker of 4 bytes if the archive was written by `zip -s`.
   const first = (await signatureAt(near, 0)) === signature.member ? 0 : 4;
@@ -116,30 +116,30 @@ async function oneByOne(near: BufferedReader, end: number): Promise<ZipMember[]>
     const start = nameEnd + header.readUInt16LE(28);
     const name = new Uint8Array(await near.part(at + 30, nameEnd));
     const said = { length: header.readUInt32LE(22), packed: header.readUInt32LE(18), at: 0 };
-    const sizes = { ...said, ...saidIn(await near.part(nameEnd, start), said) };
+    const sizes = { ...said, ...parseExtraFields(await near.part(nameEnd, start), said) };
     // A program that writes to a pipe records the sizes after the data, in a data descriptor.
     const isLater = (flags & 8) !== 0 && sizes.packed === 0;
-    const { length, packed } = isLater ? await sizesBehind(near, start, end) : sizes;
+    const { length, packed } = isLater ? await findDataDescriptor(near, start, end) : sizes;
     const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isCut: start + packed > end };
     if (!isFolder(name) && name.length > 0) members.push({ name, ...place, method, isEncrypted: (flags & 1) === 1 });
-    at = await nextFrom(near, start + packed);
+    at = await nextHeaderOffset(near, start + packed);
   }
   return members;
 }
 
 /** The possible lengths of a data descriptor: with 32-bit or 64-bit sizes, and with or without a signature. */
-const gaps = [16, 24, 12, 20];
+const descriptorLengths = [16, 24, 12, 20];
 
 /** Returns the offset of the next header after a member's data, skipping any data descriptor. */
-async function nextFrom(near: BufferedReader, end: number): Promise<number> {
-  for (const gap of gaps) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
+async function nextHeaderOffset(near: BufferedReader, end: number): Promise<number> {
+  for (const gap of descriptorLengths) if (isHeader(await signatureAt(near, end + gap))) return end + gap;
   return end;
 }
 
 /**
  * Finds a member's sizes by searching for a header that follows a data descriptor with the matching compressed size.
  */
-async function sizesBehind(
+async function findDataDescriptor(
   near: BufferedReader,
   start: number,
   end: number,
@@ -156,7 +156,7 @@ async function sizesBehind(
 }
 
 async function sizesBefore(near: BufferedReader, start: number, next: number) {
-  for (const gap of gaps) {
+  for (const gap of descriptorLengths) {
     const isLong = gap >= 20;
     const sizes = await near.part(next - (isLong ? 16 : 8), next);
     const [packed, length] = isLong ? [long(sizes, 0), long(sizes, 8)] : [sizes.readUInt32LE(0), sizes.readUInt32LE(4)];

@@ -56,7 +56,7 @@ export async function readZipEntries(
         if (skipped > 0 && packedInHead === packed) return;
         if (from === undefined) throw new BrokenArchiveError();
         const bytes = raw.part(from, from + packed);
-        yield* without(skipped, method === 8 ? decompressWithLimit(bytes, file, tooMuch, inflateRawStream) : bytes);
+        yield* skipBytes(skipped, method === 8 ? decompressWithLimit(bytes, file, tooMuch, inflateRawStream) : bytes);
       },
     });
   }
@@ -85,7 +85,7 @@ function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly
   }
 }
 
-async function* without(skipped: number, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* skipBytes(skipped: number, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let left = skipped;
   for await (const piece of bytes) {
     if (piece.length > left) yield piece.subarray(left);

@@ -71,7 +71,7 @@ export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known:
   const protocol = kind === "protocol" ? electsBy[word.toLowerCase()] : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
   const near = known.find((name) => isSynonym(word, name)) ?? findClosestWord(word, known);
-  const meant = near === undefined ? partly(word, known) : [near];
+  const meant = near === undefined ? findPartialMatches(word, known) : [near];
   return meant.length > 0 ? ["unknownNear", kind, quote(word), meant] : ["unknownOf", kind, quote(word), known];
 }
 
@@ -80,18 +80,18 @@ function isSynonym(word: string, name: string): boolean {
 }
 
 /** The minimum length of a partial word that gets suggestions. */
-const shortest = 2;
+const minPartialLength = 2;
 /** The maximum number of suggestions. If more words match, none is suggested. */
-const most = 3;
+const maxSuggestions = 3;
 
 /** Returns the known words that start with `word`, or else those that contain it. Returns none if too many match. */
-function partly(word: string, known: readonly string[]): string[] {
+function findPartialMatches(word: string, known: readonly string[]): string[] {
   const typed = word.toLowerCase();
-  if (typed.length < shortest) return [];
+  if (typed.length < minPartialLength) return [];
   const containing = known.filter((candidate) => candidate.toLowerCase().includes(typed));
   const beginning = containing.filter((candidate) => candidate.toLowerCase().startsWith(typed));
   const found = beginning.length > 0 ? beginning : containing;
-  return found.length > most ? [] : found;
+  return found.length > maxSuggestions ? [] : found;
 }
 
 /** Computes the optimal string alignment distance row by row. A swap needs the row before the previous one. */

@@ -32,12 +32,12 @@ export function escapeControlCharacters(text: string): string {
   );
 }
 
-const steering = /[\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/;
-const eachSteering = new RegExp(steering, "g");
+const terminalControl = /[\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/;
+const allTerminalControls = new RegExp(terminalControl, "g");
 
 /** Escapes the remaining terminal control characters in JSON. JSON.stringify escapes only those up to U+001F. */
 export function escapeJsonForTerminal(json: string): string {
-  return steering.test(json) ? json.replace(eachSteering, (char) => escapeControlCharacters(char)) : json;
+  return terminalControl.test(json) ? json.replace(allTerminalControls, (char) => escapeControlCharacters(char)) : json;
 }
 
 function shorten(written: string): string {

@@ -1,8 +1,8 @@
 import type { LocatedError } from "./input-error.ts";
 
 /** If more than this many files have the same problem, only the first few are listed. */
-const mostAlike = 10;
-const firstOnes = 3;
+const maxListedFiles = 10;
+const sampleSize = 3;
 
 /** Shortens a list of errors: if many files have the same problem, keeps the first few and adds a count of the rest. */
 export function summarizeErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
@@ -15,10 +15,10 @@ export function summarizeErrors(faults: readonly LocatedError[]): readonly Locat
   return faults.flatMap((fault, at): LocatedError[] => {
     const kind = kinds[at];
     const count = kind === undefined ? 0 : (counts.get(kind) ?? 0);
-    if (kind === undefined || count <= mostAlike) return [fault];
+    if (kind === undefined || count <= maxListedFiles) return [fault];
     const number = (told.get(kind) ?? 0) + 1;
     told.set(kind, number);
-    if (number > firstOnes) return [];
-    return number < firstOnes ? [fault] : [fault, { fault: ["moreFiles", String(count - firstOnes)] }];
+    if (number > sampleSize) return [];
+    return number < sampleSize ? [fault] : [fault, { fault: ["moreFiles", String(count - sampleSize)] }];
   });
 }

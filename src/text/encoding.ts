@@ -23,12 +23,12 @@ export async function* decodeStream(pieces: AsyncIterable<Uint8Array>): AsyncGen
     if (!decoder) {
       try {
         const text = strict.decode(piece, { stream: true });
-        const latest = joined(open, piece);
-        open = latest.subarray(halfFrom(latest));
+        const latest = concatBytes(open, piece);
+        open = latest.subarray(incompleteCharOffset(latest));
         yield text;
         continue;
       } catch {
-        const bytes = joined(open, piece);
+        const bytes = concatBytes(open, piece);
         decoder = new TextDecoder(detectChineseEncoding(bytes) ?? "utf-8");
         yield decoder.decode(bytes, { stream: true });
         continue;
@@ -82,7 +82,7 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
 }
 
 /** Returns the offset of an incomplete UTF-8 character at the end, or the length if there is none. */
-function halfFrom(bytes: Uint8Array): number {
+function incompleteCharOffset(bytes: Uint8Array): number {
   for (let at = bytes.length - 1; at >= Math.max(0, bytes.length - 3); at--) {
     const byte = bytes[at] as number;
     if (byte < 0x80) return bytes.length;
@@ -106,7 +106,7 @@ export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, coun
       continue;
     }
     const isPause: boolean = chunk.length === 0 && head.length > 0;
-    const bytes: Uint8Array = head.length === 0 && chunk.length >= count ? chunk : joined(head, chunk);
+    const bytes: Uint8Array = head.length === 0 && chunk.length >= count ? chunk : concatBytes(head, chunk);
     head = bytes.length < count && !isPause ? bytes : undefined;
     if (!head) yield bytes;
     if (isPause) yield chunk;
@@ -115,7 +115,7 @@ export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, coun
 }
 
 /** Concatenates into a new array, because a chunk is valid only until the next one is requested. */
-function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
+function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
   const both = new Uint8Array(a.length + b.length);
   both.set(a);
   both.set(b, a.length);

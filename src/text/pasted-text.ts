@@ -7,7 +7,7 @@ export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
 const quoted = /^[^\S\n]*(?:>[^\S\n]?)+/gm;
 
 /** Matches a line start that is not JSON. This includes a bracketed prefix such as a pod name. */
-const otherFront = /^\s*(?:[^\s{[]|\[[\w/.-]+\]\s)/;
+const nonJsonStart = /^\s*(?:[^\s{[]|\[[\w/.-]+\]\s)/;
 
 const fence = /^[^\S\n]*(?:```|~~~)/;
 
@@ -26,10 +26,10 @@ const prompt = /^(?:[\w.-]+@[\w.-]+[^\n$%]*)?[$%❯➜](?:[^\S\n][^\n]*)?$/;
  * positions remain valid.
  */
 export function stripPasteArtifacts(text: string): string {
-  const plain = withoutFronts(text.replace(/\r(?!\n)/g, "\n"));
+  const plain = stripLinePrefixes(text.replace(/\r(?!\n)/g, "\n"));
   const isQuoted = /\S/.test(plain) && !/^[^\S\n]*[^\s>]/m.test(plain);
-  return withoutFence(isQuoted ? plain.replace(quoted, blanked) : plain).replace(/^\s+/gm, (blanks) =>
-    blanks.replace(unicodeSpaces, " "),
+  return stripCodeFence(isQuoted ? plain.replace(quoted, blankOut) : plain).replace(/^\s+/gm, (spaces) =>
+    spaces.replace(unicodeSpaces, " "),
   );
 }
 
@@ -40,27 +40,30 @@ export function mayHavePasteArtifacts(begin: string): boolean {
     isMac ||
     /^[^\S\n]*(?:```|~~~|>)/m.test(begin) ||
     begin.trimStart().length < begin.replace(/^[ \t\r\n]+/, "").length ||
-    (otherFront.test(begin) && /\{.{0,40}"(?:type|cluster)"/su.test(begin))
+    (nonJsonStart.test(begin) && /\{.{0,40}"(?:type|cluster)"/su.test(begin))
   );
 }
 
 /** Removes colours, shell prompts, diff markers and line numbers. */
-function withoutFronts(coloured: string): string {
-  const text = /(?!\s)\p{Cc}\[0?m/u.test(coloured) ? eachLine(coloured, (line) => line.replace(colour, "")) : coloured;
+function stripLinePrefixes(coloured: string): string {
+  const text = /(?!\s)\p{Cc}\[0?m/u.test(coloured)
+    ? mapLinesKeepingLength(coloured, (line) => line.replace(colour, ""))
+    : coloured;
   const lines = text.split("\n").filter((line) => /\S/.test(line));
   const [first = "", last = ""] = [lines[0]?.trimEnd(), lines.at(-1)?.trimEnd()];
   if (prompt.test(first) || prompt.test(last)) {
-    const rest = eachLine(text, (line) => (prompt.test(line.trimEnd()) ? "" : line));
-    return /\S/.test(rest) ? withoutFronts(rest) : text;
+    const rest = mapLinesKeepingLength(text, (line) => (prompt.test(line.trimEnd()) ? "" : line));
+    return /\S/.test(rest) ? stripLinePrefixes(rest) : text;
   }
   // A new file in a diff has "+" before every line.
-  if (lines.length > 0 && lines.every((line) => line.startsWith("+"))) return eachLine(text, (line) => line.slice(1));
+  if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
+    return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
   // A single line may just be a sentence that begins with a number.
   const isSure = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = isSure && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));
-  return isNumbered && isText ? eachLine(text, (line) => line.replace(numbered, "")) : text;
+  return isNumbered && isText ? mapLinesKeepingLength(text, (line) => line.replace(numbered, "")) : text;
 }
 
 /**
@@ -68,8 +71,8 @@ function withoutFronts(coloured: string): string {
  * that starts with JSON is returned unchanged. The length stays the same.
  */
 export function extractJsonLines(text: string): string {
-  if (!otherFront.test(text)) return text;
-  return eachLine(text, (line) => {
+  if (!nonJsonStart.test(text)) return text;
+  return mapLinesKeepingLength(text, (line) => {
     const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];
     // In truncated input, the last line may lack its closing brace.
     return begin === -1 ? "" : line.slice(begin, end > begin ? end + 1 : undefined);
@@ -77,12 +80,12 @@ export function extractJsonLines(text: string): string {
 }
 
 /** Transforms each line and pads it with spaces to its original length. */
-function eachLine(text: string, change: (line: string) => string): string {
+function mapLinesKeepingLength(text: string, change: (line: string) => string): string {
   return text.replace(/[^\n]+/g, (line) => change(line).padEnd(line.length));
 }
 
 /** Blanks out Markdown code fences, and also the text outside them unless it looks like data. */
-function withoutFence(text: string): string {
+function stripCodeFence(text: string): string {
   if (!text.includes("```") && !text.includes("~~~")) return text;
   const lines = text.split("\n");
   const fences = lines.flatMap((line, at) => (fence.test(line) ? [at] : []));
@@ -90,12 +93,12 @@ function withoutFence(text: string): string {
   const [begin = 0, end = lines.length] = fences;
   const isBlock = fences.length <= 2 && !lines.some((line, at) => (at < begin || at > end) && hasContent.test(line));
   const isMargin = (at: number) => fences.includes(at) || (isBlock && (at < begin || at > end));
-  return lines.map((line, at) => (isMargin(at) ? blanked(line) : line)).join("\n");
+  return lines.map((line, at) => (isMargin(at) ? blankOut(line) : line)).join("\n");
 }
 
 /** Matches the start of a line from a scenario, a configuration or a trace, but not of a sentence. */
 const hasContent = /^[^\S\n]*(?:[{["#-]|[a-z][\w.]*\s*[:=])/;
 
-function blanked(found: string): string {
+function blankOut(found: string): string {
   return found.replace(/[^\r\n]/g, " ");
 }

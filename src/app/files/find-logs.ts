@@ -92,7 +92,7 @@ async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => vo
     if (error instanceof InputError) throw error;
     if (error instanceof NotTextError) throw new InputError([{ file, fault: ["notText"] }]);
     if (!(error instanceof BrokenArchiveError)) throw fileError(file, error);
-    warn({ file, kind: "broken-archive", args: error.isTold ? ["told"] : [] });
+    warn({ file, kind: "broken-archive", args: error.isReported ? ["told"] : [] });
   }
 }
 

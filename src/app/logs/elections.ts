@@ -7,7 +7,7 @@ import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { TimeArgument } from "../../logs/time/time-argument.ts";
 import { isBefore } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
-import type { TimedRecord } from "../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import {
   electionsToCsv,
   electionsToJson,

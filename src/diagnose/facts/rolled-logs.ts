@@ -31,6 +31,6 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
  * it.
  */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
-  if (entry.kind === "state") return entry.isUnsaid === true && entry.state === state;
-  return entry.kind === "look" && entry.isUnsaid === true && state === "LOOKING" && first.file !== file;
+  if (entry.kind === "state") return entry.isInferred === true && entry.state === state;
+  return entry.kind === "look" && entry.isInferred === true && state === "LOOKING" && first.file !== file;
 }

@@ -87,7 +87,7 @@ export class Collector {
     this.#byLastFile = undefined;
     const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
     // That a process began anew counts only where its log says so; else it may have been off before.
-    if (read.entry.kind === "start" && read.entry.isUnsaid) {
+    if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.presence.add(read);
       return;
     }

@@ -4,7 +4,7 @@ import { jsonMessageOf, jsonTimeOf } from "../layout/json-line.ts";
 
 /** The maximum size of a document in bytes. Larger input is read line by line without conversion. */
 export const maxLength = 64 << 20;
-const deepest = 12;
+const maxNesting = 12;
 
 /** Checks whether the input starts like a JSON document rather than with one object per line. */
 export function isJsonDocument(head: string): boolean {
@@ -78,7 +78,7 @@ interface Found {
  * @param around fields inherited from enclosing objects, such as a stream's labels
  */
 function* walk(value: unknown, around: Fields, depth: number): Generator<Found> {
-  if (typeof value !== "object" || value === null || depth > deepest) return;
+  if (typeof value !== "object" || value === null || depth > maxNesting) return;
   if (Array.isArray(value)) {
     const own = pairOf(value) ?? fieldsOf(value);
     if (own) yield* walk(own, around, depth + 1);
@@ -94,9 +94,9 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   const table = rowsOf(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
   // A wrapper around records may have its own message, such as "success", so look for nested records first.
-  const labels = Object.fromEntries(entries.filter(([, each]) => !holdsMany(each)));
+  const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
   const within = entries
-    .filter(([, each]) => holdsMany(each))
+    .filter(([, each]) => containsRecords(each))
     .flatMap(([, each]) => [...walk(each, { ...around, ...labels }, depth + 1)]);
   if (within.length > 0) yield* within;
   else {
@@ -106,9 +106,9 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
 }
 
 /** Checks whether a value is, or contains, a list of objects or lists. */
-function holdsMany(value: unknown): boolean {
+function containsRecords(value: unknown): boolean {
   if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);
-  return typeof value === "object" && value !== null && Object.values(value).some(holdsMany);
+  return typeof value === "object" && value !== null && Object.values(value).some(containsRecords);
 }
 
 /** Parses a Loki entry: `["1795341210612000000", "the line"]`. */

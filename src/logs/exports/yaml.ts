@@ -41,12 +41,12 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     }
     at++;
     if (!match) continue;
-    const [, blanks = "", dashes = "", single, double, bare, value = ""] = match;
-    if (dashes !== "" && blanks.length <= item) {
+    const [, spaces = "", dashes = "", single, double, bare, value = ""] = match;
+    if (dashes !== "" && spaces.length <= item) {
       finish();
-      item = blanks.length;
+      item = spaces.length;
     }
-    const indent = blanks.length + dashes.length;
+    const indent = spaces.length + dashes.length;
     while (path.length > 0 && (path.at(-1)?.indent ?? 0) >= indent) path.pop();
     const name = single ?? double ?? bare ?? "";
     path.push({ indent, name });
@@ -74,9 +74,9 @@ function scalar(begin: string, more: readonly string[]): string {
   if (/^[|>][-+\d]*$/.test(begin)) {
     const indent = Math.min(...more.filter((line) => /\S/.test(line)).map(indentOf));
     const lines = more.map((line) => line.slice(indent));
-    return begin.startsWith("|") ? lines.join("\n") : folded(lines);
+    return begin.startsWith("|") ? lines.join("\n") : joinFoldedLines(lines);
   }
-  const text = folded([begin, ...more.map((line) => line.trim())]);
+  const text = joinFoldedLines([begin, ...more.map((line) => line.trim())]);
   if (text.startsWith("'")) return text.slice(1).replace(/'\s*$/, "").replaceAll("''", "'");
   if (!text.startsWith('"')) return text;
   try {
@@ -89,7 +89,7 @@ function scalar(begin: string, more: readonly string[]): string {
 /**
  * Joins folded lines with spaces. An empty line becomes a line break, and a trailing backslash joins without a space.
  */
-function folded(lines: readonly string[]): string {
+function joinFoldedLines(lines: readonly string[]): string {
   let text = lines[0] ?? "";
   for (const line of lines.slice(1)) {
     if (line === "") text += "\n";

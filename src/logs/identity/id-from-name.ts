@@ -9,7 +9,7 @@ export function areNamesZeroBased(files: readonly string[]): boolean {
  * Matches the server number in `zk1`, `prodzk1`, `pzoo-0` or `node-2`. It does not match a version (zookeeper-3.8.0), a
  * date (zookeeper-2026-11-22) or a Deployment's pod (zookeeper-6c7d9b8f5d-2kx8p).
  */
-const named =
+const numberedName =
   /(?:(?:^|[^a-z])(?:server|node|myid)|zookeeper|zoo|zk)[-_.]?(\d{1,3})(?![\d]|\.\d|[\da-z]{5,9}-[\da-z]{5}(?![\da-z]))/i;
 
 /**
@@ -21,14 +21,14 @@ export function sidFromName(name: string, pod: boolean): number | undefined {
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
-    const match = named.exec(part);
+    const match = numberedName.exec(part);
     if (match) return Number(match[1]) + (pod ? 1 : 0);
   }
   return undefined;
 }
 
 /** Matches the uid in a log collector's name for a pod's file, such as "kafka_zk-0_5f0c…". */
-const collected = /_[\da-f]{8}-?[\da-f]{4,}/;
+const collectorUid = /_[\da-f]{8}-?[\da-f]{4,}/;
 
 /**
  * Returns the file, folder, host, container or pod name in which {@link sidFromName} finds the sid, for display.
@@ -36,8 +36,8 @@ const collected = /_[\da-f]{8}-?[\da-f]{4,}/;
  */
 export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];
-  const part = task.split(/[/\\]/).findLast((one) => named.test(one)) ?? "";
-  const own = collected.test(part) ? (part.split("_").find((one) => named.test(one)) ?? part) : part;
+  const part = task.split(/[/\\]/).findLast((one) => numberedName.test(one)) ?? "";
+  const own = collectorUid.test(part) ? (part.split("_").find((one) => numberedName.test(one)) ?? part) : part;
   const called = own.replace(/\.(?:log|out|txt)\b.*$/i, "");
   return /^[a-z\d][\w.-]*$/i.test(called) ? called : undefined;
 }

@@ -57,7 +57,7 @@ interface Group {
  * Matches a server stating its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)", "myid=1", "3 (myid)",
  * "Zookeeper ID 3" or "EXISTING_ID=3".
  */
-const told =
+const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
  * Extra keywords for lines that match no pattern but help to identify the writer. They reveal its id, or give the
@@ -75,7 +75,7 @@ export const idKeywords: readonly string[] = [
   "Reading configuration from: ",
 ];
 /** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
-const beginning = "Reading configuration from: ";
+const firstMessage = "Reading configuration from: ";
 /** Threads log slightly out of order, so only a larger step backwards than this counts as a clock change. */
 export const maxClockJitterMs = 1000;
 /** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
@@ -130,7 +130,7 @@ export class Writers {
   next(writer: Writer, line: Line, ms: number | undefined): Writer {
     if (line.myid !== undefined) return writer;
     const backMs = ms === undefined ? 0 : writer.latestMs - ms;
-    const isBegin = line.message.startsWith(beginning);
+    const isBegin = line.message.startsWith(firstMessage);
     const isOther = isBegin && backMs > 0;
     if (!isOther && !(writer.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return writer;
     if (this.count >= maxWriters) return writer;
@@ -285,6 +285,6 @@ function idOfThread(text: string): number | undefined {
 }
 
 function idIn(message: string): number | undefined {
-  const match = told.exec(message);
+  const match = ownIdMessage.exec(message);
   return match ? parseSid((match[1] ?? match[2]) as string) : undefined;
 }

@@ -15,7 +15,7 @@ const threadId = /\[myid=(\d{1,15})\]/;
 const timeLength = 23;
 
 /** The maximum line length for this fast path. */
-const longest = 2000;
+const maxLineLength = 2000;
 const knownName = memoize((text) => composeName.exec(text)?.[1]);
 
 /** The last date parsed, cached because consecutive lines usually have the same one. */
@@ -27,7 +27,7 @@ let day = { date: "", ms: 0 };
  * @returns undefined for any other line
  */
 export function parseDefaultLayout(text: string): Line | undefined {
-  if (text.length > longest) return undefined;
+  if (text.length > maxLineLength) return undefined;
   let begin = 0;
   let prefix: string | undefined = "";
   if (!isTime(text, 0)) {
@@ -41,7 +41,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   const idTo = text.startsWith(idBefore, begin + timeLength) ? text.indexOf("]", idFrom) : -1;
   const id = idTo < 0 ? 0 : idAt(text, idFrom, idTo);
   if (id === undefined) return undefined;
-  const from = placeFrom(text, idTo < 0 ? begin + timeLength : idTo + 1);
+  const from = threadOffset(text, idTo < 0 ? begin + timeLength : idTo + 1);
   if (from < 0) return undefined;
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
@@ -76,7 +76,7 @@ function idAt(text: string, from: number, to: number): number | undefined {
 }
 
 /** Returns the offset of the thread name after the level at `at`, or -1 if there is no level there. */
-function placeFrom(text: string, at: number): number {
+function threadOffset(text: string, at: number): number {
   for (const each of usual) if (text.startsWith(each, at)) return at + each.length;
   level.lastIndex = at;
   return level.test(text) ? level.lastIndex : -1;
@@ -96,14 +96,14 @@ function isDigit(text: string, at: number): boolean {
 /** Checks for a timestamp such as `2026-11-22 09:54:13,058` at this offset. */
 function isTime(text: string, from: number): boolean {
   for (let at = 0; at < timeLength; at++) {
-    const sign = signs[at] as number;
+    const sign = timestampTemplate[at] as number;
     if (sign === 0 ? !isDigit(text, from + at) : text.charCodeAt(from + at) !== sign) return false;
   }
   return true;
 }
 
 /** The character code at each position of a timestamp, or 0 for a digit. */
-const signs = Array.from("0000-00-00 00:00:00,000", (sign) => (sign === "0" ? 0 : sign.charCodeAt(0)));
+const timestampTemplate = Array.from("0000-00-00 00:00:00,000", (sign) => (sign === "0" ? 0 : sign.charCodeAt(0)));
 
 function stampAt(text: string, from: number): Line["stamp"] {
   if (day.date === "" || !text.startsWith(day.date, from)) {

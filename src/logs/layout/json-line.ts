@@ -34,7 +34,7 @@ const fields = {
 /** Matches the keys with which OpenTelemetry wraps a value. */
 const typedValue = /^(?:string|int)Value$/;
 
-const deepest = 6;
+const maxNesting = 6;
 
 /**
  * Parses the JSON object in a line, which may have other text before it.
@@ -44,7 +44,7 @@ const deepest = 6;
 export function parseJsonLine(text: string): JsonLine | undefined {
   const from = text.search(/\{\s*"/);
   if (from < 0) return undefined;
-  const leaves = leavesOf(parsed(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
+  const leaves = leavesOf(tryParseJson(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
   const said = textOf(leaves);
   if (said === undefined) return undefined;
   // A log shipper may have wrapped a line that was already JSON.
@@ -81,7 +81,7 @@ function completedBy(own: Timestamp | undefined, outer: Timestamp | undefined): 
   return own ? completeTimestamp(own, outer) : outer;
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -92,7 +92,7 @@ function parsed(text: string): unknown {
 /** Flattens a value into its strings and numbers, each with its dotted path. */
 function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof value === "string" || typeof value === "number") return [[path, value]];
-  if (typeof value !== "object" || value === null || depth > deepest) return [];
+  if (typeof value !== "object" || value === null || depth > maxNesting) return [];
   // journald writes text as a byte array if it contains control characters.
   if (
     Array.isArray(value) &&

@@ -80,12 +80,12 @@ const threadId = /\[myid=(\d+)\]/;
  * @param text a line that has been passed through {@link sanitizeLine}
  */
 export function parseLine(text: string): Line {
-  return parseDefaultLayout(text) ?? takeAnyApart(text);
+  return parseDefaultLayout(text) ?? parseAnyLayout(text);
 }
 
-function takeAnyApart(text: string): Line {
-  const { at, prefix, isPod, stamp } = takeFront(text);
-  const head = stamp ? takeHead(text, at) : undefined;
+function parseAnyLayout(text: string): Line {
+  const { at, prefix, isPod, stamp } = parsePrefixes(text);
+  const head = stamp ? parseHeader(text, at) : undefined;
   const { thread, message } = head ?? { thread: "", message: text.slice(at).trimEnd() };
   const myid = head?.myid ? parseSid(head.myid) : sidOfThread(thread);
   return {
@@ -113,7 +113,7 @@ export function parseSid(digits: string): number | undefined {
 }
 
 /** Parses the prefixes and timestamps at the start of a line. ZooKeeper's own timestamp overrides a forwarder's. */
-function takeFront(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
+function parsePrefixes(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
   let [at, prefix, isPod] = [0, "", false];
   let stamp: Timestamp | undefined;
   for (;;) {
@@ -155,7 +155,7 @@ function takeFront(text: string): { at: number; prefix: string; isPod: boolean; 
 }
 
 /** Parses the level, thread and class, before or after the message. Returns undefined if no layout matches. */
-function takeHead(
+function parseHeader(
   text: string,
   from: number,
 ): { thread: string; myid: string | undefined; message: string; certain: boolean } | undefined {

@@ -18,7 +18,7 @@ const maxStarts = 16;
 const maxEnds = 48;
 
 /** Matches a search command such as grep that was copied along with its output. */
-const sought = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
+const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
 /** A message found in a line. `entry` is undefined if the line only reveals its writer's id. */
 export interface FoundMessage {
@@ -53,7 +53,7 @@ export class MessageFinder {
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
     // Skip copied search commands. If the layout is known, a line with only an id needs no search either.
-    if (thread === undefined ? sought.test(text) : patterns.length === 0) return undefined;
+    if (thread === undefined ? searchCommand.test(text) : patterns.length === 0) return undefined;
     let first = Number.POSITIVE_INFINITY;
     let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
     for (const { at, pattern } of this.#hits(text, patterns)) {
@@ -65,7 +65,7 @@ export class MessageFinder {
         // A state is one word that any sentence may contain, and a member may be part of a list (ZOO_SERVERS). Both
         // must directly follow a layout header.
         const { kind } = found.entry;
-        if ((kind === "state" || kind === "member") && (first < at || !isFront(text.slice(0, from)))) continue;
+        if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, reach] = [found, end];
         break;
       }
@@ -135,11 +135,11 @@ function* startsBefore(text: string, at: number): Generator<number> {
 /**
  * Matches the start of text that may follow a message: a class, thread, time, quote, escaped line break or exception.
  */
-const behind =
+const afterMessage =
   /\s+(?=\d{4}-\d\d-\d\d[T ]\d\d:)|\s+[([{]|\s{2,}|["'`<|,;)\]}]|\\[nrtu]|\s*(?=(?:javax?|org|com|io|sun|jdk)\.[\w.$]*(?:Exception|Error)\b)|\s+(?=[\w.-]+=)/g;
 
 /** Matches the class and thread that some layouts put at the end of a line. */
-const place = /(?<! ) +\((?:[\w$]+\.)*[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?$/;
+const trailingClass = /(?<! ) +\((?:[\w$]+\.)*[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?$/;
 
 function messageFrom(
   text: string,
@@ -160,8 +160,8 @@ function messageFrom(
  * Yields the possible ends of a message at the start of `text`: before a trailing class, then from longest to shortest.
  */
 function* endsOf(text: string): Generator<number> {
-  yield text.length - (place.exec(text.slice(-maxAround))?.[0].length ?? 0);
-  const ends = [...text.slice(0, maxAround).matchAll(behind)].map(({ index }) => index).filter((end) => end > 0);
+  yield text.length - (trailingClass.exec(text.slice(-maxAround))?.[0].length ?? 0);
+  const ends = [...text.slice(0, maxAround).matchAll(afterMessage)].map(({ index }) => index).filter((end) => end > 0);
   yield* ends.slice(0, maxEnds).reverse();
 }
 
@@ -174,7 +174,7 @@ const classes =
 const onlyClass = new RegExp(`^${classes.source}:?$`);
 
 /** Checks whether `before` ends like a layout header rather than like part of a sentence. */
-function isFront(before: string): boolean {
+function endsLikeHeader(before: string): boolean {
   const [said = "", last = ""] = before.slice(-maxName).trimEnd().split(/\s+/).slice(-2);
   if (
     last === "" ||
@@ -201,7 +201,7 @@ function lineAround(text: string, from: number, to: number): Line {
   const thread = threadIn(before) ?? threadIn(after) ?? "";
   const id = /\bmyid["' ]*[:=]["' ]*(\d{1,16})\b/i.exec(before) ?? /\bmyid["' ]*[:=]["' ]*(\d{1,16})\b/i.exec(after);
   return {
-    prefix: nameIn(blanked(before, stamps), stamps[0]?.from ?? 0),
+    prefix: nameIn(blankOutTimestamps(before, stamps), stamps[0]?.from ?? 0),
     pod: /\bpod\b|\bk8s\b|kubernetes/i.test(before),
     stamp,
     myid: id ? parseSid(id[1] as string) : undefined,
@@ -212,7 +212,7 @@ function lineAround(text: string, from: number, to: number): Line {
   };
 }
 
-function blanked(text: string, stamps: readonly { readonly from: number; readonly to: number }[]): string {
+function blankOutTimestamps(text: string, stamps: readonly { readonly from: number; readonly to: number }[]): string {
   let rest = text;
   for (const { from, to } of stamps) rest = rest.slice(0, from) + " ".repeat(to - from) + rest.slice(to);
   return rest;

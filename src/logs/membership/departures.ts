@@ -4,7 +4,7 @@
  */
 
 import type { LogRecord } from "../model/record.ts";
-import type { OrderedRecord } from "../timeline/in-order.ts";
+import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 
 /** How long the logs must continue after a departure, in ms. Otherwise, all servers may just be shutting down. */
 export const minSurvivalMs = 3000;
@@ -15,7 +15,7 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
   for await (const records of batches) {
     yield records.filter((record) => {
       isChanged ||= record.entry.kind === "reconfigured";
-      return isChanged || leftIn(record) === undefined;
+      return isChanged || closedLearnerOf(record) === undefined;
     });
   }
 }
@@ -28,7 +28,7 @@ export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord
   const goesOn = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;
-    const left = leftIn(record);
+    const left = closedLearnerOf(record);
     if (left !== undefined && !goesOn.get(left) && endMs - ms >= minSurvivalMs) found.set(record, left);
     goesOn.set(sid, entry.kind !== "start");
     if (entry.kind === "notification") goesOn.set(entry.from, true);
@@ -37,6 +37,6 @@ export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord
   return found;
 }
 
-function leftIn({ entry }: LogRecord): number | undefined {
+function closedLearnerOf({ entry }: LogRecord): number | undefined {
   return entry.kind === "failure" && entry.signature === "learner-closed" ? Number(entry.args["id"]) : undefined;
 }

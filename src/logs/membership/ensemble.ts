@@ -1,7 +1,7 @@
 /** The membership of an ensemble, according to its configuration files and logs. */
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { LogRecord } from "../model/record.ts";
-import { sortByTime } from "../timeline/in-order.ts";
+import { sortByTime } from "../timeline/sort-by-time.ts";
 import { findDepartures } from "./departures.ts";
 import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./history.ts";
 import { type Member, Members } from "./members.ts";

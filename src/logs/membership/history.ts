@@ -3,7 +3,7 @@
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/record.ts";
-import type { OrderedRecord } from "../timeline/in-order.ts";
+import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 import { DialledPeerTracker } from "./dialled-peers.ts";
 import { MemberTracker } from "./member-tracker.ts";
 import { Members } from "./members.ts";
@@ -55,7 +55,7 @@ export function buildMemberHistory(records: readonly OrderedRecord[], last?: Mem
 }
 
 /** The state of one server that is needed to interpret its reconfigurations and connection attempts. */
-interface Course {
+interface ServerActivity {
   state: PeerState | undefined;
   /** True if the server has a leader but is not serving yet. Known only for releases that log phases. */
   isJoining: boolean;
@@ -67,8 +67,8 @@ interface Course {
 
 class Eras {
   readonly #members = new Members([]);
-  readonly #watch = new MemberTracker();
-  readonly #courses = new Map<number, Course>();
+  readonly #tracker = new MemberTracker();
+  readonly #activities = new Map<number, ServerActivity>();
   readonly #eras: Era[] = [];
   /**
    * The time at which each former member was found to have left, by sid. Later changes do not add it back by default.
@@ -83,14 +83,14 @@ class Eras {
    */
   add(timed: LogRecord, record: LogRecord): void {
     const { sid, entry, ms } = timed;
-    const course = this.#courses.get(sid) ?? {
+    const course = this.#activities.get(sid) ?? {
       state: undefined,
       isJoining: false,
       sinceMs: ms,
       untilMs: ms,
       calls: new DialledPeerTracker(),
     };
-    this.#courses.set(sid, course);
+    this.#activities.set(sid, course);
     // A server that is LOOKING or joining is only learning of an earlier change. A new ensemble also assigns a version
     // to its first configuration at that point.
     const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
@@ -102,9 +102,9 @@ class Eras {
       this.#begun.ms = ms;
     }
     this.#ms = ms;
-    follow(course, timed);
+    updateActivity(course, timed);
     this.#members.note(timed);
-    this.#watch.add(timed, course.state);
+    this.#tracker.add(timed, course.state);
   }
 
   finish(last: Membership | undefined): MemberHistory | undefined {
@@ -128,28 +128,28 @@ class Eras {
   #close(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
-    const uncalled = [...this.#courses].flatMap(([own, { state, calls, sinceMs, untilMs }]) => {
+    const uncalled = [...this.#activities].flatMap(([own, { state, calls, sinceMs, untilMs }]) => {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? calls.missing(others, untilMs - sinceMs) : [];
     });
     // Servers never dial observers, so an observer that was not dialled may still be a member.
-    const removed = uncalled.filter((sid) => this.#watch.roleOf(sid) !== "observer");
-    const former = [...this.#former].flatMap(([sid, ms]) => (this.#watch.listedMs(sid) <= ms ? [sid] : []));
-    const outsiders = new Set([...this.#watch.outsiders.map(({ sid }) => sid), ...removed, ...former]);
+    const removed = uncalled.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
+    const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.listedMs(sid) <= ms ? [sid] : []));
+    const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
     const before = this.#eras.at(-1);
     for (const sid of outsiders) {
       if (before?.roles.has(sid) && !before.outsiders.has(sid)) this.#former.set(sid, this.#ms);
     }
     this.#eras.push({
       record: this.#begun.record,
-      roles: new Map(known.map(({ sid, role }) => [sid, this.#watch.roleOf(sid) ?? role])),
+      roles: new Map(known.map(({ sid, role }) => [sid, this.#tracker.roleOf(sid) ?? role])),
       outsiders,
       isPartial: known.length === 0 || known.some(({ inferred }) => inferred),
     });
   }
 }
 
-function follow(course: Course, { entry, ms }: LogRecord): void {
+function updateActivity(course: ServerActivity, { entry, ms }: LogRecord): void {
   const before = course.state;
   if (entry.kind === "state" || entry.kind === "phase") course.state = entry.state;
   else if (entry.kind === "look") course.state = "LOOKING";

@@ -8,7 +8,7 @@ export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "me
 };
 
 /** The entry kinds that only a member logs. A server whose id is not in the member list logs only its start. */
-const takesPart: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
+const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
   "timeout",
@@ -22,7 +22,7 @@ const takesPart: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
 ] as const);
 
 /** The entry kinds that reveal a server's state. */
-const tellsState: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
+const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
   "state",
@@ -48,11 +48,11 @@ export class Members {
   /** The servers whose own logs are available. */
   readonly logged = new Set<number>();
   /** The servers whose own logs reveal their state. */
-  readonly #told = new Set<number>();
+  readonly #withLoggedState = new Set<number>();
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
   /** True if a log covers a start and the connection attempts after it, and so mentions every member. */
-  #isWhole = false;
+  #mentionsAllMembers = false;
 
   /** @param configured the servers in a configuration file, or an empty list */
   constructor(configured: readonly Omit<Member, "inferred">[]) {
@@ -62,9 +62,9 @@ export class Members {
   note({ sid, entry, ms, cause = "" }: LogRecord): void {
     this.logged.add(sid);
     if (entry.kind === "start") this.#started.set(sid, ms);
-    this.#isWhole ||= ms - (this.#started.get(sid) ?? ms) > connectMs;
-    if (takesPart.has(entry.kind)) this.#seen.add(sid);
-    if (tellsState.has(entry.kind)) this.#told.add(sid);
+    this.#mentionsAllMembers ||= ms - (this.#started.get(sid) ?? ms) > connectMs;
+    if (memberOnlyKinds.has(entry.kind)) this.#seen.add(sid);
+    if (stateRevealingKinds.has(entry.kind)) this.#withLoggedState.add(sid);
     switch (entry.kind) {
       case "notification":
         this.#seen.add(entry.from);
@@ -107,7 +107,7 @@ export class Members {
 
   /** Checks whether the server's state is known from its own log, its notifications or a refused connection. */
   isKnown(sid: number): boolean {
-    return this.#told.has(sid) || this.heard.has(sid) || this.refused.has(sid);
+    return this.#withLoggedState.has(sid) || this.heard.has(sid) || this.refused.has(sid);
   }
 
   /** True if the logs show at least one ensemble member. */
@@ -126,7 +126,7 @@ export class Members {
     // A server that only logs its start may not be a member, so use `logged` only if nothing else is known.
     for (const sid of this.#seen.size > 0 ? this.#seen : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
-      if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#isWhole });
+      if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });
     }
     return sorted([...members.values()].map((one) => (weightless.has(one.sid) ? { ...one, weight: 0 } : one)));
   }

@@ -63,8 +63,8 @@ function parseLook(message: string): Entry | undefined {
  * and WorkerReceiver.run when a server learns of a newer configuration.
  */
 function parseReconfigured(message: string): Entry | undefined {
-  const isTold = /^(?:Clobbering already-set QuorumCnxManager \()?restarting leader election(?:\?\))?$/i.test(message);
-  return isTold ? { kind: "reconfigured" } : undefined;
+  const matches = /^(?:Clobbering already-set QuorumCnxManager \()?restarting leader election(?:\?\))?$/i.test(message);
+  return matches ? { kind: "reconfigured" } : undefined;
 }
 
 /** Parses the timeout message of FastLeaderElection.lookForLeader. It includes the unit since 3.8. */

@@ -7,7 +7,7 @@ import type { Entry, LoggedVote } from "../model/record.ts";
 type Notification = Extract<Entry, { kind: "notification" }>;
 
 /** The leader in an observer's vote: Long.MIN_VALUE (QuorumPeer.getInitId). */
-const nobody = "-9223372036854775808";
+const observerLeader = "-9223372036854775808";
 
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
 /** Matches a Java long. 3.4.0 prints it in decimal, and later versions in hexadecimal. */
@@ -152,7 +152,7 @@ function voteOf(
 ): LoggedVote | undefined {
   const electionEpoch = epochOf(round);
   if (electionEpoch === undefined) return undefined;
-  if (elected === nobody) return { leader: null, zxid: parseJavaLong(zxid), peerEpoch: 0, electionEpoch };
+  if (elected === observerLeader) return { leader: null, zxid: parseJavaLong(zxid), peerEpoch: 0, electionEpoch };
   const [voted, epoch] = [parseSid(elected as string), epochOf(peerEpoch)];
   if (voted === undefined || voted < 0 || epoch === undefined) return undefined;
   return { leader: voted, zxid: parseJavaLong(zxid), peerEpoch: epoch, electionEpoch };

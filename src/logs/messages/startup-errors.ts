@@ -35,11 +35,16 @@ export const abortedPattern: Pattern = defineFailure(
   /^(?!Invalid config,)(?:Un|Invalid ).*, exiting abnormally|^Fatal error starting quorum peer|^ZooKeeper Server ERROR|^From testing server \(/,
 );
 
-const ofConfiguration: ReadonlySet<string> = new Set(["no-plain-port", "no-secure-port", "hierarchical", "peer-type"]);
+const configurationSignatures: ReadonlySet<string> = new Set([
+  "no-plain-port",
+  "no-secure-port",
+  "hierarchical",
+  "peer-type",
+]);
 
 /** Checks whether an entry is one of the configuration messages that precede "Starting quorum peer". */
 export function isBeforeStart(entry: Entry): boolean {
-  return entry.kind === "member" || (entry.kind === "failure" && ofConfiguration.has(entry.signature));
+  return entry.kind === "member" || (entry.kind === "failure" && configurationSignatures.has(entry.signature));
 }
 
 /** Messages about errors that prevent a server from starting or from taking part in elections. */

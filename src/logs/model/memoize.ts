@@ -1,6 +1,6 @@
 /** The maximum number of cached results, and the maximum length of a cached key. */
-const most = 1000;
-const longest = 1000;
+const maxEntries = 1000;
+const maxKeyLength = 1000;
 
 /** Caches the results of a string function. Logs repeat the same names, addresses and exceptions many times. */
 export function memoize<T>(of: (text: string) => T): (text: string) => T {
@@ -9,8 +9,8 @@ export function memoize<T>(of: (text: string) => T): (text: string) => T {
     const before = known.get(text);
     if (before !== undefined) return before;
     const made = of(text);
-    if (known.size === most) known.clear();
-    if (text.length <= longest) known.set(text, made);
+    if (known.size === maxEntries) known.clear();
+    if (text.length <= maxKeyLength) known.set(text, made);
     return made;
   };
 }

@@ -36,13 +36,13 @@ export interface LoggedVote {
 
 /** The meaning of a log line. Each `kind` covers the wording of every version from 3.4 to 3.9. */
 export type Entry =
-  /** The process starts ("Starting quorum peer"). `isUnsaid` is set if the start was inferred from other lines. */
-  | { readonly kind: "start"; readonly isUnsaid?: true }
+  /** The process starts ("Starting quorum peer"). `isInferred` is set if the start was inferred from other lines. */
+  | { readonly kind: "start"; readonly isInferred?: true }
   /**
    * An election starts: "New election. My id = 1, proposed zxid=0x0". `zxid` is null if only the LOOKING state was
-   * logged. `isUnsaid` is set if the entry was inferred from votes.
+   * logged. `isInferred` is set if the entry was inferred from votes.
    */
-  | { readonly kind: "look"; readonly zxid: bigint | null; readonly isUnsaid?: true }
+  | { readonly kind: "look"; readonly zxid: bigint | null; readonly isInferred?: true }
   /** "Notification: …": a vote received from `from` while the receiver was in `myState`. */
   | {
       readonly kind: "notification";
@@ -66,9 +66,9 @@ export type Entry =
   /** "Notification time out: 400". `next` is the next timeout in ms, already doubled. */
   | { readonly kind: "timeout"; readonly next: number }
   /**
-   * A bare LOOKING, FOLLOWING, LEADING or OBSERVING line (QuorumPeer.run). `isUnsaid` is set if inferred from votes.
+   * A bare LOOKING, FOLLOWING, LEADING or OBSERVING line (QuorumPeer.run). `isInferred` is set if inferred from votes.
    */
-  | { readonly kind: "state"; readonly state: PeerState; readonly isUnsaid?: true }
+  | { readonly kind: "state"; readonly state: PeerState; readonly isInferred?: true }
   /** "Peer state changed: following - synchronization - diff" (from 3.6). */
   | {
       readonly kind: "phase";

@@ -8,12 +8,12 @@ import { ByteTimestampParser, timestampLength } from "../scan/timestamp-bytes.ts
 import type { ParsedLine } from "./line-parser.ts";
 
 /** The maximum length of a cached line and the total cache size, in bytes. */
-const longest = 1000;
-const room = 256 << 10;
+const maxLineLength = 1000;
+const cacheBytes = 256 << 10;
 /** The number of hash bits that select a cache slot. A new line evicts the one in its slot. */
-const placeBits = 12;
+const slotBits = 12;
 
-interface Known {
+interface CachedLine {
   /** The offset of the line's bytes in the cache buffer. */
   readonly start: number;
   readonly length: number;
@@ -27,10 +27,10 @@ interface Known {
 export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
-  readonly #known = new Array<Known | undefined>(1 << placeBits).fill(undefined);
+  readonly #known = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
   /** The hash of the last line seen for each slot. A line is cached only when it is seen a second time. */
-  readonly #hashes = new Int32Array(1 << placeBits);
-  readonly #kept = new DataView(new ArrayBuffer(room));
+  readonly #hashes = new Int32Array(1 << slotBits);
+  readonly #kept = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
   /** @param read parses an uncached line; returns undefined unless it is a single line of printable ASCII */
@@ -42,13 +42,13 @@ export class LineCache {
   read(line: FoundLine): ParsedLine | undefined {
     const { view, start, end } = line;
     const length = end - start;
-    if (length > longest) return this.#read(line);
+    if (length > maxLineLength) return this.#read(line);
     const timeAt = this.#time.find(view, start, end) - start;
     const hash = hashOf(view, start + timeAt + timestampLength, end, hashOf(view, start, start + timeAt, length));
-    const place = hash >>> (32 - placeBits);
+    const place = hash >>> (32 - slotBits);
     const known = this.#known[place];
     if (known?.length === length && known.timeAt === timeAt && this.#isSame(known, view, start)) {
-      return timeAt === length ? known.read : this.#atItsTime(known);
+      return timeAt === length ? known.read : this.#withCurrentTime(known);
     }
     const read = this.#read(line);
     if (read && this.#hashes[place] === hash && (timeAt === length || this.#isOnlyStamp(line, read))) {
@@ -72,7 +72,7 @@ export class LineCache {
 
   /** Copies a line into the cache buffer, which is cleared if it is full, and returns its offset. */
   #keep({ view, start, end }: FoundLine): number {
-    if (this.#filled + end - start > room) {
+    if (this.#filled + end - start > cacheBytes) {
       this.#known.fill(undefined);
       this.#filled = 0;
     }
@@ -81,7 +81,7 @@ export class LineCache {
     return from;
   }
 
-  #isSame({ start, length, timeAt }: Known, view: DataView, from: number): boolean {
+  #isSame({ start, length, timeAt }: CachedLine, view: DataView, from: number): boolean {
     const behind = timeAt + timestampLength;
     return (
       isEqual(this.#kept, start + behind, view, from + behind, length - behind) &&
@@ -90,7 +90,7 @@ export class LineCache {
   }
 
   /** Copies a cached line with the new timestamp. Listing the fields is several times faster than an object spread. */
-  #atItsTime({ read: { line, entry, cause, isGuessed, below }, behind }: Known): ParsedLine {
+  #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, behind }: CachedLine): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;
     const stamp = { at: at + behind, local, offset: line.stamp?.offset, yearless: undefined, tickMs: 1 };

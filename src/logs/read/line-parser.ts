@@ -21,10 +21,10 @@ export interface ParsedLine {
 }
 
 /** The minimum length of a server's log line. */
-const shortest = 40;
+const minLineLength = 40;
 
 /** Matches a stack trace after an escaped line break. */
-const writtenEnds =
+const escapedStackTrace =
   /(?:#012|\\n)(?:#011|\\t|\s*)(?:at |Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 /** Matches a stack trace whose line breaks have been replaced by spaces. */
@@ -41,13 +41,13 @@ const bare =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 /** Matches the start of another entry after a lost line break: a timestamp followed by a level, an id or a thread. */
-const glued =
+const joinedEntryStart =
   /(?<=[^\s[]\s*)(?=\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{3})?\]? *(?:\[|- *[A-Z]{4,5}\b|(?:INFO|WARN|ERROR|DEBUG)\b))/g;
 const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
 
 /** The maximum number of cached exceptions, and the maximum length of a cached line. */
-const maxSaid = 1000;
-const longestSaid = 1000;
+const maxCachedExceptions = 1000;
+const maxCachedLineLength = 1000;
 
 /** Checks whether a line belongs to a stack trace, with or without a prefix. */
 export function isStackTraceLine(text: string): boolean {
@@ -59,7 +59,7 @@ export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
   /** Caches the prefix and the exception of each exception line. */
-  readonly #thrown = new Map<string, { readonly prefix: string; readonly cause: string }>();
+  readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
   /** @param idWords the keywords of messages that match no pattern but reveal an id */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
@@ -70,15 +70,15 @@ export class LineReader {
   /** Parses a line on its own and returns its entry serialized for comparison, or undefined if it has no entry. */
   says(text: string): string | undefined {
     const { entry } = this.read(text);
-    return entry && written(entry);
+    return entry && serializeEntry(entry);
   }
 
   /** Splits a line into its original entries if their line breaks were lost, as happens in forms and issue trackers. */
   linesIn(text: string): readonly string[] {
     // A quick test: in a single entry, the first characters (usually the date) do not appear again.
-    if (text.indexOf(text.slice(0, 8), shortest) < 0) return [text];
+    if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
-    for (const { index } of text.matchAll(glued)) {
+    for (const { index } of text.matchAll(joinedEntryStart)) {
       // If no known message precedes this timestamp, the earlier text is a forwarder's prefix.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.knows(before)) starts.push(index);
@@ -102,14 +102,14 @@ export class LineReader {
     return {
       ...read,
       isGuessed,
-      line: within(json, line),
+      line: mergeJsonFields(json, line),
       ...(below.length > 0 && { below: (count) => below[count - 1] }),
     };
   }
 
   /** Parses a line that may contain its stack trace after escaped line breaks, as rsyslog writes it. */
   #readWithEnds(text: string, patterns: readonly Pattern[]): ParsedLine {
-    const [first = text, ...below] = hasWrittenEnds(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
+    const [first = text, ...below] = hasEscapedStackTrace(text) ? text.split(/#012|\\r?\\n|\\n/) : [text];
     if (below.length === 0) return this.#read(text, patterns);
     const lines = below.map((line) => line.replace(/#011|\\t/g, " "));
     return { ...this.#read(first, patterns), below: (count) => lines[count - 1] };
@@ -117,7 +117,7 @@ export class LineReader {
 
   #read(text: string, patterns: readonly Pattern[]): ParsedLine {
     const line = parseLine(text);
-    const entry = parsed(line, patterns);
+    const entry = matchPatterns(line, patterns);
     const cause =
       entry && line.message.includes(" at ") && inline.test(line.message) ? findException(line.message) : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
@@ -143,8 +143,8 @@ export class LineReader {
     if (!entry) return true;
     // An exit is still an exit if its code is truncated.
     if (entry.kind === "exit") return false;
-    const longer = parsed({ ...line, message: `${line.message}1` }, this.#patterns);
-    return longer !== undefined && written(longer) !== written(entry);
+    const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
+    return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
   }
 
   /**
@@ -159,7 +159,7 @@ export class LineReader {
       const text = below(count);
       if (text === undefined) return first;
       if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
-      const known = isGuessed ? undefined : this.#thrown.get(text);
+      const known = isGuessed ? undefined : this.#exceptionCache.get(text);
       if (known?.prefix === prefix) return known.cause;
       // Skip the empty lines left by rejoining, and the markers or line numbers that some viewers put on their own
       // lines.
@@ -174,8 +174,8 @@ export class LineReader {
       const match = exception.exec(message);
       if (match?.[2]) {
         const cause = translateGlibcMessages(match[1] as string);
-        if (this.#thrown.size === maxSaid) this.#thrown.clear();
-        if (!isGuessed && text.length <= longestSaid) this.#thrown.set(text, { prefix, cause });
+        if (this.#exceptionCache.size === maxCachedExceptions) this.#exceptionCache.clear();
+        if (!isGuessed && text.length <= maxCachedLineLength) this.#exceptionCache.set(text, { prefix, cause });
         return cause;
       }
       if (!match && !frame.test(message)) return first;
@@ -191,14 +191,14 @@ export class LineReader {
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
     // A tool that adds prefixes adds them to every line. If this line has none, the prefix was part of the layout.
     if (bare.test(text)) return text.trim();
-    if (isGuessed) return isOf(prefix, text) ? (findException(text) ?? text) : undefined;
+    if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
     return line.prefix === prefix ? line.message : undefined;
   }
 }
 
 /** Returns the entry from the first pattern that matches the line's message. */
-function parsed({ message, thread }: Line, patterns: readonly Pattern[]): Entry | undefined {
+function matchPatterns({ message, thread }: Line, patterns: readonly Pattern[]): Entry | undefined {
   for (const pattern of patterns) {
     const entry = pattern.parse(message, thread);
     if (entry) return entry;
@@ -206,19 +206,19 @@ function parsed({ message, thread }: Line, patterns: readonly Pattern[]): Entry 
   return undefined;
 }
 
-function hasWrittenEnds(text: string): boolean {
-  return (text.includes("\\n") || text.includes("#012")) && writtenEnds.test(text);
+function hasEscapedStackTrace(text: string): boolean {
+  return (text.includes("\\n") || text.includes("#012")) && escapedStackTrace.test(text);
 }
 
 /** Checks whether a line contains the first word of a server name. */
-function isOf(name: string, text: string): boolean {
+function containsName(name: string, text: string): boolean {
   const [first = ""] = name.split(" ");
   const at = text.indexOf(first);
   return (at >= 0 && !/[\w]/.test(text[at + first.length] ?? "")) || first === "";
 }
 
 /** Fills in a line's missing fields from the JSON object that wrapped it. */
-function within(json: JsonLine, line: Line): Line {
+function mergeJsonFields(json: JsonLine, line: Line): Line {
   const stamp = line.stamp ? completeTimestamp(line.stamp, json.stamp) : json.stamp;
   const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));
   return {
@@ -231,6 +231,6 @@ function within(json: JsonLine, line: Line): Line {
   };
 }
 
-function written(entry: Entry): string {
+function serializeEntry(entry: Entry): string {
   return JSON.stringify(entry, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value));
 }

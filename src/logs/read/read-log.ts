@@ -82,7 +82,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
 }
 
 /** A record whose server or time may not be known yet. */
-interface Held {
+interface PendingRecord {
   readonly writer: Writer;
   readonly line: number;
   time: LineTime | undefined;
@@ -91,13 +91,13 @@ interface Held {
 }
 
 /** The entry kinds that can have an exception. One that follows any other kind belongs to a different message. */
-const thrown: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
+const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
 /** Failures that normally have no timestamp: output from scripts or the JVM, and lines within a stack trace. */
 const neverTimed: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
 /** The raw text of a line, with access to its neighbours. */
-type Written = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
+type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
 
 /** The context for an entry that another entry follows on the same line. It has no neighbouring lines. */
 const nothingAround = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
@@ -111,13 +111,13 @@ class LogReader {
   private readonly lines: LineReader;
   private readonly known: LineCache;
   /** The records that have not been returned yet, in line order. */
-  private held: Held[] = [];
+  private held: PendingRecord[] = [];
   private found = 0;
   private dropped = 0;
   /** The first line with an unknown layout, and the timestamp found in it, if any. */
   private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
-  private readonly oddities = new WarningCollector();
+  private readonly warnings = new WarningCollector();
   /** The places where time goes backwards. `known` wrote the previous line, and `writer` wrote this one. */
   private readonly backwards: { known: Writer; writer: Writer; line: number; backMs: number }[] = [];
 
@@ -134,7 +134,7 @@ class LogReader {
     this.finder = new LineScanner(
       this.patterns.words,
       (line) => this.read(line, numberOf(line.number)),
-      (line) => this.oddities.count("long-line", numberOf(line)),
+      (line) => this.warnings.count("long-line", numberOf(line)),
     );
   }
 
@@ -151,23 +151,23 @@ class LogReader {
   end(): void {
     this.finder.end();
     // Input with only member or state lines and no timestamps is not a log. It may be a table of servers.
-    const isTable = ({ entry, time }: Held) => (entry.kind === "member" || entry.kind === "state") && !time;
-    if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isLoose))) {
+    const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
+    if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isOrphanCause))) {
       [this.held, this.found] = [[], 0];
     }
     this.resolve();
-    if (this.dropped > 0) this.oddities.add("no-server", undefined, this.dropped);
-    else if (this.found === 0 && !this.oddities.has("unknown-notification")) this.oddities.add("nothing", undefined);
-    if (this.guessed && this.found > 0) this.oddities.add("guessed", this.guessed.number, ...this.guessed.at);
+    if (this.dropped > 0) this.warnings.add("no-server", undefined, this.dropped);
+    else if (this.found === 0 && !this.warnings.has("unknown-notification")) this.warnings.add("nothing", undefined);
+    if (this.guessed && this.found > 0) this.warnings.add("guessed", this.guessed.number, ...this.guessed.at);
     this.noteClocks();
-    for (const oddity of this.oddities.inOrder()) this.options.warn({ file: this.file, ...oddity });
+    for (const warning of this.warnings.inOrder()) this.options.warn({ file: this.file, ...warning });
   }
 
   /** Removes and returns the records up to the first one whose server or time is still unknown. */
   take(): LogRecord[] {
     const records: LogRecord[] = [];
     for (const { writer, line, time, entry, cause } of this.held) {
-      const { stream, sid } = knownAs(writer);
+      const { stream, sid } = resolveWriter(writer);
       if (stream === undefined || sid === undefined || time === undefined) break;
       const { at, ms, tickMs } = time;
       records.push({
@@ -193,7 +193,7 @@ class LogReader {
       return;
     }
     const text = found.text();
-    if (text.includes("\ufffd")) this.oddities.count("not-utf8", number);
+    if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
     // Sanitizing or translating a line can reveal other keywords, so narrow the patterns only for plain ASCII.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.linesIn(sanitizeLine(text));
@@ -203,28 +203,28 @@ class LogReader {
     }
   }
 
-  private note({ line, entry, cause, isGuessed, below }: ParsedLine, number: number, found: Written): void {
+  private note({ line, entry, cause, isGuessed, below }: ParsedLine, number: number, found: RawLine): void {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
     // Do not warn about a script that only prints the id, because scripts have no layout.
     if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
-    const isLoose = !line.stamp && isGathered(text(), found.after(1));
+    const isLoose = !line.stamp && isInSortedExceptions(text(), found.after(1));
     const { writer, time } = isLoose ? this.writtenByNobody(line) : this.writtenBy(line, number, text);
     if (time && time.ms <= writer.repeatedMs) return;
-    if (!ended && this.lines.isHalf(line, entry)) this.oddities.count("half-line", number);
+    if (!ended && this.lines.isHalf(line, entry)) this.warnings.count("half-line", number);
     else if (entry) {
       this.found++;
-      if (isTruncatedEntry(entry)) this.oddities.count("half-line", number);
+      if (isTruncatedEntry(entry)) this.warnings.count("half-line", number);
       const lines =
-        thrown.has(entry.kind) && !isLoose
+        kindsWithException.has(entry.kind) && !isLoose
           ? (below ?? (found.throws(line.prefix) ? found.after : undefined))
           : undefined;
       const threw = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
       this.held.push({ writer, line: number, time, entry: addJoinProgress(entry, lines), cause: cause ?? threw });
     } else if (/\bNotification: /.test(line.message)) {
-      this.oddities.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
+      this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
       // An embedded stack trace can contain entries of its own.
@@ -234,7 +234,7 @@ class LogReader {
   }
 
   /** Determines the writer and time of a line, and detects duplicated logs and backward clock jumps. */
-  private writtenBy(line: Line, number: number, text: () => string): Pick<Held, "writer" | "time"> {
+  private writtenBy(line: Line, number: number, text: () => string): Pick<PendingRecord, "writer" | "time"> {
     const known = this.writers.of(line);
     const isPart = known.headed && !line.headed;
     const time = line.stamp && !isPart ? timeIn(line.stamp, known) : undefined;
@@ -248,7 +248,7 @@ class LogReader {
     writer.headed ||= line.headed;
     if (isRepeated) {
       writer.repeatedMs = writer.latestMs;
-      this.oddities.count("repeated", number);
+      this.warnings.count("repeated", number);
     } else if (writer.early.size < maxEarly) writer.early.add(text());
     const last = this.backwards.at(-1);
     if (isBack && !isRepeated && !(last?.known === known && last.writer === writer)) {
@@ -261,7 +261,7 @@ class LogReader {
   /**
    * Handles an exception in a sorted log, where exceptions are grouped together and cannot be attributed to a server.
    */
-  private writtenByNobody(line: Line): Pick<Held, "writer" | "time"> {
+  private writtenByNobody(line: Line): Pick<PendingRecord, "writer" | "time"> {
     return { writer: this.writers.nobody(), time: this.writers.of(line).last };
   }
 
@@ -269,10 +269,10 @@ class LogReader {
   private noteClocks(): void {
     const told = new Set<Writer>();
     for (const { known, writer, line, backMs } of this.backwards) {
-      const own = knownAs(known);
-      if (knownAs(writer) !== own || told.has(own)) continue;
+      const own = resolveWriter(known);
+      if (resolveWriter(writer) !== own || told.has(own)) continue;
       told.add(own);
-      this.oddities.add("clock-backwards", line, backMs);
+      this.warnings.add("clock-backwards", line, backMs);
     }
   }
 
@@ -282,7 +282,7 @@ class LogReader {
    */
   private ownVoteOf(writer: Writer): number | undefined {
     for (const { entry, writer: other } of this.held) {
-      if (knownAs(other) !== writer || entry.kind !== "notification") continue;
+      if (resolveWriter(other) !== writer || entry.kind !== "notification") continue;
       const { from, vote, state, myState } = entry;
       return myState === "LOOKING" && state === "LOOKING" && vote.leader === from ? from : undefined;
     }
@@ -292,7 +292,7 @@ class LogReader {
   /** Derives missing ids from names, and drops the records that still have no id or time. */
   private resolve(): void {
     this.writers.settle();
-    const said = new Set(this.held.map(({ writer }) => knownAs(writer)));
+    const said = new Set(this.held.map(({ writer }) => resolveWriter(writer)));
     for (const { name, sid } of this.writers.resolve(
       this.file,
       this.options.isFromZero ?? false,
@@ -307,16 +307,16 @@ class LogReader {
       const own = writer && this.ownVoteOf(writer);
       if (writer && own !== undefined) {
         writer.sid = own;
-        this.oddities.add("voted-server", undefined, own);
+        this.warnings.add("voted-server", undefined, own);
       }
       const shown =
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
-      if (sid !== undefined) this.oddities.add("assumed-server", undefined, sid, ...shown);
+      if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
     // Script output before the server's first line gets the time of that line.
     const next = new Map<Writer, LineTime>();
     for (const held of this.held.toReversed()) {
-      const writer = knownAs(held.writer);
+      const writer = resolveWriter(held.writer);
       if (held.time) next.set(writer, held.time);
       else held.time = next.get(writer);
     }
@@ -326,9 +326,9 @@ class LogReader {
       if (held.writer.last || held.time) continue;
       held.time = this.noTime;
       if (held.entry.kind !== "failure" || !neverTimed.has(held.entry.signature))
-        this.oddities.first("no-time", held.line);
+        this.warnings.first("no-time", held.line);
     }
-    const known = this.held.filter(({ writer, time }) => knownAs(writer).sid !== undefined && time !== undefined);
+    const known = this.held.filter(({ writer, time }) => resolveWriter(writer).sid !== undefined && time !== undefined);
     this.dropped += this.held.length - known.length;
     this.held = known;
   }
@@ -338,19 +338,19 @@ function timeIn(stamp: Timestamp, { clock }: Writer): LineTime {
   return { at: stamp.at, ms: clock.ms(stamp), tickMs: stamp.tickMs };
 }
 
-function knownAs(writer: Writer): Writer {
+function resolveWriter(writer: Writer): Writer {
   return writer.same ?? writer;
 }
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 
 /** Checks whether an exception line is directly followed by an unrelated exception, as in a sorted log. */
-function isGathered(text: string, next: string | undefined): boolean {
+function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
 /** Checks for a "Caused by" line that means nothing on its own, such as one from a client's stack trace. */
-function isLoose({ entry }: Held): boolean {
+function isOrphanCause({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");
 }

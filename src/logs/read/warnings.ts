@@ -1,13 +1,13 @@
 import type { LogWarning } from "../model/record.ts";
 
-type Oddity = Omit<LogWarning, "file">;
+type Warning = Omit<LogWarning, "file">;
 type Kind = LogWarning["kind"];
 
 /** Collects the warnings about one log while it is being read. */
 export class WarningCollector {
-  readonly #all: Oddity[] = [];
+  readonly #all: Warning[] = [];
   /** The warnings that are reported only once per log. */
-  readonly #firsts = new Map<Kind, Oddity>();
+  readonly #firsts = new Map<Kind, Warning>();
   /** The warnings that are reported with a count, and the first line of each. */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
@@ -33,7 +33,7 @@ export class WarningCollector {
   }
 
   /** Returns all warnings in line order, starting with those about the whole log. */
-  inOrder(): Oddity[] {
+  inOrder(): Warning[] {
     const counted = [...this.#counted].map(([kind, { line, count }]) => ({ kind, line, args: [count] }));
     return [...this.#all, ...this.#firsts.values(), ...counted].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   }

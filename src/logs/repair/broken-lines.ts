@@ -2,7 +2,7 @@
 import { mapLines } from "./map-lines.ts";
 
 /** The minimum length at which any program wraps lines. */
-const leastLength = 40;
+const minLength = 40;
 /** How many leading characters are compared to recognize a line prefix such as a container name. */
 const nameLength = 8;
 /** The maximum number of breaks in one line. */
@@ -10,7 +10,7 @@ const maxBreaks = 4;
 
 const exception = /^(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error): /;
 /** Matches a line that has a layout header but ends before the message. */
-const front = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR)) *$/;
+const headerOnly = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR)) *$/;
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
@@ -28,7 +28,7 @@ export interface LineClassifier {
 export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier): boolean {
   // Most lines are followed by the start of another entry, which rules out a break.
   return lines.some(
-    (_, at) => !kinds.isOwn(lines[at + 1] ?? "") && breaksIn(lines.slice(at, at + maxBreaks + 2), kinds) > 0,
+    (_, at) => !kinds.isOwn(lines[at + 1] ?? "") && countContinuations(lines.slice(at, at + maxBreaks + 2), kinds) > 0,
   );
 }
 
@@ -39,9 +39,9 @@ export function rejoinBrokenLines(
 ): AsyncGenerator<Uint8Array> {
   const held: string[] = [];
   const first = (): string => {
-    const breaks = breaksIn(held, kinds);
+    const breaks = countContinuations(held, kinds);
     const empty = "\n".repeat(breaks);
-    const isBelow = front.test(held[0] ?? "");
+    const isBelow = headerOnly.test(held[0] ?? "");
     const line = `${held.splice(0, breaks + 1).join(" ")}\n`;
     return isBelow ? empty + line : line + empty;
   };
@@ -61,11 +61,11 @@ function bare(line: string): string {
 }
 
 /** Returns how many of the following lines continue the first one. */
-function breaksIn([line = "", ...below]: readonly string[], { isOwn, says }: LineClassifier): number {
+function countContinuations([line = "", ...below]: readonly string[], { isOwn, says }: LineClassifier): number {
   // Every original line starts with the prefix, but a wrapped continuation does not.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || isOwn(next));
-  if (line.length < leastLength || end === 0 || below.length === 0) return 0;
+  if (line.length < minLength || end === 0 || below.length === 0) return 0;
   const most = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
   // Text between an exception and its frames is part of its message. Without frames, it may be the user's own prose.
@@ -75,7 +75,7 @@ function breaksIn([line = "", ...below]: readonly string[], { isOwn, says }: Lin
   // A recognized line without a timestamp is complete. One with a timestamp may be followed by prose or a line number.
   if (said !== undefined && (!isOwn(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= most; breaks++) {
-    if (says(below[breaks - 1] ?? "") !== undefined && !front.test(line)) return 0;
+    if (says(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;
     const more = says([line, ...below.slice(0, breaks)].join(" "));
     if (more !== undefined && more !== said) return breaks;
   }

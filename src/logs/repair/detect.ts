@@ -23,7 +23,7 @@ import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
 /** How many lines at the start of a log are examined to detect its form. */
 const maxLines = 400;
 /** The minimum width of a terminal. */
-const leastWidth = 40;
+const minWidth = 40;
 /** The maximum size in bytes of a newest-first log, which has to be reversed in memory. */
 export const maxReversed = 256 << 20;
 
@@ -51,49 +51,53 @@ export async function repairLog(
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
-  if (first.done) return linesIn(all, says, file);
+  if (first.done) return repairLines(all, says, file);
   const head = latin1(first.value);
   const separator = detectSeparator(head);
-  if (separator !== undefined) return records(all, says, file, (text) => csvToJsonLines(text, separator));
-  if (isYamlExport(head)) return records(all, says, file, parseYamlExport);
-  return isJsonDocument(head) ? records(all, says, file, parseJsonDocument) : linesIn(all, says, file);
+  if (separator !== undefined) return repairExport(all, says, file, (text) => csvToJsonLines(text, separator));
+  if (isYamlExport(head)) return repairExport(all, says, file, parseYamlExport);
+  return isJsonDocument(head) ? repairExport(all, says, file, parseJsonDocument) : repairLines(all, says, file);
 }
 
 /** Repairs a line-based log, as opposed to a CSV, YAML or JSON export. */
-async function linesIn(pieces: AsyncIterable<Uint8Array>, says: LineInterpreter, file: string): Promise<RepairedLog> {
+async function repairLines(
+  pieces: AsyncIterable<Uint8Array>,
+  says: LineInterpreter,
+  file: string,
+): Promise<RepairedLog> {
   const rest = pieces[Symbol.asyncIterator]();
   const first = await rest.next();
   const all = first.done ? none() : joined(first.value, rest);
   const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
-  if (isGrepExcerpt(head)) return { ...(await linesIn(normalizeGrepPrefixes(all), says, file)), isExcerpt: true };
+  if (isGrepExcerpt(head)) return { ...(await repairLines(normalizeGrepPrefixes(all), says, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
-  if (cutDates.size > 0) return linesIn(restoreTruncatedDates(all, cutDates), says, file);
-  const doubled = detectDuplication(head, isBegin);
-  if (doubled) return linesIn(removeDuplicatedLines(all, doubled, isBegin), says, file);
-  if (isNewestFirst(head)) return reversed(all, file);
+  if (cutDates.size > 0) return repairLines(restoreTruncatedDates(all, cutDates), says, file);
+  const doubled = detectDuplication(head, startsEntry);
+  if (doubled) return repairLines(removeDuplicatedLines(all, doubled, startsEntry), says, file);
+  if (isNewestFirst(head)) return reverseLog(all, file);
   if (isJavaUtilLogging(head)) return { pieces: joinTwoLineEntries(all), numberOf: (line) => line };
-  const whole = wholeLines(all, head, says);
+  const whole = rejoinLines(all, head, says);
   return { pieces: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
 /** Rejoins lines that were wrapped or split, keeping the line numbers. */
-function wholeLines(
+function rejoinLines(
   all: AsyncGenerator<Uint8Array>,
   head: readonly string[],
   says: LineInterpreter,
 ): AsyncGenerator<Uint8Array> {
   const isWhole = (line: string) => says(line) !== undefined;
-  const width = widthOf(head, isWhole);
-  if (width !== undefined) return unbroken(all, width);
+  const width = detectTerminalWidth(head, isWhole);
+  if (width !== undefined) return unwrapAtWidth(all, width);
   const wrap = detectWrapWidth(head, isOwn);
   if (wrap !== undefined) return unwrapLines(all, wrap, isOwn);
   if (hasFoldedHeaders(head)) return unfoldHeaders(all);
-  if (hasSplitHeaders(head, isBegin, isWhole)) return joinSplitHeaders(all, isBegin);
+  if (hasSplitHeaders(head, startsEntry, isWhole)) return joinSplitHeaders(all, startsEntry);
   return hasBrokenLines(head, { isOwn, says }) ? rejoinBrokenLines(all, { isOwn, says }) : all;
 }
 
 /** Converts an exported document or table into one line per record, then repairs those lines. */
-async function records(
+async function repairExport(
   pieces: AsyncIterable<Uint8Array>,
   says: LineInterpreter,
   file: string,
@@ -101,9 +105,9 @@ async function records(
 ): Promise<RepairedLog> {
   const { held, isWhole: isAll, rest } = await readWholeText(pieces);
   const found = isAll ? read(held.toString("utf8")) : undefined;
-  if (!found) return linesIn(joined(held, rest), says, file);
+  if (!found) return repairLines(joined(held, rest), says, file);
   const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
-  const { pieces: arrangedLines, numberOf } = await linesIn(inBuffers(lines), says, file);
+  const { pieces: arrangedLines, numberOf } = await repairLines(inBuffers(lines), says, file);
   return { pieces: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
 }
 
@@ -134,7 +138,7 @@ function linesOf(text: string): string[] {
 const frontLength = 120;
 const below = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
-function isBegin(line: string): boolean {
+function startsEntry(line: string): boolean {
   return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
 }
 
@@ -146,7 +150,7 @@ const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
 
 function isOwn(line: string): boolean {
   return (
-    isBegin(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(parsePromptCommand(line))
+    startsEntry(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(parsePromptCommand(line))
   );
 }
 
@@ -154,17 +158,17 @@ function isOwn(line: string): boolean {
  * Returns the column at which a terminal wrapped the lines, or undefined if they are not wrapped. In a wrapped log, no
  * line is longer than that width, and most full lines are followed by a continuation. Prose above the log is ignored.
  */
-function widthOf(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
-  const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(isBegin))).map((line) => line.length));
+function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
+  const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
   const full = [...lines.keys()].filter((at) => lines[at]?.length === width && at + 1 < lines.length);
-  if (width < leastWidth || full.length < Math.max(2, lines.length / 20) || !lines.some(isBegin)) return undefined;
+  if (width < minWidth || full.length < Math.max(2, lines.length / 20) || !lines.some(startsEntry)) return undefined;
   const goOn = full.filter((at) => !isOwn(lines[at + 1] as string));
   const halves = goOn.filter((at) => !isWhole(lines[at] as string));
   return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
 }
 
 /** Rejoins lines wrapped at `width`, adding an empty line for each removed break to keep the line numbers. */
-async function* unbroken(pieces: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
+async function* unwrapAtWidth(pieces: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
   let [line, breaks, isOpen] = ["", 0, false];
   const take = (next: string): string => {
@@ -186,7 +190,7 @@ async function* unbroken(pieces: AsyncIterable<Uint8Array>, width: number): Asyn
 }
 
 /** The minimum number of backward time steps in a newest-first log. A clock that was set back causes fewer. */
-const fewestBack = 4;
+const minBackwardSteps = 4;
 
 /** Checks whether the timestamps mostly decrease from line to line. */
 function isNewestFirst(lines: readonly string[]): boolean {
@@ -200,10 +204,10 @@ function isNewestFirst(lines: readonly string[]): boolean {
     if (stamp.local > last) forth++;
     last = stamp.local;
   }
-  return back >= fewestBack && forth * 10 <= back;
+  return back >= minBackwardSteps && forth * 10 <= back;
 }
 
-async function reversed(pieces: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
+async function reverseLog(pieces: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
   const held: Buffer[] = [];
   let length = 0;
   for await (const piece of pieces) {
@@ -228,7 +232,7 @@ const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
 /** Returns the line indexes in oldest-first order, keeping each stack trace below its entry. */
 function orderOf(lines: readonly string[]): number[] {
-  const begins = lines.map(isBegin);
+  const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();
   if (isWholeReversed(lines, begins)) return all;
   const order: number[] = [];

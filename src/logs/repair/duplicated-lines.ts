@@ -2,7 +2,7 @@
 import { mapLines } from "./map-lines.ts";
 
 /** The minimum number of duplicate pairs. A server can log the same line twice in one ms, so a few prove nothing. */
-const fewest = 8;
+const minPairs = 8;
 
 type IsBegin = (line: string) => boolean;
 
@@ -27,7 +27,7 @@ function arePairs(texts: readonly string[]): boolean {
       at++;
     } else if (++others > 1 + pairs / 10) return false;
   }
-  return pairs >= fewest;
+  return pairs >= minPairs;
 }
 
 /** Replaces each duplicate line with an empty one, to keep the line numbers. */

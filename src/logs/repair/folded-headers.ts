@@ -7,14 +7,14 @@ import { mapLines } from "./map-lines.ts";
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";
 /** Matches a line that has only a layout header, or the first part of one. */
-const front = new RegExp(
+const headerOnly = new RegExp(
   `^${quote} *${stamp}(?: +-?(?: *\\[myid:\\d*\\])?(?: *-)?(?: *[A-Z]{4,5})?(?: *\\[\\S+\\])?)? *-? *\\r?$`,
 );
-const goesOn = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5} +\\[)`);
+const continuation = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5} +\\[)`);
 
 /** Checks whether any line was wrapped within its layout header. */
 export function hasFoldedHeaders(lines: readonly string[]): boolean {
-  return lines.some((line, at) => goesOn.test(lines[at + 1] ?? "") && front.test(line));
+  return lines.some((line, at) => continuation.test(lines[at + 1] ?? "") && headerOnly.test(line));
 }
 
 /**
@@ -25,10 +25,10 @@ export function hasFoldedHeaders(lines: readonly string[]): boolean {
 export function unfoldHeaders(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above = "";
   const take = (line: string): string => {
-    const isNext = above !== "" && goesOn.test(line);
+    const isNext = above !== "" && continuation.test(line);
     const whole = isNext ? `${above.trimEnd()} ${line.replace(new RegExp(`^${quote} *`), "")}` : line;
     const before = above === "" ? "" : `${isNext ? "" : above}\n`;
-    const isFront = front.test(whole);
+    const isFront = headerOnly.test(whole);
     above = isFront ? whole : "";
     return before + (isFront ? "" : `${whole}\n`);
   };

@@ -6,14 +6,15 @@ import { mapLines } from "./map-lines.ts";
 const name =
   /(?<![a-z\d])(?:[\w.-]*-)?(?:zookeeper|zoo|zk|server|node|host|myid)[-_. #]{0,2}(\d{1,3})(?![\d]|\.\d)[\w.-]*|(?:节点|服务器|機器|机器) ?(\d{1,3})/gi;
 /** Matches the filler words that a heading may have around the name. A sentence has other words. */
-const beside =
+const fillerWords =
   /^(?:\b(?:the|an?|my|our|here|is|are|logs?|configs?|configuration|contents?|of|from|for|on|in|at|output|files?|full|container|pod|leader|follower|txt|out)\b|zookeeper|zk|的|日志|日誌|配置|文件|内容|如下|第|台|[^\p{L}\d=;{}"'|])*$/iu;
 /** Matches a name that can be used as a file name, without its extension or trailing punctuation. */
-const written = /^[a-z][\w.-]*?(?=(?:\.(?:log|out|txt))?[._-]*$)/i;
+const fileSafeName = /^[a-z][\w.-]*?(?=(?:\.(?:log|out|txt))?[._-]*$)/i;
 /** Matches a command that prints a log, such as `$ kubectl logs zk-0` or `[root@zk1 ~]# tail -f zookeeper.out`. */
-const asked = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w.-]+(?=[\s:~\]].*[#$] )/;
+const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w.-]+(?=[\s:~\]].*[#$] )/;
 /** Matches the options of kubectl and docker that take a value. */
-const valued = /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
+const optionWithValue =
+  /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
 /** The maximum length of a heading. */
 const maxTitle = 120;
 /** The maximum number of empty lines and code fences between a heading and its log. */
@@ -25,7 +26,7 @@ const between = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|deta
 
 /** Checks whether the text around a server name has only the filler words and punctuation of a heading. */
 export function isHeadingDecoration(text: string): boolean {
-  return beside.test(text);
+  return fillerWords.test(text);
 }
 
 /**
@@ -40,7 +41,7 @@ function titleOf(bytes: string): string | undefined {
 /** Returns the server name in a heading, with `pod/` before a pod's name. Undefined if the line is not a heading. */
 export function parseServerHeading(line: string): string | undefined {
   if (line.length > maxTitle || logged.test(line) || line.startsWith("[pod/")) return undefined;
-  const command = asked.exec(line)?.[0];
+  const command = logCommand.exec(line)?.[0];
   // Shell variables are not part of the name.
   const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
   const found = [...text.matchAll(name)];
@@ -48,7 +49,7 @@ export function parseServerHeading(line: string): string | undefined {
   if (!first && command !== undefined) return containerOf(command);
   if (!first || found.length > 1) return undefined;
   if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
-  const called = written.exec(first[0])?.[0];
+  const called = fileSafeName.exec(first[0])?.[0];
   // "Server 2" has a number but no usable name, so generate one.
   return called === undefined
     ? `myid-${first[1] ?? first[2]}`
@@ -59,7 +60,7 @@ export function parseServerHeading(line: string): string | undefined {
 function containerOf(command: string): string | undefined {
   const [tool = "", ...words] = command.split(/\s+/);
   const args = words.slice(words.indexOf("logs") + 1);
-  const called = args.find((arg, at) => !arg.startsWith("-") && !valued.test(args[at - 1] ?? ""));
+  const called = args.find((arg, at) => !arg.startsWith("-") && !optionWithValue.test(args[at - 1] ?? ""));
   const [, pod] = /^(?:pods?\/)?([a-z\d][\w.-]*)$/i.exec(called ?? "") ?? [];
   return pod === undefined || !words.includes("logs")
     ? undefined

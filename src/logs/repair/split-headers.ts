@@ -1,7 +1,7 @@
 /** Handles layouts that put the timestamp and other header fields on a separate line above the message. */
 import { mapLines } from "./map-lines.ts";
 
-const fewest = 3;
+const minSplitEntries = 3;
 
 /**
  * Checks whether nearly every line with a timestamp is only a header, with its message on the next line.
@@ -17,9 +17,9 @@ export function hasSplitHeaders(
   const begins = lines.map(isBegin);
   const fronts = [...lines.keys()].filter((at) => begins[at] && at + 1 < lines.length);
   const parted = fronts.filter((at) => !begins[at + 1] && /\S/.test(lines[at + 1] ?? ""));
-  if (parted.length < fewest || parted.length * 10 < fronts.length * 9) return false;
+  if (parted.length < minSplitEntries || parted.length * 10 < fronts.length * 9) return false;
   const telling = parted.filter((at) => isWhole((lines[at + 1] ?? "").trim()));
-  return telling.length >= fewest && !telling.some((at) => isWhole(lines[at] ?? ""));
+  return telling.length >= minSplitEntries && !telling.some((at) => isWhole(lines[at] ?? ""));
 }
 
 /** Joins each header with the message below it. The header's line becomes empty, to keep the line numbers. */
@@ -32,13 +32,13 @@ export function joinSplitHeaders(
     const front = above;
     above = isBegin(line) ? line : undefined;
     if (above !== undefined) return front === undefined ? "" : `${front}\n`;
-    return front === undefined ? `${line}\n` : `\n${front.trimEnd()} ${ownPart(front, line)}\n`;
+    return front === undefined ? `${line}\n` : `\n${front.trimEnd()} ${stripSharedPrefix(front, line)}\n`;
   };
   return mapLines(pieces, take, () => above ?? "");
 }
 
 /** Removes from `line` the prefix that it shares with its header, such as a container name. */
-function ownPart(front: string, line: string): string {
+function stripSharedPrefix(front: string, line: string): string {
   let common = 0;
   while (common < line.length && front[common] === line[common]) common++;
   return line.slice(common === 0 ? 0 : line.lastIndexOf(" ", common - 1) + 1).trimStart();

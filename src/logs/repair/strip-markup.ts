@@ -5,13 +5,13 @@ import { withMinFirstChunk } from "../../text/encoding.ts";
 import { mapLines } from "./map-lines.ts";
 
 /** Matches ESC, literally or as escaped by `cat -v`, rsyslog and programming languages. Web pages drop it entirely. */
-const written = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
+const escapeForms = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
 const code = "(?:0?[01247]|[349]\\d|10[0-7])(?:;\\d{1,3})*";
-const colour = `${written}\\[(?:${code})?[mK]|\\[${code}m`;
+const colour = `${escapeForms}\\[(?:${code})?[mK]|\\[${code}m`;
 const tag = "</?(?:br|p|div|span|code|pre|li|td|tr|b|i|font|mark|em|strong)\\b[^<>]*>";
 
 /** Maps HTML entities and typographic characters back to ASCII. The keys have one character per byte. */
-const instead: Readonly<Record<string, string>> = {
+const replacements: Readonly<Record<string, string>> = {
   "&lt;": "<",
   "&gt;": ">",
   "&quot;": '"',
@@ -29,11 +29,11 @@ const instead: Readonly<Record<string, string>> = {
   "\xe2\x80\x93": "-",
   "\xe2\x80\x94": "--",
 };
-const others = Object.keys(instead).join("|");
+const others = Object.keys(replacements).join("|");
 
 /** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
 const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
-  [new RegExp(`(?!\\x1b)${written}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
+  [new RegExp(`(?!\\x1b)${escapeForms}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
   // `aws logs get-log-events --output text` prints the ingestion time, the line, and then the event time.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
   // A quoted email.
@@ -54,7 +54,7 @@ const afterWord = "\x1b[K";
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
 /** Returns a pattern for increasing line numbers or an indentation, if every line starts with them. */
-function frontIn(head: string): string[] {
+function detectLinePrefix(head: string): string[] {
   // The last line may be incomplete.
   const lines = head
     .split("\n")
@@ -63,15 +63,15 @@ function frontIn(head: string): string[] {
   const numbers = lines.map((line) => Number(numbered.exec(line)?.[1] ?? Number.NaN));
   const isNumbered = numbers.length > 1 && numbers.every((number, at) => at === 0 || number > (numbers[at - 1] ?? 0));
   if (isNumbered) return [numbered.source];
-  const blanks = Math.min(...lines.map((line) => line.search(/[^ ]/)));
-  return lines.length > 1 && blanks > 0 ? [`^ {${blanks}}`] : [];
+  const indent = Math.min(...lines.map((line) => line.search(/[^ ]/)));
+  return lines.length > 1 && indent > 0 ? [`^ {${indent}}`] : [];
 }
 
 /** Detects the markup at the start of a log and returns one pattern for all of it, or undefined if there is none. */
-function marksIn(begin: Uint8Array): RegExp | undefined {
+function detectMarkup(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);
   const head = bytes.toString("latin1", 0, headLength);
-  const found = [...kinds.flatMap(([sign, marks]) => (sign.test(head) ? [marks] : [])), ...frontIn(head)];
+  const found = [...kinds.flatMap(([sign, marks]) => (sign.test(head) ? [marks] : [])), ...detectLinePrefix(head)];
   if (found.length === 0 && bytes.includes(afterWord)) found.push(colour);
   return found.length === 0 ? undefined : new RegExp(found.join("|"), "g");
 }
@@ -79,14 +79,14 @@ function marksIn(begin: Uint8Array): RegExp | undefined {
 /** Removes the markup from copied text, keeping the number of lines. */
 export function stripMarkupFromText(text: string): string {
   const bytes = Buffer.from(text.replace(/^\ufeff/, "").replace(/\r\n/g, "\n"), "utf8");
-  const marks = marksIn(bytes);
+  const marks = detectMarkup(bytes);
   if (!marks) return bytes.toString("utf8");
   const lines = bytes.toString("latin1").split("\n");
-  return Buffer.from(lines.map((line) => without(line, marks)).join("\n"), "latin1").toString("utf8");
+  return Buffer.from(lines.map((line) => removeMarkup(line, marks)).join("\n"), "latin1").toString("utf8");
 }
 
-function without(line: string, marks: RegExp): string {
-  return line.replace(marks, (mark) => instead[mark] ?? "");
+function removeMarkup(line: string, marks: RegExp): string {
+  return line.replace(marks, (mark) => replacements[mark] ?? "");
 }
 
 /** Removes the markup from a log stream. Each chunk is consumed before the next is requested. */
@@ -95,11 +95,11 @@ export async function* stripMarkup(pieces: AsyncIterable<Uint8Array>): AsyncGene
   const first = await rest.next();
   if (first.done) return;
   const all = joined(first.value, rest);
-  const marks = marksIn(first.value);
+  const marks = detectMarkup(first.value);
   yield* marks
     ? mapLines(
         all,
-        (line) => `${without(line, marks)}\n`,
+        (line) => `${removeMarkup(line, marks)}\n`,
         () => "",
       )
     : all;

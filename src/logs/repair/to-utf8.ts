@@ -1,10 +1,10 @@
 import { detectUtf16, withMinFirstChunk } from "../../text/encoding.ts";
 
 /** Matches the UTF-8 bytes of Unicode spaces from web pages, word processors and Chinese input methods. */
-const blanks = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
+const unicodeSpaceBytes = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
 const firstBytes = [0xc2, 0xe2, 0xe3];
 /** Matches an incomplete Unicode space at the end of a chunk. */
-const halfBlank = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
+const partialSpace = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
 
 /**
  * Converts UTF-16 to UTF-8 and Unicode spaces to ASCII ones, so that a log can be searched for keywords. GBK and Big5
@@ -22,13 +22,13 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
     const narrow = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;
     const piece = Buffer.from(narrow.buffer, narrow.byteOffset, narrow.length);
     const last = piece.at(-1) ?? 0;
-    if (half === "" && last < 0x80 && !hasBlank(piece)) {
+    if (half === "" && last < 0x80 && !hasUnicodeSpace(piece)) {
       yield piece;
       continue;
     }
     const text = half + piece.toString("latin1");
-    half = halfBlank.exec(text)?.[0] ?? "";
-    yield Buffer.from(text.slice(0, text.length - half.length).replace(blanks, " "), "latin1");
+    half = partialSpace.exec(text)?.[0] ?? "";
+    yield Buffer.from(text.slice(0, text.length - half.length).replace(unicodeSpaceBytes, " "), "latin1");
   }
   if (half !== "") yield Buffer.from(half, "latin1");
 }
@@ -44,7 +44,7 @@ async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
 }
 
 /** A quick test that avoids the replacement. Most chunks do not even contain the first byte of a Unicode space. */
-function hasBlank(piece: Buffer): boolean {
+function hasUnicodeSpace(piece: Buffer): boolean {
   if (!firstBytes.some((byte) => piece.includes(byte))) return false;
   return piece.includes("\u00a0") || piece.includes("\u3000") || piece.includes("\u202f") || piece.includes("\u2009");
 }

@@ -5,7 +5,7 @@ import { mapLines } from "./map-lines.ts";
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
 /** How many lines ahead to search for a complete date. */
-const mostBetween = 50;
+const maxLinesToDate = 50;
 
 /** Returns the missing start of each truncated line, by line index. */
 export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
@@ -13,7 +13,7 @@ export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number
   for (const [at, line] of lines.entries()) {
     const left = cut.exec(line)?.[1];
     if (left === undefined) continue;
-    const next = lines.slice(at + 1, at + mostBetween).flatMap((other) => dated.exec(other) ?? []);
+    const next = lines.slice(at + 1, at + maxLinesToDate).flatMap((other) => dated.exec(other) ?? []);
     const [, before = "", date = ""] = next;
     if (date !== "" && date.endsWith(left)) missing.set(at, before + date.slice(0, date.length - left.length));
   }

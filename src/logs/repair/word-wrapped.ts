@@ -2,8 +2,8 @@
 import { mapLines } from "./map-lines.ts";
 
 /** The minimum width at which any program wraps lines. */
-const leastWidth = 50;
-const fewest = 3;
+const minWidth = 50;
+const minWrappedLines = 3;
 
 /** Checks whether a line starts a log entry or belongs to a stack trace, and so is not a wrapped continuation. */
 export type StartsOwnLine = (line: string) => boolean;
@@ -25,7 +25,7 @@ function firstWord(line: string): string {
 export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
-    return line.length >= leastWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
+    return line.length >= minWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
   });
   // A word that is longer than the width is not broken, so ignore lines with a single word.
   const between = broken.filter(([line]) => line.includes(" "));
@@ -34,7 +34,7 @@ export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine):
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     between.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
-  if (!isText || width < leastWidth || broken.length < Math.max(fewest, lines.length / 40)) return undefined;
+  if (!isText || width < minWidth || broken.length < Math.max(minWrappedLines, lines.length / 40)) return undefined;
   const isFull = ([line, next]: readonly [string, string]) => lengthWith(line, next) > width;
   return broken.filter(isFull).length * 20 >= broken.length * 19 ? width : undefined;
 }

@@ -58,7 +58,7 @@ function search(bytes: DataView, end: number, step: number, places: Uint16Array,
     const four = bytes.getInt32(at, true);
     for (let part = parts[places[hashAt(bytes, at)] as number]; part; part = part.next) {
       const start = at - part.offset;
-      if (part.four === four && standsAt(part, bytes, start, end)) insert(found, start, part.number);
+      if (part.four === four && matchesAt(part, bytes, start, end)) insert(found, start, part.number);
     }
   }
   return found;
@@ -90,7 +90,7 @@ function nextPart(bytes: DataView, from: number, end: number, wide: number, plac
   return end;
 }
 
-function standsAt({ word, other, otherOffset }: Part, bytes: DataView, start: number, end: number): boolean {
+function matchesAt({ word, other, otherOffset }: Part, bytes: DataView, start: number, end: number): boolean {
   if (start < 0 || start + word.length > end || bytes.getInt32(start + otherOffset, true) !== other) return false;
   for (let at = 0; at < word.length; at++) if (bytes.getUint8(start + at) !== word.charCodeAt(at)) return false;
   return true;

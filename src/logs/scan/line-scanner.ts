@@ -3,13 +3,13 @@ import { shortenLongRuns } from "../model/long-runs.ts";
 import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
 
 /** The maximum buffer size, in bytes. */
-const room = 2 << 20;
+const maxBufferBytes = 2 << 20;
 /** The size of the first scan, which shows what kinds of lines the log has. */
 const firstBytes = 1 << 20;
 /** The size of later scans: small enough to stay in the CPU cache and to keep the parsed objects short-lived. */
 export const chunkBytes = 256 << 10;
 /** How many leading bytes are sampled to find the rarest keyword fragments. */
-const sampled = 64 << 10;
+const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
 /** The maximum number of lines that can be read after a matching line. */
@@ -18,7 +18,7 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /** Consecutive lines of one writer share this many bytes after the prefix, usually a "|" and the date. */
-const alike = 12;
+const sharedPrefixBytes = 12;
 
 /** A line that contains a keyword. The object is reused, so it is valid only during the callback. */
 export interface FoundLine {
@@ -53,7 +53,7 @@ export class LineScanner {
   private find: KeywordSearch | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
-  /** Grows up to `room` as needed: thousands of short logs may be open at once. */
+  /** Grows up to `maxBufferBytes` as needed: thousands of short logs may be open at once. */
   private bytes = Buffer.from(new ArrayBuffer(0));
   private view = new DataView(this.bytes.buffer);
   private filled = 0;
@@ -103,13 +103,15 @@ export class LineScanner {
       at += taken;
       if (this.filled < this.due) return;
       this.scan(false);
-      this.due = Math.min(this.filled + chunkBytes, room);
+      this.due = Math.min(this.filled + chunkBytes, maxBufferBytes);
     }
   }
 
   private reserve(length: number): void {
     if (length <= this.bytes.length) return;
-    const larger = Buffer.from(new ArrayBuffer(length < chunkBytes ? Math.max(length, 2 * this.bytes.length) : room));
+    const larger = Buffer.from(
+      new ArrayBuffer(length < chunkBytes ? Math.max(length, 2 * this.bytes.length) : maxBufferBytes),
+    );
     this.bytes.copy(larger, 0, 0, this.filled);
     this.bytes = larger;
     this.view = new DataView(larger.buffer);
@@ -132,7 +134,7 @@ export class LineScanner {
   private scan(last: boolean): void {
     if (this.skipping && !(this.skip() && last)) return;
     const ends = last ? this.filled : this.heldFrom();
-    if (ends === 0 && !last && this.filled === room) this.cut();
+    if (ends === 0 && !last && this.filled === maxBufferBytes) this.cut();
     else this.look(ends);
     this.drop(this.skipping ? this.filled : ends);
   }
@@ -145,7 +147,7 @@ export class LineScanner {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     for (let lines = 0; lines < maxLookaheadLines && from > 1; lines++) {
       const before = this.bytes.lastIndexOf(newline, from - 2) + 1;
-      if (this.filled - before > room / 2) break;
+      if (this.filled - before > maxBufferBytes / 2) break;
       from = before;
     }
     return from;
@@ -160,7 +162,7 @@ export class LineScanner {
       // A keyword that starts with a line break belongs to the next line.
       const begin = this.bytes[place] === newline ? place + 1 : place;
       const end = this.countTo(begin);
-      const words = emptied(this.line.words);
+      const words = clearInPlace(this.line.words);
       for (; next < found.length && (found[next] as number) < end; next += 2) words.push(found[next + 1] as number);
       if (begin - this.start < maxLineBytes) this.hand(end);
     }
@@ -169,7 +171,7 @@ export class LineScanner {
 
   private wordsBefore(end: number): number[] {
     if (!this.find && end < chunkBytes) return sharedFinder(this.words)(this.bytes, end);
-    this.find ??= createKeywordSearch(this.words, this.bytes.subarray(0, sampled));
+    this.find ??= createKeywordSearch(this.words, this.bytes.subarray(0, sampleBytes));
     return this.find(this.bytes, end);
   }
 
@@ -191,7 +193,7 @@ export class LineScanner {
   private hand(end: number, ended = end < this.filled): void {
     const { start, number, line } = this;
     if (end - start > maxLineBytes) this.onLong(number);
-    emptied(this.ends).push(end);
+    clearInPlace(this.ends).push(end);
     line.start = start;
     line.end = this.textEnd(start, end);
     line.number = number;
@@ -217,11 +219,11 @@ export class LineScanner {
 
   private throwsAfter(end: number, name: string): boolean {
     const { bytes, filled, start } = this;
-    const same = standsAt(name, bytes, start) ? Math.min(name.length + alike, end - start) : undefined;
+    const same = matchesAt(name, bytes, start) ? Math.min(name.length + sharedPrefixBytes, end - start) : undefined;
     for (let from = end + 1, lines = 0; from < filled && lines < maxLookaheadLines; lines++) {
       let at = this.nextOf(from);
       for (; at < filled && bytes[at] !== newline; at = this.nextOf(at + 1)) {
-        if (standsAt("Exception", bytes, at) || standsAt("Error", bytes, at)) return true;
+        if (matchesAt("Exception", bytes, at) || matchesAt("Error", bytes, at)) return true;
       }
       if (same !== undefined && isRepeated(bytes, start, from, same)) return false;
       from = at + 1;
@@ -278,7 +280,7 @@ export class LineScanner {
   private cut(): void {
     this.start = 0;
     const words = this.wordsBefore(maxLineBytes).filter((_, at) => at % 2 === 1);
-    emptied(this.line.words).push(...words);
+    clearInPlace(this.line.words).push(...words);
     if (words.length > 0) this.hand(this.filled, true);
     else this.onLong(this.number);
     this.skipping = true;
@@ -303,7 +305,7 @@ export class LineScanner {
 }
 
 /** Empties an array in place. Popping the items keeps its allocated capacity. */
-function emptied(list: number[]): number[] {
+function clearInPlace(list: number[]): number[] {
   while (list.length > 0) list.pop();
   return list;
 }
@@ -313,7 +315,7 @@ function hasZero(four: number): boolean {
   return ((four - 0x01010101) & ~four & 0x80808080) !== 0;
 }
 
-function standsAt(word: string, bytes: Uint8Array, from: number): boolean {
+function matchesAt(word: string, bytes: Uint8Array, from: number): boolean {
   for (let at = 0; at < word.length; at++) if (bytes[from + at] !== word.charCodeAt(at)) return false;
   return true;
 }

@@ -1,7 +1,7 @@
 import { daysFromCivil, offsetOf, type Zone } from "./zone.ts";
 
 const dayMs = 86_400_000;
-const written =
+const timeArgumentPattern =
   /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
 /** A time given by the user: either a date and time, or only a time of day. */
@@ -19,7 +19,7 @@ export interface TimeArgument {
  * @returns undefined if the text is not a valid time
  */
 export function parseTimeArgument(text: string, zone: Zone): TimeArgument | undefined {
-  const match = written.exec(text);
+  const match = timeArgumentPattern.exec(text);
   const [, year, month, day, hour, minute, second, fraction, shown] = match ?? [];
   if (!match || (year === undefined && hour === undefined)) return undefined;
   const isTime = Number(hour ?? 0) < 24 && Number(minute ?? 0) < 60 && Number(second ?? 0) < 60;

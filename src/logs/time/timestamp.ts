@@ -66,7 +66,7 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
   const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
     // `matchAll` would copy the pattern for every line, which takes longer than the search.
-    for (let match = form.exec(text); match; match = form.exec(text)) add(match, written(match));
+    for (let match = form.exec(text); match; match = form.exec(text)) add(match, toTimestamp(match));
     if (clocks > 0 && found.length >= clocks) break;
   }
   if (found.length === 0) {
@@ -81,7 +81,7 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
 }
 
 /** Converts a match into a timestamp. Returns undefined if a field is out of range. */
-function written(match: RegExpExecArray): Timestamp | undefined {
+function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
   const { y, M, name, d, a, b, h, m, s, f, half, zone: shown } = match.groups ?? {};
   const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
   const at = match[0];

@@ -1,13 +1,13 @@
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
 /** A server's pending records. `records[at]` is the next one. */
-interface Coming {
+interface PendingRecords {
   readonly sid: number;
   readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
   /** The stream that continues this one, as with rolled log files. */
-  readonly next?: Coming | undefined;
+  readonly next?: PendingRecords | undefined;
 }
 
 /** How many records ahead to search for the cause of a record. */
@@ -16,7 +16,7 @@ const maxAhead = 500;
 const maxBallots = 64;
 
 /** A server's progress through elections within one clock tick. */
-interface Turn {
+interface Progress {
   readonly isLooking: boolean;
   /** The timestamp, and how many times the server has found a leader at that timestamp. */
   readonly ms: number;
@@ -31,12 +31,12 @@ interface Turn {
 export class CausalOrder {
   /** The ballots that each server has logged casting, by sid. */
   readonly #cast = new Map<number, Set<string>>();
-  readonly #turns = new Map<number, Turn>();
+  readonly #progress = new Map<number, Progress>();
   /** By sid: how many elections the other servers finish in this tick before this server starts LOOKING. */
   readonly #after = new Map<number, number>();
 
   /** Picks the stream whose next record comes first. Each candidate is a stream and the time of that record. */
-  first<T extends Coming>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
+  first<T extends PendingRecords>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
     let least = Number.POSITIVE_INFINITY;
     for (const each of all) {
@@ -58,15 +58,15 @@ export class CausalOrder {
       this.#cast.set(sid, cast.add(keyOf(entry.vote)));
       if (cast.size > maxBallots) cast.delete([...cast][0] as string);
     }
-    const { isLooking, found } = this.#turnOf(record);
+    const { isLooking, found } = this.#progressOf(record);
     if (entry.kind === "look" || entry.kind === "start") {
-      this.#turns.set(sid, { isLooking: true, ms, found: Math.max(found, this.#after.get(sid) ?? 0) });
-    } else if (isLooking && isDecision(entry)) this.#turns.set(sid, { isLooking: false, ms, found: found + 1 });
+      this.#progress.set(sid, { isLooking: true, ms, found: Math.max(found, this.#after.get(sid) ?? 0) });
+    } else if (isLooking && isDecision(entry)) this.#progress.set(sid, { isLooking: false, ms, found: found + 1 });
     this.#after.delete(sid);
   }
 
-  #turnOf({ sid, ms }: LogRecord): Turn {
-    const { isLooking = false, found = 0, ms: then = ms } = this.#turns.get(sid) ?? {};
+  #progressOf({ sid, ms }: LogRecord): Progress {
+    const { isLooking = false, found = 0, ms: then = ms } = this.#progress.get(sid) ?? {};
     return { isLooking, ms, found: then === ms ? found : 0 };
   }
 
@@ -74,24 +74,24 @@ export class CausalOrder {
    * Ranks a stream's next record; lower ranks come first. Records are ordered by the number of elections finished in
    * this tick. Within an election, voting precedes the decision, and the decision precedes the records that follow it.
    */
-  #rankOf({ records, at }: Coming, all: readonly (readonly [Coming, number])[]): number {
+  #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
     if (!this.#hasCause(record, all)) return Number.MAX_SAFE_INTEGER;
-    const { isLooking, found } = this.#turnOf(record);
+    const { isLooking, found } = this.#progressOf(record);
     if (record.entry.kind === "look" || (!isLooking && record.entry.kind === "start")) {
       const after = Math.max(found, this.#joinsAfter(record.sid, all));
       this.#after.set(record.sid, after);
       return 3 * after;
     }
     if (isLooking) return 3 * found + (isDecision(record.entry) ? 1 : 0);
-    return found === 0 || begins.has(record.entry.kind) ? 3 * found : 3 * found - 1;
+    return found === 0 || electionStartKinds.has(record.entry.kind) ? 3 * found : 3 * found - 1;
   }
 
   /**
    * Returns how many elections the other servers finish before they first hear from `sid`, which must start LOOKING
    * after those. Returns 0 if it takes part in their current election.
    */
-  #joinsAfter(sid: number, all: readonly (readonly [Coming, number])[]): number {
+  #joinsAfter(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
     for (const [other] of all) {
       if (other.sid === sid) continue;
@@ -103,7 +103,7 @@ export class CausalOrder {
       if (entry?.kind !== "notification") continue;
       if (entry.myState === "LOOKING") return 0;
       const decides = next.slice(0, heard).some((record) => isDecision(record.entry));
-      if (decides) after = Math.max(after, this.#turnOf(next[0] as LogRecord).found + 1);
+      if (decides) after = Math.max(after, this.#progressOf(next[0] as LogRecord).found + 1);
     }
     return after;
   }
@@ -112,14 +112,14 @@ export class CausalOrder {
    * Checks whether a record's cause has been emitted. A received vote must have been cast, if the sender's log shows
    * it. A broken connection must follow the last record of the process at the other end.
    */
-  #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [Coming, number])[]): boolean {
+  #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
     if (entry.kind !== "notification" || entry.from === sid) return true;
     const sender = all.find(([stream]) => stream.sid === entry.from)?.[0];
     if (!sender) return true;
     const ballot = keyOf(entry.vote);
     if (entry.state === "LOOKING" && this.#cast.get(entry.from)?.has(ballot)) return true;
-    if (entry.state !== "LOOKING" && this.#turns.get(entry.from)?.isLooking === false) return true;
+    if (entry.state !== "LOOKING" && this.#progress.get(entry.from)?.isLooking === false) return true;
     for (const next of aheadOf(sender)) {
       if (entry.state !== "LOOKING" && isDecision(next.entry)) return false;
       const own =
@@ -131,27 +131,30 @@ export class CausalOrder {
 }
 
 /** The entry kinds that lead to a new election. */
-const begins = new Set(["left", "look", "start", "exit"]);
+const electionStartKinds = new Set(["left", "look", "start", "exit"]);
 
 function isDecision(entry: LogRecord["entry"]): boolean {
   return (entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING";
 }
 
 /** Returns a server's upcoming records, continuing into its next log file. */
-function aheadOf({ records, at, next }: Coming): readonly LogRecord[] {
+function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
   const own = records.slice(at, at + maxAhead);
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
 /** Checks whether the current process still has records, and its last one is no later than `ms`. */
-function endsWithin(coming: Coming, ms: number): boolean {
+function endsWithin(coming: PendingRecords, ms: number): boolean {
   const ahead = aheadOf(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");
   const own = start < 0 ? ahead : ahead.slice(0, start);
   return own.length > 0 && own.length < maxAhead && own.every((record) => record.ms <= ms);
 }
 
-function isBefore([one, ms]: readonly [Coming, number], [other, otherMs]: readonly [Coming, number]): boolean {
+function isBefore(
+  [one, ms]: readonly [PendingRecords, number],
+  [other, otherMs]: readonly [PendingRecords, number],
+): boolean {
   if (one.log !== other.log) return ms < otherMs;
   return (one.records[one.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }

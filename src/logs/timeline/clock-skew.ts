@@ -4,13 +4,13 @@ import { MonotonicClock } from "../time/monotonic-clock.ts";
 /** The usual maximum time in ms between the sender's and the receiver's log lines for one vote. */
 const nearMs = 300;
 /** A sender may log its vote up to this many ms after a receiver logs it. */
-const soonestMs = 20;
+const maxLoggingLagMs = 20;
 /** Clocks count as equal if at most one in this many lines contradicts that. */
-const fewest = 10;
+const toleranceRatio = 10;
 /** A LOOKING server repeats its vote within this time, in ms. */
-const longestMs = 600_000;
+const maxResendMs = 600_000;
 /** Differences below this, in ms, are ignored, because thread and network delays can be as large. */
-const leastMs = 100;
+const minSkewMs = 100;
 /** The maximum number of times recorded per ballot, and of line pairs compared. */
 const maxSightings = 400;
 const maxCompared = 10_000;
@@ -40,13 +40,13 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
     clock.last = ms;
     if (entry.kind !== "notification" || entry.state !== "LOOKING") continue;
     const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
-    see(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
+    addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
   }
   const ahead = fromPairs(
     [...sids].sort((a, b) => a - b),
-    (a, b) => apart(sightings, a, b),
+    (a, b) => estimatePairSkew(sightings, a, b),
   );
-  for (const [sid, ms] of ahead) if (Math.abs(ms) < leastMs + coarsestMs) ahead.delete(sid);
+  for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
   return ahead;
 }
 
@@ -55,10 +55,10 @@ const dayMs = 86_400_000;
 /** Removes whole days from clock differences, for logs without dates. */
 export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {
   const rest = [...skew].map(([sid, ms]) => [sid, ms - Math.round(ms / dayMs) * dayMs] as const);
-  return new Map(rest.filter(([, ms]) => Math.abs(ms) >= leastMs));
+  return new Map(rest.filter(([, ms]) => Math.abs(ms) >= minSkewMs));
 }
 
-function see(sightings: Map<string, Sightings>, pair: string, ballot: string, ms: number): void {
+function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: string, ms: number): void {
   const seen = sightings.get(pair) ?? new Map<string, number[]>();
   sightings.set(pair, seen);
   const times = seen.get(ballot);
@@ -89,7 +89,7 @@ function fromPairs(
 }
 
 /** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
-function apart(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
+function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // If a's clock is ahead, delays from b to a look longer by that amount, and delays from a to b look shorter.
   const [toA, toB] = [delays(sightings.get(`${b} ${a}`), own(b)), delays(sightings.get(`${a} ${b}`), own(a))];
@@ -97,12 +97,12 @@ function apart(sightings: Map<string, Sightings>, a: number, b: number): number 
   if (differences.length === 0) return undefined;
   // Votes can arrive late, so only one that arrives before it was cast indicates skew. Even that is ignored if nearly
   // all cast votes arrive promptly, because the early ones then belong to an election missing from the sender's log.
-  const isLikely = (part: number, all: number) => (all - part) * fewest <= all;
+  const isLikely = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) => isLikely(possible, heard) || (answered > 0 && isLikely(answered, cast)),
   );
   if (isEqual) return 0;
-  const best = mostAlike(differences);
+  const best = largestCluster(differences);
   return Math.round(best.reduce((sum, each) => sum + each, 0) / best.length);
 }
 
@@ -112,7 +112,7 @@ function apart(sightings: Map<string, Sightings>, a: number, b: number): number 
  *
  * @param numbers in ascending order
  */
-function mostAlike(numbers: readonly number[]): readonly number[] {
+function largestCluster(numbers: readonly number[]): readonly number[] {
   let best: readonly [from: number, to: number] = [0, 0];
   let from = 0;
   for (let to = 1; to <= numbers.length; to++) {
@@ -140,11 +140,11 @@ function delays(
     if (casts.length === 0) continue;
     for (const cast of casts) {
       found.cast++;
-      if (times.some((time) => time >= cast - soonestMs && time <= cast + nearMs)) found.answered++;
+      if (times.some((time) => time >= cast - maxLoggingLagMs && time <= cast + nearMs)) found.answered++;
     }
     for (const time of times) {
       found.heard++;
-      if (casts.some((cast) => cast <= time + nearMs && cast >= time - longestMs)) found.possible++;
+      if (casts.some((cast) => cast <= time + nearMs && cast >= time - maxResendMs)) found.possible++;
       for (const cast of casts) if (all.length < maxCompared) all.push(time - cast);
     }
   }

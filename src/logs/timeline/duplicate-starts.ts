@@ -27,7 +27,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
       } else if (entry.kind === "start") {
         all.push(...(held ?? []));
         starting.set(stream, [record]);
-      } else if (held && !goesOn(entry)) held.push(record);
+      } else if (held && !isAfterStartup(entry)) held.push(record);
       else {
         all.push(...(held ?? []));
         starting.delete(stream);
@@ -35,15 +35,15 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
       }
     }
     const isPaused = records.length === 0;
-    if (isPaused) all.push(...allOf(starting));
+    if (isPaused) all.push(...drain(starting));
     if (all.length > 0) yield all;
     if (isPaused) yield [];
   }
-  const rest = allOf(starting);
+  const rest = drain(starting);
   if (rest.length > 0) yield rest;
 }
 
-function allOf(starting: Map<number, LogRecord[]>): LogRecord[] {
+function drain(starting: Map<number, LogRecord[]>): LogRecord[] {
   const records = [...starting.values()].flat();
   starting.clear();
   return records;
@@ -54,6 +54,6 @@ function isAborted(entry: Entry): boolean {
 }
 
 /** Checks whether an entry is logged only after a process has opened its ports, or when it exits. */
-function goesOn({ kind }: Entry): boolean {
+function isAfterStartup({ kind }: Entry): boolean {
   return kind !== "member" && kind !== "interval" && kind !== "failure";
 }

@@ -3,14 +3,14 @@ import type { LogRecord, LogWarning } from "../model/record.ts";
 import { MonotonicClock, outOfOrderMs } from "../time/monotonic-clock.ts";
 import { CausalOrder } from "./causal-order.ts";
 import { StreamQueue } from "./stream-queue.ts";
-import type { TimedRecord } from "./timed.ts";
+import type { TimedRecord } from "./timed-record.ts";
 
 /** A refused connection within this many ms of a broken one shows that the server has died. */
 const soonMs = 5000;
 /** How many of a server's upcoming records are searched for evidence about other servers. */
 const maxAhead = 500;
 
-const nobody: readonly number[] = [];
+const noServers: readonly number[] = [];
 
 interface Stream {
   /** The position among all streams. It breaks ties. */
@@ -259,13 +259,13 @@ export class MergeQueue {
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
     // A server that starts or begins an election dials every peer at once, and so discovers which ones are down.
     const begins = stream.claimant === 0 && (entry.kind === "start" || entry.kind === "look");
-    if (!isLost && !begins) return nobody;
-    const missed = isLost ? [entry.to] : this.#turnedAwayBy(stream);
+    if (!isLost && !begins) return noServers;
+    const missed = isLost ? [entry.to] : this.#refusingServers(stream);
     const isSure = !isLost || isRefused(record) || (entry.kind === "broken" && this.#isRefusedSoon(entry.to, ms));
     const died = isSure ? missed.filter((sid) => this.#mayBeGone(sid) && this.#isMissed(sid, record.sid)) : [];
     for (const sid of died) this.#dead.add(sid);
     if (this.#leader === undefined || !died.includes(this.#leader)) return died;
-    const mute = this.#mute(entry.kind === "start");
+    const mute = this.#silentAfterLeaderDied(entry.kind === "start");
     for (const sid of mute) this.#dead.add(sid);
     return [...died, ...mute];
   }
@@ -284,7 +284,7 @@ export class MergeQueue {
    *
    * @param isLater true if the leader died some time ago; otherwise a live log may still get more lines
    */
-  #mute(isLater: boolean): number[] {
+  #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#holders.keys()].filter((sid) => {
       const next = this.#nextOf(sid);
       return !this.#dead.has(sid) && (next ? next.entry.kind === "start" : isLater && !this.#isHeard(sid));
@@ -310,7 +310,7 @@ export class MergeQueue {
   }
 
   /** Returns the servers that refuse this stream's next attempt to contact them. */
-  #turnedAwayBy({ records, at }: Stream): number[] {
+  #refusingServers({ records, at }: Stream): number[] {
     // Usually no server has a refused connection pending, so skip the search.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();

@@ -7,7 +7,7 @@ type Notification = Extract<Entry, { kind: "notification" }>;
 const finalizeMs = 200;
 
 /** The entry kinds about votes and their timeouts. */
-const ofVotes: ReadonlySet<Entry["kind"]> = new Set([
+const voteKinds: ReadonlySet<Entry["kind"]> = new Set([
   "notification",
   "timeout",
   "interval",
@@ -19,11 +19,11 @@ const ofVotes: ReadonlySet<Entry["kind"]> = new Set([
 /** Tracks one server's state through its log, and infers missing start, election and state records from its votes. */
 export class StateInference {
   readonly #sid: number;
-  #saysStart = false;
-  #saysLook = false;
-  #saysState = false;
-  #saysMore = false;
-  #saysVotes = false;
+  #logsStart = false;
+  #logsLook = false;
+  #logsState = false;
+  #logsOtherEntries = false;
+  #logsVotes = false;
   /** The last "New election" record, and the electionEpoch of the server's first vote after each such record. */
   #latest: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
@@ -61,15 +61,15 @@ export class StateInference {
     if (entry.kind === "notification") {
       if (entry.state === "OBSERVING") this.#voters.delete(entry.from);
       else this.#voters.add(entry.from);
-      if (this.#latest && !this.#saysStart && this.#isOwn(entry))
+      if (this.#latest && !this.#logsStart && this.#isOwn(entry))
         this.#rounds.set(this.#latest, entry.vote.electionEpoch);
       if (this.#isOwn(entry)) this.#latest = undefined;
-    } else if (!ofVotes.has(entry.kind)) this.#saysMore = true;
-    this.#saysVotes ||= ofVotes.has(entry.kind);
-    if (entry.kind === "start") this.#saysStart = true;
-    else if (entry.kind === "state" || entry.kind === "phase") this.#saysState = true;
+    } else if (!voteKinds.has(entry.kind)) this.#logsOtherEntries = true;
+    this.#logsVotes ||= voteKinds.has(entry.kind);
+    if (entry.kind === "start") this.#logsStart = true;
+    else if (entry.kind === "state" || entry.kind === "phase") this.#logsState = true;
     else if (entry.kind === "look") {
-      this.#saysLook = true;
+      this.#logsLook = true;
       this.#latest = record;
     }
   }
@@ -95,7 +95,7 @@ export class StateInference {
    * Checks whether a notification could belong to this election or the next, which can share an epoch after restarts.
    */
   #isUnclear({ entry, ms }: LogRecord): boolean {
-    if (this.#saysState || this.#saysLook || !this.#isBegun || !this.#last) return false;
+    if (this.#logsState || this.#logsLook || !this.#isBegun || !this.#last) return false;
     if (entry.kind !== "notification" || entry.myState !== "LOOKING" || this.#isOwn(entry)) return false;
     const isLater = this.#held.length > 0 || ms >= this.#last.ms + finalizeMs;
     return isLater && entry.vote.electionEpoch <= this.#round && this.#majority() !== undefined;
@@ -111,9 +111,9 @@ export class StateInference {
         return [];
       case "interval":
         // A process logs this once, at startup.
-        return entry.which === "max" || this.#saysStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
+        return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
-        const isAgain = this.#isAgain(this.#rounds.get(record));
+        const isAgain = this.#impliesRestart(this.#rounds.get(record));
         const unsaid = [...this.#decide(record, !isAgain), ...(isAgain ? this.#startAt(record) : [])];
         this.#begin();
         return unsaid;
@@ -128,15 +128,15 @@ export class StateInference {
       case "phase":
         if (entry.state !== "LOOKING") this.#end(entry.state);
         else if (this.#state !== "LOOKING") this.#isBegun = false;
-        return this.#looksMutely(record, entry.state);
+        return this.#inferLookFromState(record, entry.state);
       default:
         return [];
     }
   }
 
   /** Infers the start of an election from a LOOKING state, for logs that have only state lines and no votes. */
-  #looksMutely(record: LogRecord, state: PeerState): LogRecord[] {
-    const looks = state === "LOOKING" && this.#state !== "LOOKING" && !this.#saysLook && !this.#saysVotes;
+  #inferLookFromState(record: LogRecord, state: PeerState): LogRecord[] {
+    const looks = state === "LOOKING" && this.#state !== "LOOKING" && !this.#logsLook && !this.#logsVotes;
     this.#state = state;
     return looks ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
@@ -153,7 +153,7 @@ export class StateInference {
     // Until the server's own vote arrives, the receiver thread may still log the state from before the election.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
-    return this.#saysState || isLate || !isNews ? [] : [this.#become(myState, record)];
+    return this.#logsState || isLate || !isNews ? [] : [this.#become(myState, record)];
   }
 
   /** Handles a notification, possibly the server's own, received while it is LOOKING. */
@@ -171,18 +171,19 @@ export class StateInference {
       // A vote for itself starts an election, unless the server is only following others into a newer one.
       const follows = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !follows;
-      if (isFirst && this.#vote && !this.#saysLook) unsaid.push(...this.#decide(record, !this.#isAgain(electionEpoch)));
-      if (isFirst && this.#vote && !this.#saysLook && !this.#saysState) this.#isBegun = false;
+      if (isFirst && this.#vote && !this.#logsLook)
+        unsaid.push(...this.#decide(record, !this.#impliesRestart(electionEpoch)));
+      if (isFirst && this.#vote && !this.#logsLook && !this.#logsState) this.#isBegun = false;
       if (!this.#isBegun && this.#begins(vote, record)) {
-        if (this.#isAgain(electionEpoch)) unsaid.push(...this.#startAt(record));
-        unsaid.push({ ...record, entry: { kind: "look", zxid: vote.zxid, isUnsaid: true } });
+        if (this.#impliesRestart(electionEpoch)) unsaid.push(...this.#startAt(record));
+        unsaid.push({ ...record, entry: { kind: "look", zxid: vote.zxid, isInferred: true } });
         this.#begin();
       }
       this.#vote = vote;
       this.#round = electionEpoch;
     }
     // These votes are needed only if the log does not show when elections begin and end.
-    if (!this.#saysState || !this.#saysLook) this.#heard.set(heard.from, heard);
+    if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
     this.#last = record;
     return unsaid;
   }
@@ -198,8 +199,8 @@ export class StateInference {
   }
 
   /** Checks whether an electionEpoch reveals an unlogged restart. Within one process, it only increases. */
-  #isAgain(round: number | undefined): boolean {
-    return !this.#saysStart && !this.#hasLeft && round !== undefined && round <= this.#round;
+  #impliesRestart(round: number | undefined): boolean {
+    return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
   }
 
   /** Checks whether the server's own vote is the first of an election whose start is not logged. */
@@ -207,8 +208,8 @@ export class StateInference {
     if (this.#state === "LOOKING") return true;
     // A full log may begin in the middle of an election. Lines without timestamps are assumed to be a deliberate
     // excerpt.
-    const isCut = this.#saysMore && tickMs !== Number.POSITIVE_INFINITY;
-    return this.#state === undefined ? !isCut && leader === this.#sid : !this.#saysLook && !this.#saysState;
+    const isCut = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
+    return this.#state === undefined ? !isCut && leader === this.#sid : !this.#logsLook && !this.#logsState;
   }
 
   #begin(): void {
@@ -228,7 +229,7 @@ export class StateInference {
 
   #startAt(record: LogRecord): LogRecord[] {
     this.#start();
-    return [{ ...record, entry: { kind: "start", isUnsaid: true } }];
+    return [{ ...record, entry: { kind: "start", isInferred: true } }];
   }
 
   #start(): void {
@@ -238,7 +239,7 @@ export class StateInference {
 
   /** Records that the server kept waiting, so its current vote count is not a majority. */
   #wait(): void {
-    this.#tooFew = Math.max(this.#tooFew, this.#most()[1]);
+    this.#tooFew = Math.max(this.#tooFew, this.#topCandidate()[1]);
   }
 
   /**
@@ -247,8 +248,8 @@ export class StateInference {
    * @param isSure true if the server must have decided, because it is starting another election
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
-    if (this.#saysState || this.#state !== "LOOKING" || !this.#last) return [];
-    const [most, count] = this.#most();
+    if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
+    const [most, count] = this.#topCandidate();
     const leader = this.#majority() ?? (isSure && count > 1 ? most : undefined);
     if (leader === undefined) return [];
     return [this.#become(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
@@ -256,12 +257,12 @@ export class StateInference {
 
   /** Returns the candidate that has a majority of the received votes, if any. */
   #majority(): number | undefined {
-    const [leader, count] = this.#most();
+    const [leader, count] = this.#topCandidate();
     return count > this.#tooFew && 2 * count > this.#voters.size ? leader : undefined;
   }
 
   /** Returns the candidate with the most received votes, and their number. */
-  #most(): [leader: number | undefined, count: number] {
+  #topCandidate(): [leader: number | undefined, count: number] {
     const counts = new Map<number, number>();
     for (const { vote, from } of this.#heard.values()) {
       if (vote.leader !== null && this.#voters.has(from)) counts.set(vote.leader, (counts.get(vote.leader) ?? 0) + 1);
@@ -275,7 +276,7 @@ export class StateInference {
     if (!last) throw new Error("a server found a leader in no line");
     this.#end(state);
     const ms = Math.min(last.ms + (last.tickMs === undefined ? finalizeMs : 0), next?.ms ?? Number.POSITIVE_INFINITY);
-    return { ...last, ms, entry: { kind: "state", state, isUnsaid: true } };
+    return { ...last, ms, entry: { kind: "state", state, isInferred: true } };
   }
 }
 

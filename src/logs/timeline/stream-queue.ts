@@ -1,5 +1,5 @@
 /**
- * Separates the streams that may have the next record from those that begin later. Of thousands of rolled logs only a few
+ * Separates the streams that may have the next record from those that begin later. Among thousands of rolled logs, only a few
  * overlap in time, so choosing the next record does not have to look at all of them.
  */
 export class StreamQueue<T extends { readonly index: number }> {

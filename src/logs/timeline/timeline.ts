@@ -1,7 +1,7 @@
 import type { LogRecord, LogWarning } from "../model/record.ts";
 import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./merge-queue.ts";
-import type { TimedRecord } from "./timed.ts";
+import type { TimedRecord } from "./timed-record.ts";
 
 /** How many records are read ahead to identify the servers and their clock skew: in total, and per log. */
 export const windowOfAll = 200_000;
@@ -69,7 +69,7 @@ export class Timeline {
   part(logs: readonly number[]): Timeline {
     const parts = logs.flatMap((at) => {
       const log = this.#logs[at];
-      return log ? [again(this.#streams.held(at), log.batches)] : [];
+      return log ? [prependRecords(this.#streams.held(at), log.batches)] : [];
     });
     return new Timeline(parts, this.#warn);
   }
@@ -124,7 +124,7 @@ export class Timeline {
 }
 
 /** Yields the records that were already read, and then the rest of the log. */
-async function* again(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
+async function* prependRecords(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
   if (first.length > 0) yield first;
   yield* rest;
 }

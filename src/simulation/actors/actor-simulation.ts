@@ -88,7 +88,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#lastNews = begin;
     this.#begin(action);
     this.#observe();
-    this.#instant();
+    this.#runDueEvents();
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
     if (forMs !== undefined) this.#advance(index, begin, forMs);
     else this.#settle(this.#observer?.untilRest === true && index === this.#cluster.steps.length - 1);
@@ -101,14 +101,14 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #begin(action: Action): void {
     // A server sends its held-back messages before it pauses. The replies wait until it resumes.
     if (action.kind === "pause") {
-      for (const sid of action.sids) if (this.#presence.runs(sid)) this.#give(sid, { kind: "release" });
+      for (const sid of action.sids) if (this.#presence.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
     if (action.kind !== "write") {
       this.#act(action);
-      this.#tellAll({ kind: "release" });
+      this.#dispatchToAll({ kind: "release" });
       return;
     }
-    this.#tellAll({ kind: "release" });
+    this.#dispatchToAll({ kind: "release" });
     this.#act(action);
   }
 
@@ -155,15 +155,15 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
         this.#write(action.count, action.reach);
         break;
       case "command":
-        this.#tellAll({ kind: "command", name: action.name, argument: action.argument });
+        this.#dispatchToAll({ kind: "command", name: action.name, argument: action.argument });
         break;
       case "wait":
         break;
     }
   }
 
-  #tellAll(input: Input<M>): void {
-    for (const address of this.#states.keys()) if (this.#presence.runs(address)) this.#give(address, input);
+  #dispatchToAll(input: Input<M>): void {
+    for (const address of this.#states.keys()) if (this.#presence.runs(address)) this.#dispatch(address, input);
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
@@ -174,7 +174,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
     this.#presence.start(sid);
     this.#timers.recheck();
-    this.#give(sid, { kind: "start", reason });
+    this.#dispatch(sid, { kind: "start", reason });
   }
 
   #wipe(sid: number): void {
@@ -202,7 +202,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #disconnect(gone: number): void {
     for (const address of this.#states.keys()) {
       if (!this.#presence.isUp(address) || !this.#presence.reachable(address, gone)) continue;
-      if (this.#presence.handles(address)) this.#give(address, { kind: "disconnected", from: gone });
+      if (this.#presence.handles(address)) this.#dispatch(address, { kind: "disconnected", from: gone });
       else this.#backlog.addBroken(address, gone);
     }
   }
@@ -212,14 +212,14 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     if (!this.#presence.catchUp(sid)) return;
     this.#timers.recheck();
     this.#expire();
-    for (const gone of this.#backlog.takeBroken(sid)) this.#give(sid, { kind: "disconnected", from: gone });
+    for (const gone of this.#backlog.takeBroken(sid)) this.#dispatch(sid, { kind: "disconnected", from: gone });
     this.#release();
   }
 
   #write(count: number, reach: readonly number[] | undefined): void {
     for (const [address, state] of this.#states) {
       if (!this.#presence.runs(address) || !this.#takesWrites(state)) continue;
-      this.#give(address, { kind: "write", count, ...(reach && { reach }) });
+      this.#dispatch(address, { kind: "write", count, ...(reach && { reach }) });
     }
   }
 
@@ -237,7 +237,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /** Handles every event that is due now. */
-  #instant(): void {
+  #runDueEvents(): void {
     while (this.#nextTime() <= this.#now) {
       if (this.#catchingUp.next() <= this.#now) for (const sid of this.#catchingUp.take()) this.#catchUp(sid);
       if (this.#network.next() <= this.#now) for (const envelope of this.#network.take()) this.#deliver(envelope);
@@ -252,16 +252,16 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       return;
     }
     if (isAwaited(envelope)) this.#lastNews = this.#now;
-    this.#give(envelope.to, { kind: "message", from: envelope.from, message: envelope.message });
+    this.#dispatch(envelope.to, { kind: "message", from: envelope.from, message: envelope.message });
   }
 
   #expire(): void {
     for (const { address, name } of this.#timers.take(this.#now)) {
-      if (this.#presence.runs(address)) this.#give(address, { kind: "timer", name });
+      if (this.#presence.runs(address)) this.#dispatch(address, { kind: "timer", name });
     }
   }
 
-  #give(address: Address, input: Input<M>): void {
+  #dispatch(address: Address, input: Input<M>): void {
     if (++this.#inputs > maxInputs) throw new InputError([{ fault: ["unsettled", maxInputs, this.#now] }]);
     const before = this.#state(address);
     const { state, effects } = this.#protocol.step(before, input);
@@ -319,7 +319,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     for (let next = this.#nextTime(); next <= until; next = this.#nextTime()) {
       const linesBefore = this.#report.lines;
       this.#now = next;
-      this.#instant();
+      this.#runDueEvents();
       // The step's own election is not part of the wait: at 1,001 servers it alone has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
@@ -347,7 +347,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       if (next === Number.POSITIVE_INFINITY) break;
       if (next >= quiet && !this.#timers.awaited(quiet)) break;
       this.#now = next;
-      this.#instant();
+      this.#runDueEvents();
     }
     this.#report.settled(this.#now, this.#outcome().leader);
   }

@@ -41,15 +41,15 @@ export class Presence {
 
   /** Checks whether two actors can reach each other in both directions. */
   readonly reachable = (a: Address, b: Address): boolean =>
-    this.#share(a, b) && (this.#links === null || (this.#links.carries(a, b) && this.#links.carries(b, a)));
+    this.#onSameSide(a, b) && (this.#links === null || (this.#links.carries(a, b) && this.#links.carries(b, a)));
 
-  #share(a: Address, b: Address): boolean {
+  #onSameSide(a: Address, b: Address): boolean {
     return this.#groups === null || this.#groups.some((group) => group.has(a) && group.has(b));
   }
 
   /** Checks whether a message that arrives now can be delivered immediately. */
   canRead({ from, to }: { readonly from: Address; readonly to: Address }): boolean {
-    return this.handles(to) && this.#share(from, to) && (this.#links === null || this.#links.carries(from, to));
+    return this.handles(to) && this.#onSameSide(from, to) && (this.#links === null || this.#links.carries(from, to));
   }
 
   start(sid: number): void {

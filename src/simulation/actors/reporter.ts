@@ -10,7 +10,7 @@ export type Emit = (event: StepEvent | SettledEvent | RoleEvent | MessageEvent |
 /** Counts the messages of a run, and emits trace events if there is a listener. */
 export class Reporter<M extends Message, E extends UntimedEvent> {
   readonly #emit: Emit | undefined;
-  readonly #tellsMessages: boolean;
+  readonly #emitsMessages: boolean;
   #messages = 0;
   #lines = 0;
   /** The last message and its content. A broadcast sends one message to many servers, and converts it only once. */
@@ -18,7 +18,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
 
   constructor(emit: Emit | undefined, tellsMessages: boolean) {
     this.#emit = emit;
-    this.#tellsMessages = tellsMessages;
+    this.#emitsMessages = tellsMessages;
   }
 
   /** The number of messages sent so far, excluding heartbeats. */
@@ -49,7 +49,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   message(t: number, from: Address, { to, message }: Extract<Effect<M, E>, { kind: "send" }>): void {
     this.#messages++;
     this.#lines++;
-    if (!this.#emit || !this.#tellsMessages) return;
+    if (!this.#emit || !this.#emitsMessages) return;
     if (this.#last?.message !== message) {
       const { kind: _, ...content } = message;
       this.#last = {

@@ -17,7 +17,7 @@ interface Timer {
 export class Timers {
   #timers: Timer[] = [];
   readonly #stalled: ReadonlySet<Address>;
-  #places = 0;
+  #sequence = 0;
   /** The cached time of the next timer, or null if it must be recomputed. */
   #next: number | null = null;
 
@@ -26,12 +26,12 @@ export class Timers {
     this.#stalled = stalled;
   }
 
-  #waits(address: Address): boolean {
+  #isStalled(address: Address): boolean {
     return this.#stalled.size > 0 && this.#stalled.has(address);
   }
 
   set(address: Address, name: string, due: number, awaitedSince?: number): void {
-    const timer: Timer = { address, name, due, awaitedSince, place: this.#places++ };
+    const timer: Timer = { address, name, due, awaitedSince, place: this.#sequence++ };
     const at = this.#find(address, name);
     const before = this.#timers[at];
     if (before) this.#timers[at] = timer;
@@ -70,7 +70,7 @@ export class Timers {
   next(): number {
     if (this.#next !== null) return this.#next;
     let next = Number.POSITIVE_INFINITY;
-    for (const { address, due } of this.#timers) if (due < next && !this.#waits(address)) next = due;
+    for (const { address, due } of this.#timers) if (due < next && !this.#isStalled(address)) next = due;
     this.#next = next;
     return next;
   }
@@ -78,7 +78,7 @@ export class Timers {
   /** Checks whether an actor that is not stalled has an awaited timer that was set before `time`. */
   awaited(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
-      if (awaitedSince !== undefined && awaitedSince < time && !this.#waits(address)) return true;
+      if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;
     }
     return false;
   }
@@ -88,7 +88,7 @@ export class Timers {
     if (this.next() > now) return [];
     const due: Timer[] = [];
     const left: Timer[] = [];
-    for (const timer of this.#timers) (timer.due <= now && !this.#waits(timer.address) ? due : left).push(timer);
+    for (const timer of this.#timers) (timer.due <= now && !this.#isStalled(timer.address) ? due : left).push(timer);
     this.#timers = left;
     this.recheck();
     return due.sort((a, b) => a.due - b.due || a.place - b.place);

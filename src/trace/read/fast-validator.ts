@@ -13,7 +13,7 @@ import { zxidTransform } from "../format/schema-fields.ts";
  */
 export type FastValidator = (value: unknown) => unknown;
 
-const leave: FastValidator = () => undefined;
+const deferToValibot: FastValidator = () => undefined;
 
 /** Builds the fast validator for a line schema. */
 export function createFastValidator(schema: LineSchema): FastValidator {
@@ -33,7 +33,7 @@ const keywords = new Set([
 ]);
 
 function checkOf(schema: JsonSchema): FastValidator {
-  if (Object.keys(schema).some((keyword) => !keywords.has(keyword))) return leave;
+  if (Object.keys(schema).some((keyword) => !keywords.has(keyword))) return deferToValibot;
   if (schema.anyOf) return anyOf(schema.anyOf as JsonSchema[]);
   if (schema.const !== undefined) return oneOf([schema.const]);
   if (schema.enum) return oneOf(schema.enum);
@@ -52,13 +52,13 @@ function checkOf(schema: JsonSchema): FastValidator {
     case "object":
       return schema.properties ? object(schema) : record(schema);
     default:
-      return leave;
+      return deferToValibot;
   }
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
   // Checks modify objects and arrays, so a second check must not see a value that the first has changed.
-  if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return leave;
+  if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(checkOf);
   return (value) => {
     for (const check of checks) {

@@ -20,7 +20,7 @@ export class LineParser {
   }
 
   /** Builds the fast validators. This takes a few ms, and halves the time per line. */
-  async hurry(): Promise<void> {
+  async enableFastValidation(): Promise<void> {
     if (this.#checks.size > 0) return;
     const { createFastValidator } = await import("./fast-validator.ts");
     this.#checks = new Map([...this.#schemas].map(([type, schema]) => [type, createFastValidator(schema)]));
@@ -40,9 +40,9 @@ export class LineParser {
     const schema = this.#schemas.get(type);
     if (!schema) return undefined;
     const check = this.#checks.get(type);
-    if (!check) return maskDetail(validated(schema, value, piece.line));
+    if (!check) return maskDetail(validate(schema, value, piece.line));
     // The fast check may have modified the value before giving up, so parse the text again.
-    return maskDetail((check(value) as TraceLine | undefined) ?? validated(schema, JSON.parse(piece.text), piece.line));
+    return maskDetail((check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(piece.text), piece.line));
   }
 }
 
@@ -62,19 +62,19 @@ function parseJson({ text, line }: JsonFragment, mayBeCut: boolean): unknown {
   }
 }
 
-function validated(schema: LineSchema, value: unknown, line: number): TraceLine {
+function validate(schema: LineSchema, value: unknown, line: number): TraceLine {
   const { output, issues } = v.safeParse(schema, value, { abortEarly: true });
-  if (issues) throw new TraceError(line, fieldPath(issues[0]), complaint(issues[0]));
-  return inOrder(output, value) as TraceLine;
+  if (issues) throw new TraceError(line, fieldPath(issues[0]), toErrorCode(issues[0]));
+  return restoreFieldOrder(output, value) as TraceLine;
 }
 
 /** Restores the original field order of a validated value, because valibot puts the known fields first. */
-function inOrder(read: unknown, written: unknown): unknown {
+function restoreFieldOrder(read: unknown, written: unknown): unknown {
   if (read === written || typeof read !== "object" || read === null) return read;
   const [made, before] = [read as Record<string, unknown>, written as Record<string, unknown>];
-  if (Array.isArray(read)) return read.map((item, at) => inOrder(item, before[at]));
+  if (Array.isArray(read)) return read.map((item, at) => restoreFieldOrder(item, before[at]));
   const keys = Object.keys(before).filter((key) => Object.hasOwn(made, key));
-  return Object.fromEntries(keys.map((key) => [key, inOrder(made[key], before[key])]));
+  return Object.fromEntries(keys.map((key) => [key, restoreFieldOrder(made[key], before[key])]));
 }
 
 /** Formats the path of an issue, such as `cluster.servers[0].zxid`. */
@@ -83,7 +83,7 @@ function fieldPath(issue: v.BaseIssue<unknown>): string {
   return keys.join("").replace(/^\./, "");
 }
 
-function complaint(issue: v.BaseIssue<unknown>): ErrorCode {
+function toErrorCode(issue: v.BaseIssue<unknown>): ErrorCode {
   if (issue.input === undefined) return ["missing"];
   const { input, received } = issue;
   return ["expected", expected(issue), typeof input === "string" ? describeValue(input) : ["json", received]];

@@ -27,7 +27,7 @@ export class GapFinder {
   readonly #voteless = new Set<number>();
   #votes = false;
   /** True for a simulation. A trace from logs is never complete, and its gaps are reported elsewhere. */
-  #isWhole = false;
+  #isSimulation = false;
   #received = 0;
   #first: Gap | undefined;
 
@@ -40,7 +40,7 @@ export class GapFinder {
   add(line: AnyLine, place: number): void {
     if (isHeader(line)) {
       this.#states = initialServerStates(line.cluster);
-      this.#isWhole = line.source === "simulation";
+      this.#isSimulation = line.source === "simulation";
       this.#votes = line.protocol === "zookeeper";
       // Some protocols treat an observer like any other server, so its initial state is unknown.
       for (const { sid, role } of line.cluster.servers)
@@ -49,7 +49,7 @@ export class GapFinder {
       for (const { sid, state } of line.servers) this.#expect(sid, this.#mayBe(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
       // If there are no `receive` events at all, they were omitted on purpose.
-      if (this.#isWhole && this.#received > 0 && this.#received < count)
+      if (this.#isSimulation && this.#received > 0 && this.#received < count)
         this.#first ??= { votes: this.#received, of: count };
     } else if (line.type === "receive") {
       this.#received++;
@@ -70,7 +70,7 @@ export class GapFinder {
   }
 
   #expect(sid: number, isSo: boolean, place: number): void {
-    if (!isSo && this.#isWhole) this.#first ??= { sid, place };
+    if (!isSo && this.#isSimulation) this.#first ??= { sid, place };
   }
 }
 

@@ -17,7 +17,7 @@ import {
 } from "./split-json.ts";
 
 /** Below this many lines, building the fast validators costs more than it saves. */
-const fewLines = 5000;
+const fastValidationThreshold = 5000;
 
 /** A trace line and its position in the input. */
 export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
@@ -62,7 +62,7 @@ export async function* readTraceInBatches(
   let count = 0;
   let place = 0;
   for await (const batch of pieces(chunks)) {
-    if (count > fewLines) await reader.hurry();
+    if (count > fastValidationThreshold) await reader.enableFastValidation();
     count += batch.length;
     const lines: NumberedTraceLine<AnyLine>[] = [];
     try {
@@ -98,8 +98,8 @@ class LineReader {
   }
 
   /** Switches to the fast validators, because many more lines are expected. */
-  async hurry(): Promise<void> {
-    await this.#parser.hurry();
+  async enableFastValidation(): Promise<void> {
+    await this.#parser.enableFastValidation();
   }
 
   /** Parses the next line. Returns undefined for a type that this version does not know. */
@@ -171,13 +171,13 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
     if (!/^\s*[{[]/.test(begin) && begin.length < marginLength) continue;
     // Wait for the whole first line, which shows how the rest is laid out.
     if (isObject && !begin.trimStart().includes("\n") && begin.length < longLine) continue;
-    splitter = splitterOf(withoutMark(begin));
-    yield* splitter.take(withoutMark(begin));
+    splitter = splitterOf(stripByteOrderMark(begin));
+    yield* splitter.take(stripByteOrderMark(begin));
     begin = "";
   }
   if (!splitter && begin.trim() !== "") {
-    splitter = splitterOf(withoutMark(begin));
-    yield* splitter.take(withoutMark(begin));
+    splitter = splitterOf(stripByteOrderMark(begin));
+    yield* splitter.take(stripByteOrderMark(begin));
   }
   if (splitter) yield* splitter.end();
 }
@@ -187,7 +187,7 @@ const marginLength = 4096;
 /** The maximum length of first line to wait for, in UTF-16 units. */
 const longLine = 1 << 16;
 
-function withoutMark(begin: string): string {
+function stripByteOrderMark(begin: string): string {
   return begin.replace(/^\uFEFF/, "");
 }
 

@@ -36,11 +36,11 @@ export class LeadershipTracker {
   }
 
   add(event: AnyEvent): void {
-    if (event.type === "state") this.#became(event as RoleEvent);
-    else if (event.type === "step") this.#stepped(event as StepEvent);
+    if (event.type === "state") this.#handleState(event as RoleEvent);
+    else if (event.type === "step") this.#handleStep(event as StepEvent);
   }
 
-  #became({ sid, to }: RoleEvent): void {
+  #handleState({ sid, to }: RoleEvent): void {
     if (to === "DOWN") this.#paused.delete(sid);
     else this.#expected = true;
     if (to === "LEADING") this.#appointed.add(sid);
@@ -48,7 +48,7 @@ export class LeadershipTracker {
     this.#review(sid);
   }
 
-  #stepped({ action }: StepEvent): void {
+  #handleStep({ action }: StepEvent): void {
     if (action["start"]) this.#expected = true;
     for (const sid of parseSidList(action["pause"])) {
       this.#paused.add(sid);

@@ -147,16 +147,16 @@ export class OutageTracker {
     if (this.#reachability.add(event)) this.#reachChanged = true;
     switch (type) {
       case "state":
-        this.#became(event);
+        this.#handleState(event);
         break;
       case "tally":
-        this.#counted(event);
+        this.#handleTally(event);
         break;
       case "decide":
-        this.#decided(event);
+        this.#handleDecision(event);
         break;
       case "phase":
-        this.#entered(event);
+        this.#handlePhase(event);
         break;
       case "members":
         this.#cluster = applyMembershipToCluster(this.#cluster, event);
@@ -175,7 +175,7 @@ export class OutageTracker {
     this.#review();
   }
 
-  #became({ sid, to, reason }: StateEvent): void {
+  #handleState({ sid, to, reason }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
     this.#changed = true;
     this.#following.delete(sid);
@@ -193,11 +193,11 @@ export class OutageTracker {
     this.#failures.push(now);
   }
 
-  #counted({ sid, quorum }: TallyEvent): void {
+  #handleTally({ sid, quorum }: TallyEvent): void {
     if (quorum) this.#candidacies.set(sid, { quorum: this.#clock.now });
   }
 
-  #decided({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
+  #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
     // An additional follower cannot start an outage, so re-evaluate only if no leader is serving.
     if (this.#served === undefined) this.#changed = true;
     this.#following.set(sid, leader);
@@ -207,7 +207,7 @@ export class OutageTracker {
     this.#candidacies.set(sid, { ...this.#candidacies.get(sid), decided: this.#clock.now, decidedAt: t });
   }
 
-  #entered({ sid, phase, detail }: PhaseEvent): void {
+  #handlePhase({ sid, phase, detail }: PhaseEvent): void {
     if (phase !== "broadcast" || sid !== detail.leader) return;
     this.#changed = true;
     this.#serving.add(sid);

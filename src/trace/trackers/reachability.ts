@@ -18,8 +18,8 @@ export class Reachability {
 
   /** Applies an event, and returns true if it may have changed the reachability. */
   add(event: AnyEvent): boolean {
-    if (event.type === "state") return this.#became(event as RoleEvent);
-    return event.type === "step" && this.#stepped(event as StepEvent);
+    if (event.type === "state") return this.#handleState(event as RoleEvent);
+    return event.type === "step" && this.#handleStep(event as StepEvent);
   }
 
   /** Marks a server as unreachable until its next state change. Used for logs, which have no steps. */
@@ -52,7 +52,7 @@ export class Reachability {
     );
   }
 
-  #became({ sid, to }: RoleEvent): boolean {
+  #handleState({ sid, to }: RoleEvent): boolean {
     const wasSilent = this.#silent.delete(sid);
     if (to === "DOWN") {
       this.#paused.delete(sid);
@@ -63,7 +63,7 @@ export class Reachability {
     return true;
   }
 
-  #stepped({ action }: StepEvent): boolean {
+  #handleStep({ action }: StepEvent): boolean {
     const { pause, resume } = action;
     for (const sid of parseSidList(pause)) this.#paused.add(sid);
     for (const sid of parseSidList(resume)) this.#paused.delete(sid);

@@ -44,7 +44,7 @@ export function trackServerStatuses(
   const { cluster } = header;
   let split = NetworkSplit.atFirst(cluster);
   const reachAtFirst = reachIn(split, cluster);
-  const states = statesAtFirst(cluster, events);
+  const states = findInitialStates(cluster, events);
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
@@ -88,7 +88,7 @@ export function trackServerStatuses(
 }
 
 /** Returns the initial states from the header. A server that starts later is DOWN, even if the header has no steps. */
-function statesAtFirst(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
+function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
   const told = new Set<number>();
   for (const event of events) {

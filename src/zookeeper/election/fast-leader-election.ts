@@ -38,7 +38,7 @@ export function stepElection(server: ServerState, input: ElectionInput): Result 
     case "receive":
       return receive(server, input.notification);
     case "timeout":
-      return server.finalizing ? becomeDecided(server) : sendAgain(server, input.delivered);
+      return server.finalizing ? becomeDecided(server) : handleTimeout(server, input.delivered);
     case "look":
       return becomeLooking(server, input.zxid, input.currentEpoch);
     case "established":
@@ -80,7 +80,7 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
 }
 
 /** Handles a timeout without a quorum: doubles the timeout, and resends the vote if any vote was delivered. */
-function sendAgain(server: ServerState, delivered: boolean): Result {
+function handleTimeout(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");
   const next = Math.min(server.notTimeout * 2, server.self.maxNotificationInterval);
   const state = { ...server, notTimeout: next };
@@ -107,56 +107,59 @@ function becomeDecided(server: ServerState): Result {
 function receive(server: ServerState, n: Notification): Result {
   const sender = server.self.verifier.indexOf(n.from);
   if (sender === undefined) {
-    return settled(server, handled("replied", "observer"), answer(n, observerReply(server)));
+    return withEffects(server, handled("replied", "observer"), answer(n, observerReply(server)));
   }
   if (server.peerState === "LOOKING") {
-    const result = takeFromQueue(server, sender, n);
+    const result = processQueued(server, sender, n);
     if (n.state !== "LOOKING" || n.electionEpoch >= server.logicalClock || !server.self.votes) return result;
     return { state: result.state, effects: [...result.effects, answer(n, proposalNotification(server))] };
   }
-  if (n.state !== "LOOKING") return settled(server, handled("ignored", "decided"));
-  if (!server.self.votes) return settled(server, handled("ignored", "observer"));
-  return settled(server, handled("replied", "looking"), answer(n, decisionNotification(server)));
+  if (n.state !== "LOOKING") return withEffects(server, handled("ignored", "decided"));
+  if (!server.self.votes) return withEffects(server, handled("ignored", "observer"));
+  return withEffects(server, handled("replied", "looking"), answer(n, decisionNotification(server)));
 }
 
 /** Runs one iteration of the lookForLeader loop, either while waiting for a quorum or during finalizeWait. */
-function takeFromQueue(server: ServerState, sender: number, n: Notification): Result {
+function processQueued(server: ServerState, sender: number, n: Notification): Result {
   const { self } = server;
   const leader = n.vote.leader === null ? undefined : self.verifier.indexOf(n.vote.leader);
   if (server.finalizing) {
     const comparison = compareVotes(n.vote, server.proposal, weightOf(server, leader));
     if (!comparison.wins) return { state: server, effects: kept[comparison.by] };
-    return takeFromQueue({ ...server, finalizing: false }, sender, n);
+    return processQueued({ ...server, finalizing: false }, sender, n);
   }
-  if (leader === undefined) return waiting(server, handled("ignored", "member"));
+  if (leader === undefined) return keepPolling(server, handled("ignored", "member"));
   switch (n.state) {
     case "LOOKING":
-      return hearLooking(server, sender, leader, n);
+      return handleLookingVote(server, sender, leader, n);
     case "OBSERVING":
-      return waiting(server, handled("ignored", "observer"));
+      return keepPolling(server, handled("ignored", "observer"));
     default:
-      return hearDecided(server, sender, leader, n);
+      return handleDecidedVote(server, sender, leader, n);
   }
 }
 
 /** Handles a vote from a LOOKING server: compares it with the proposal, adopts the better one and counts it. */
-function hearLooking(server: ServerState, sender: number, leader: number, n: Notification): Result {
+function handleLookingVote(server: ServerState, sender: number, leader: number, n: Notification): Result {
   if (server.initial.zxid === unknownZxid || n.vote.zxid === unknownZxid) {
-    return waiting(server, handled("ignored", "zxid-unknown"));
+    return keepPolling(server, handled("ignored", "zxid-unknown"));
   }
   if (n.electionEpoch < server.logicalClock) {
-    return waiting(server, server.self.votes ? handled("replied", "electionEpoch") : handled("ignored", "observer"));
+    return keepPolling(
+      server,
+      server.self.votes ? handled("replied", "electionEpoch") : handled("ignored", "observer"),
+    );
   }
   const newer = n.electionEpoch > server.logicalClock;
   const comparison = compareVotes(n.vote, newer ? server.initial : server.proposal, weightOf(server, leader));
   if (newer) return joinNewerElection(server, sender, leader, n, comparison);
   if (comparison.wins) return adopt(server, sender, leader, n, comparison);
   const { logicalClock, proposal, round, recvset } = server;
-  return count(server, logicalClock, proposal, round, recvset, sender, leader, n, kept[comparison.by]);
+  return countVote(server, logicalClock, proposal, round, recvset, sender, leader, n, kept[comparison.by]);
 }
 
 function adopt(server: ServerState, sender: number, leader: number, n: Notification, { by }: Comparison): Result {
-  return count(server, server.logicalClock, n.vote, n.round + 1, server.recvset, sender, leader, n, adopted[by]);
+  return countVote(server, server.logicalClock, n.vote, n.round + 1, server.recvset, sender, leader, n, adopted[by]);
 }
 
 /**
@@ -171,7 +174,7 @@ function joinNewerElection(
   comparison: Comparison,
 ): Result {
   const vote = comparison.wins ? n.vote : server.initial;
-  return count(server, n.electionEpoch, vote, n.round + 1, VoteSet.empty(server.self.verifier), sender, leader, n, [
+  return countVote(server, n.electionEpoch, vote, n.round + 1, VoteSet.empty(server.self.verifier), sender, leader, n, [
     { kind: "handled", outcome: comparison.wins ? "adopted" : "kept", by: "electionEpoch", rule: comparison.by },
     { kind: "vote", by: "electionEpoch" },
     broadcast,
@@ -183,7 +186,7 @@ function joinNewerElection(
  * Adds a vote to recvset and stores the given logical clock and proposal, which that vote may have changed. If the
  * proposal has a quorum, finalizeWait begins.
  */
-function count(
+function countVote(
   server: ServerState,
   logicalClock: number,
   proposal: Vote,
@@ -221,7 +224,7 @@ function count(
  * Handles a notification from a FOLLOWING or LEADING server. Joins its leader once a quorum reports that leader and the
  * leader itself confirms it.
  */
-function hearDecided(server: ServerState, sender: number, leader: number, n: Notification): Result {
+function handleDecidedVote(server: ServerState, sender: number, leader: number, n: Notification): Result {
   const { verifier, reports: rules = reportRules["3.6.0"] } = server.self;
   let { recvset } = server;
   if (n.electionEpoch === server.logicalClock) {
@@ -240,7 +243,7 @@ function hearDecided(server: ServerState, sender: number, leader: number, n: Not
   }
   const changed = recvset !== server.recvset || outofelection !== server.outofelection;
   const state = changed ? { ...server, recvset, outofelection } : server;
-  return waiting(state, handled("kept", quorum ? "leader" : "quorum"));
+  return keepPolling(state, handled("kept", quorum ? "leader" : "quorum"));
 }
 
 /** Checks that the reported leader has confirmed that it is leading (FastLeaderElection.checkLeader). */
@@ -267,11 +270,11 @@ function weightOf(server: ServerState, voter: number | undefined): number {
   return voter === undefined ? 0 : server.self.verifier.weightOf(voter);
 }
 
-function settled(state: ServerState, ...effects: ElectionEffect[]): Result {
+function withEffects(state: ServerState, ...effects: ElectionEffect[]): Result {
   return { state, effects };
 }
 
-function waiting(state: ServerState, effect: ElectionEffect): Result {
+function keepPolling(state: ServerState, effect: ElectionEffect): Result {
   return { state, effects: [effect, poll] };
 }
 

@@ -71,17 +71,22 @@ export class VoteSet {
     if (old && sameBallot(old, notification)) return this;
     const chunks = this.#chunks.slice();
     const next = new VoteSet(this.#verifier, chunks);
-    this.#writable(chunks, voter)[cell(voter)] = notification;
+    this.#writableChunk(chunks, voter)[cell(voter)] = notification;
     if (old) {
       const before = this.#verifier.indexOf(old.vote.leader ?? -1) ?? 0;
-      this.#writable(chunks, before)[cell(before) + 1] = this.#counted(next.#countsOf(before), voter, old, -1);
+      this.#writableChunk(chunks, before)[cell(before) + 1] = this.#updateCount(next.#countsOf(before), voter, old, -1);
     }
-    this.#writable(chunks, leader)[cell(leader) + 1] = this.#counted(next.#countsOf(leader), voter, notification, 1);
+    this.#writableChunk(chunks, leader)[cell(leader) + 1] = this.#updateCount(
+      next.#countsOf(leader),
+      voter,
+      notification,
+      1,
+    );
     return next;
   }
 
   /** Returns the chunk with the voter's cells, copying it first if `chunks` still shares it with this set. */
-  #writable(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
+  #writableChunk(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
     if (chunk !== this.#chunks[at]) return chunk as (Notification | Count | undefined)[];
@@ -91,10 +96,10 @@ export class VoteSet {
   }
 
   /** Returns one leader's counts with this ballot added (sign 1) or removed (sign -1). */
-  #counted(count: Count | undefined, voter: number, ballot: Notification, sign: 1 | -1): Count {
+  #updateCount(count: Count | undefined, voter: number, ballot: Notification, sign: 1 | -1): Count {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isFor(count, vote, electionEpoch)) {
-      return { ...count, next: this.#counted(count.next, voter, ballot, sign) };
+      return { ...count, next: this.#updateCount(count.next, voter, ballot, sign) };
     }
     const none = this.#verifier.none;
     const looking = count ? count.looking : none;
@@ -118,7 +123,7 @@ export class VoteSet {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
       const same = isFor(count, vote, electionEpoch);
-      if (same || isReportOf(count.vote, vote, equality)) support = sumSupport(support, count.decided);
+      if (same || reportsMatch(count.vote, vote, equality)) support = sumSupport(support, count.decided);
       if (same) support = sumSupport(support, count.looking);
     }
     return support;
@@ -131,7 +136,7 @@ export class VoteSet {
       const ballot = this.get(voter);
       if (!ballot) continue;
       const same = ballot.electionEpoch === electionEpoch && sameVote(ballot.vote, vote);
-      if (same || (ballot.state !== "LOOKING" && isReportOf(ballot.vote, vote, equality))) sids.push(ballot.from);
+      if (same || (ballot.state !== "LOOKING" && reportsMatch(ballot.vote, vote, equality))) sids.push(ballot.from);
     }
     return sids;
   }
@@ -149,7 +154,7 @@ function isFor(count: Count, vote: Vote, electionEpoch: number): boolean {
 }
 
 /** Checks whether two different votes from decided servers still count together under `equality`. */
-function isReportOf(a: Vote, b: Vote, equality: VoteEquality): boolean {
+function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;
 }

@@ -2,7 +2,7 @@ import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
-import type { TimedRecord } from "../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { Replay } from "./replay.ts";
@@ -27,36 +27,36 @@ export interface ElectionListener {
 
 /** Finds and replays the elections in the merged log records of all servers. */
 export class ElectionFinder implements SegmentSink {
-  readonly #audience: ElectionListener;
+  readonly #listener: ElectionListener;
   readonly #replay: Replay;
-  readonly #stretches: Segmenter;
+  readonly #segmenter: Segmenter;
   #summary = new ElectionSummarizer();
   #outages: OutageTracker | undefined;
   #number = 0;
   #begun = false;
 
-  constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: ElectionTimeouts, audience: ElectionListener) {
-    this.#audience = audience;
-    this.#stretches = new Segmenter(this, logged);
+  constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: ElectionTimeouts, listener: ElectionListener) {
+    this.#listener = listener;
+    this.#segmenter = new Segmenter(this, logged);
     this.#replay = new Replay(ensemble, logged, waits, {
-      event: (event, record) => this.#tell(event, record),
-      divergence: (divergence) => audience.divergence(divergence),
+      event: (event, record) => this.#emit(event, record),
+      divergence: (divergence) => listener.divergence(divergence),
     });
   }
 
   /** @param records in chronological order */
   add(records: readonly TimedRecord[]): void {
-    for (const timed of records) this.#stretches.add(timed);
+    for (const timed of records) this.#segmenter.add(timed);
   }
 
   /** Signals that the logs have no more records for now. */
   pause(): void {
-    if (this.#stretches.pause() && this.#begun)
-      this.#audience.pause?.(this.#summary.finish(this.#number + 1, undefined));
+    if (this.#segmenter.pause() && this.#begun)
+      this.#listener.pause?.(this.#summary.finish(this.#number + 1, undefined));
   }
 
   finish(): void {
-    this.#stretches.finish();
+    this.#segmenter.finish();
     this.#begin();
     this.#replay.finish();
     this.cut();
@@ -73,7 +73,7 @@ export class ElectionFinder implements SegmentSink {
     const outage = this.#outages?.take()[0];
     const summary = this.#summary.finish(this.#number + 1, outage);
     if (summary) this.#number++;
-    this.#audience.end(summary, this.#replay.results());
+    this.#listener.end(summary, this.#replay.results());
     this.#begun = false;
   }
 
@@ -84,13 +84,13 @@ export class ElectionFinder implements SegmentSink {
     this.#summary = new ElectionSummarizer(before.servers.find(({ state }) => state === "LEADING")?.sid);
     const states = new Map(before.servers.map(({ sid, state }) => [sid, state]));
     this.#outages ??= new OutageTracker({ servers: before.members.map(emptyServer) }, states);
-    this.#audience.begin(before);
+    this.#listener.begin(before);
   }
 
-  #tell(event: TraceEvent, record: LogRecord): void {
+  #emit(event: TraceEvent, record: LogRecord): void {
     this.#summary.add(event, record);
     this.#outages?.add(event);
-    this.#audience.event(event, record);
+    this.#listener.event(event, record);
   }
 }
 

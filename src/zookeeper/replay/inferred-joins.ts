@@ -5,7 +5,7 @@ import type { Ballot, ReplayContext } from "./server/context.ts";
 const joinsWithinMs = 1000;
 
 /** The observed attempts of a server without a log to find an existing leader. */
-interface Look {
+interface JoinAttempt {
   readonly ballot: Ballot;
   /** The vote that the established servers reply with. */
   readonly told: Ballot;
@@ -18,11 +18,11 @@ interface Look {
 
 /** Infers that a server without a log has joined the leader when its LOOKING notifications stop. */
 export class InferredJoins {
-  readonly #world: ReplayContext;
-  readonly #looks = new Map<number, Look>();
+  readonly #context: ReplayContext;
+  readonly #attempts = new Map<number, JoinAttempt>();
 
-  constructor(world: ReplayContext) {
-    this.#world = world;
+  constructor(context: ReplayContext) {
+    this.#context = context;
   }
 
   /**
@@ -31,13 +31,13 @@ export class InferredJoins {
    * @param told the vote of the receiver, which already has a leader
    */
   look(sid: number, ballot: Ballot, told: Ballot, t: number, record: LogRecord): void {
-    const { firstMs, lastMs } = this.#looks.get(sid) ?? { firstMs: t, lastMs: t };
-    this.#looks.set(sid, { ballot, told, firstMs, lastMs: t, gapMs: t - lastMs, record });
+    const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
+    this.#attempts.set(sid, { ballot, told, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
   /** Discards the attempts of a server that has died or moved to another election. */
   forget(sid: number): void {
-    this.#looks.delete(sid);
+    this.#attempts.delete(sid);
   }
 
   /**
@@ -45,7 +45,7 @@ export class InferredJoins {
    * twice the previous interval.
    */
   settle(now: number): void {
-    for (const [sid, look] of this.#looks) {
+    for (const [sid, look] of this.#attempts) {
       const { firstMs, lastMs, gapMs } = look;
       if (lastMs - firstMs > joinsWithinMs && now - lastMs <= 2 * gapMs + joinsWithinMs) continue;
       this.found(sid);
@@ -54,12 +54,12 @@ export class InferredJoins {
 
   /** If the server was looking for a leader, emits the inferred events for joining the leader it was sent. */
   found(sid: number): void {
-    const look = this.#looks.get(sid);
+    const look = this.#attempts.get(sid);
     if (!look) return;
-    this.#looks.delete(sid);
+    this.#attempts.delete(sid);
     const { ballot, told, lastMs: t, record } = look;
     const { vote, electionEpoch } = told;
-    const { states, casts } = this.#world;
+    const { states, casts } = this.#context;
     const { leader } = vote;
     if (leader === null || leader === sid || states.get(sid) !== "LOOKING") return;
     const supporters = [...states].flatMap(([other, state]) =>
@@ -67,12 +67,12 @@ export class InferredJoins {
     );
     const round = casts.roundOf(sid, ballot);
     const inferred = true;
-    this.#world.emit(
+    this.#context.emit(
       { type: "decide", t, sid, electionEpoch, leader, via: "joined", vote, round, supporters, inferred },
       record,
     );
     states.set(sid, "FOLLOWING");
     const [from, to] = ["LOOKING", "FOLLOWING"] as const;
-    this.#world.emit({ type: "state", t, sid, electionEpoch, from, to, reason: "joined", inferred }, record);
+    this.#context.emit({ type: "state", t, sid, electionEpoch, from, to, reason: "joined", inferred }, record);
   }
 }

@@ -8,7 +8,7 @@ import type { Ballot, ReplayContext } from "./server/context.ts";
 
 /** Infers the state of servers without a log from the notifications that other servers received from them. */
 export class InferredServers {
-  readonly #world: ReplayContext;
+  readonly #context: ReplayContext;
   readonly #last = new Map<number, Ballot>();
   readonly #joins: InferredJoins;
 
@@ -16,9 +16,9 @@ export class InferredServers {
   readonly #logged: ReadonlySet<number>;
 
   /** @param logged the sids of the servers whose logs are available */
-  constructor(world: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
-    this.#world = world;
-    this.#joins = new InferredJoins(world);
+  constructor(context: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
+    this.#context = context;
+    this.#joins = new InferredJoins(context);
     this.#members = members;
     this.#logged = logged;
   }
@@ -34,7 +34,7 @@ export class InferredServers {
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
     if (state !== "LOOKING") this.#joins.found(sid);
     const { electionEpoch, vote } = ballot;
-    const from = this.#world.states.get(sid) ?? "DOWN";
+    const from = this.#context.states.get(sid) ?? "DOWN";
     const again = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
     // A vote sent before the server decided may arrive after other servers have learned of the decision.
     if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !again) return;
@@ -54,7 +54,7 @@ export class InferredServers {
    */
   look(sid: number, ballot: Ballot, look: InferredLooking, told: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
-    const from = this.#world.states.get(sid) ?? "DOWN";
+    const from = this.#context.states.get(sid) ?? "DOWN";
     const was = look === "first" || from !== "LOOKING" ? null : (this.#last.get(sid)?.vote ?? null);
     this.#last.set(sid, ballot);
     this.#joins.look(sid, ballot, told, t, record);
@@ -72,11 +72,11 @@ export class InferredServers {
   follow({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
     for (const { sid } of this.#members) {
-      if (this.#logged.has(sid) || this.#world.states.get(sid) === "DOWN") continue;
+      if (this.#logged.has(sid) || this.#context.states.get(sid) === "DOWN") continue;
       const last = this.#last.get(sid);
       const agrees = last?.vote.leader === leader && last.electionEpoch === electionEpoch;
       if (sid === leader) this.#become(sid, "LEADING", electionEpoch, t, record);
-      else if (agrees && this.#world.states.get(sid) === "LOOKING") {
+      else if (agrees && this.#context.states.get(sid) === "LOOKING") {
         this.#become(sid, "FOLLOWING", electionEpoch, t, record);
       }
     }
@@ -89,22 +89,22 @@ export class InferredServers {
   }
 
   #become(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
-    if ((this.#world.states.get(sid) ?? "DOWN") !== to) this.#enter(sid, to, electionEpoch, t, record);
+    if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#enter(sid, to, electionEpoch, t, record);
   }
 
   /** Emits an inferred state change, even if the state is the same, as when a LOOKING server starts a new election. */
   #enter(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
-    const from = this.#world.states.get(sid) ?? "DOWN";
-    this.#world.states.set(sid, to);
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    this.#context.states.set(sid, to);
     const reason = to === "DOWN" ? "crash" : "heard";
-    this.#world.emit({ type: "state", t, sid, electionEpoch, from, to, reason, inferred: true }, record);
+    this.#context.emit({ type: "state", t, sid, electionEpoch, from, to, reason, inferred: true }, record);
   }
 
   #cast(sid: number, { vote, electionEpoch }: Ballot, was: Vote | null, t: number, record: LogRecord): void {
-    const { casts } = this.#world;
+    const { casts } = this.#context;
     const round = casts.roundOf(sid, { vote, electionEpoch });
     casts.cast(sid, { vote, electionEpoch }, round, t);
     const by = was ? compareVotes(vote, was, 1).by : vote.leader === sid ? "initial" : "sid";
-    this.#world.emit({ type: "vote", t, sid, electionEpoch, round, vote, was, by, inferred: true }, record);
+    this.#context.emit({ type: "vote", t, sid, electionEpoch, round, vote, was, by, inferred: true }, record);
   }
 }

@@ -11,14 +11,14 @@ import type { EnsembleInfo, Snapshot } from "./snapshot.ts";
  * soon as the logs go idle, and then streams every new event.
  */
 export class LiveElections implements ElectionListener {
-  readonly #known: EnsembleInfo;
+  readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #diverged: (divergence: Divergence) => void;
   readonly #last: SelectedElections;
   #all: AllElections | undefined;
 
   constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
-    this.#known = known;
+    this.#ensemble = known;
     this.#write = write;
     this.#diverged = diverged;
     this.#last = new SelectedElections(null, diverged);
@@ -52,7 +52,7 @@ export class LiveElections implements ElectionListener {
 
   pause(summary: ElectionSummary | undefined): void {
     if (!this.#all && (summary || this.#last.shown > 0)) {
-      this.#all = new AllElections(this.#known, this.#write, this.#diverged);
+      this.#all = new AllElections(this.#ensemble, this.#write, this.#diverged);
       const { before, events } = this.#last.soFar(summary);
       this.#all.begin(before);
       for (const { event, record } of events) this.#all.event(event, record);
@@ -63,6 +63,6 @@ export class LiveElections implements ElectionListener {
   /** Writes the rest of the trace. */
   finish(): void {
     if (this.#all) this.#all.finish();
-    else for (const line of this.#last.lines(this.#known)) this.#write(line);
+    else for (const line of this.#last.lines(this.#ensemble)) this.#write(line);
   }
 }

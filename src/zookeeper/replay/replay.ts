@@ -2,7 +2,7 @@ import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Membership } from "../../logs/membership/history.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { Entry, LogRecord } from "../../logs/model/record.ts";
-import type { TimedRecord } from "../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import { applyMembership } from "../../trace/cluster/members.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
@@ -16,10 +16,10 @@ import { Replica } from "./server/replica.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** The maximum time in ms by which a received vote is delayed to place it after the sender's own record of it. */
-const patienceMs = 1000;
+const maxReorderMs = 1000;
 
 /** Raises a negative electionEpoch to 0, except in notifications. A server's own actions are always in an election. */
-function begun(event: TraceEvent): TraceEvent {
+function clampElectionEpoch(event: TraceEvent): TraceEvent {
   if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
   return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
 }
@@ -41,12 +41,12 @@ export class Replay {
   /** Membership changes, keyed by the log record at which they take effect. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
-  readonly #world: ReplayContext;
-  readonly #heard: InferredServers;
+  readonly #context: ReplayContext;
+  readonly #inferred: InferredServers;
   /** Keyed by sid. A second process that claims the same sid is keyed by the sid and its claimant number. */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
-  readonly #witness: ReplayListener;
+  readonly #listener: ReplayListener;
   /** The buffered events of the current batch of records. They are emitted in time order at the end of the batch. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
   /** The records in the current batch in which a server logs that it is LEADING. */
@@ -60,15 +60,15 @@ export class Replay {
     { members: all, history, departures }: Ensemble,
     logged: ReadonlySet<number>,
     waits: ElectionTimeouts,
-    witness: ReplayListener,
+    listener: ReplayListener,
   ) {
     const members = history ? applyMembership(all, history.first) : all;
     this.#members = members;
     this.#departures = departures ?? new Map();
     this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
     this.#logged = logged;
-    this.#witness = witness;
-    this.#world = {
+    this.#listener = listener;
+    this.#context = {
       verifier: verifierOf(members),
       electorateOf: (sid) => this.#electorateOf(sid),
       timing: waits,
@@ -78,18 +78,18 @@ export class Replay {
       emit: (event, record) => {
         const own = event.t;
         const t = Math.max(own, this.#floor);
-        this.#events.push({ t, event: begun(t === own ? event : { ...event, t }), record });
+        this.#events.push({ t, event: clampElectionEpoch(t === own ? event : { ...event, t }), record });
       },
       leaderBesides: (sid, ms) => this.#leaderBesides(sid, ms),
       handedOver: (sid, t, record) => this.#handOver(sid, t, record),
-      decided: (ballot, t, record) => this.#heard.follow(ballot, t, record),
-      diverge: witness.divergence,
+      decided: (ballot, t, record) => this.#inferred.follow(ballot, t, record),
+      diverge: listener.divergence,
     };
-    this.#heard = new InferredServers(this.#world, members, logged);
+    this.#inferred = new InferredServers(this.#context, members, logged);
   }
 
   get states(): ReadonlyMap<number, ServerState> {
-    return this.#world.states;
+    return this.#context.states;
   }
 
   /** Replays a batch of records, which must be in chronological order. */
@@ -105,11 +105,11 @@ export class Replay {
     const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Lookahead(queue) }));
     for (let next = this.#next(all); next; next = this.#next(all)) {
       const { head } = next.ahead;
-      if (!head) throw new Error("a replay went on after its records had ended");
+      if (!head) throw new Error("a replay continued after its records had ended");
       const ms = this.#timeOf(head, next.replica);
       const timed = ms === head.ms ? head : { ...head, ms };
       this.#last.set(next.replica, timed.ms);
-      this.#noteHeard(timed);
+      this.#inferFromNotification(timed);
       this.#change(timed);
       if (timed.died) for (const sid of timed.died) this.#die(sid, timed);
       const departed = this.#departures.get(timed.record);
@@ -120,30 +120,30 @@ export class Replay {
       }
       next.ahead.next();
     }
-    this.#heard.settle(records.at(-1)?.ms ?? 0);
-    this.#tell();
+    this.#inferred.settle(records.at(-1)?.ms ?? 0);
+    this.#flushEvents();
   }
 
   /** Returns a record's time, adjusted so that it precedes neither the server's previous record nor its own cause. */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
     if (entry.kind !== "notification" || entry.from === sid) return last;
-    return Math.max(last, this.#world.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
+    return Math.max(last, this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
   }
 
   /** Sorts the buffered events by time and emits them. Servers are replayed separately, so they can be out of order. */
-  #tell(): void {
+  #flushEvents(): void {
     const events = this.#events;
     this.#events = [];
     events.sort((a, b) => a.t - b.t);
-    for (const { event, record } of events) this.#witness.event(event, record);
+    for (const { event, record } of events) this.#listener.event(event, record);
     this.#floor = events.at(-1)?.t ?? this.#floor;
   }
 
   /** Emits the remaining events at the end of the logs. */
   finish(): void {
     for (const replica of this.#replicas.values()) replica.finish();
-    this.#tell();
+    this.#flushEvents();
   }
 
   /**
@@ -151,20 +151,20 @@ export class Replay {
    */
   #handOver(leader: number, t: number, record: LogRecord): void {
     for (const [sid, state] of this.states) {
-      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#heard.die(sid, t, record);
+      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#inferred.die(sid, t, record);
     }
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
 
   /** Returns the last server other than `sid` to log LEADING by shortly after `ms`, or else an existing leader. */
   #leaderBesides(sid: number, ms: number): number | undefined {
-    const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + patienceMs);
+    const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs);
     const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
     return said?.record.sid ?? others[0]?.sid;
   }
 
   #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes"> {
-    const { verifier } = this.#world;
+    const { verifier } = this.#context;
     const isStranger = this.#members.some((one) => one.sid === sid && one.member === false);
     if (!isStranger) return { verifier, votes: verifier.indexOf(sid) !== undefined };
     const own = this.#members.map((one) => (one.sid === sid ? { ...one, role: "participant" as const } : one));
@@ -177,15 +177,15 @@ export class Replay {
     if (!change) return;
     const { voters, observers } = change;
     this.#members = applyMembership(this.#members, change);
-    this.#world.verifier = verifierOf(this.#members);
+    this.#context.verifier = verifierOf(this.#members);
     for (const replica of this.#replicas.values()) replica.learnMembers();
     const event = { type: "members", t: ms, voters, ...(observers.length > 0 && { observers }) } as const;
-    this.#world.emit(event, record);
+    this.#context.emit(event, record);
   }
 
   #die(sid: number, { ms, record }: TimedRecord): void {
     if (this.#logged.has(sid)) this.#replicas.get(sid)?.die(ms, record, "crash");
-    else this.#heard.die(sid, ms, record);
+    else this.#inferred.die(sid, ms, record);
   }
 
   /** Returns the current state and membership of every server. */
@@ -199,7 +199,7 @@ export class Replay {
     const looking = fle && this.states.get(sid) === "LOOKING";
     const ballot = looking
       ? { vote: fle.proposal, electionEpoch: fle.logicalClock }
-      : (replica?.decided ?? this.#heard.lastOf(sid));
+      : (replica?.decided ?? this.#inferred.lastOf(sid));
     const { leader = null, zxid = replica?.zxid ?? 0n, peerEpoch = replica?.currentEpoch ?? 0 } = ballot?.vote ?? {};
     return {
       sid,
@@ -217,7 +217,7 @@ export class Replay {
     const key = claimant === 0 ? sid : `${sid} ${claimant}`;
     const known = this.#replicas.get(key);
     if (known) return known;
-    const replica = new Replica(sid, this.#world, claimant > 0);
+    const replica = new Replica(sid, this.#context, claimant > 0);
     this.#replicas.set(key, replica);
     return replica;
   }
@@ -237,9 +237,9 @@ export class Replay {
     if (entry.kind !== "notification" || entry.from === sid) return true;
     const sender = all.find(({ replica }) => replica.sid === entry.from);
     const head = sender?.ahead.head;
-    if (!head || head.ms > ms + patienceMs) return true;
+    if (!head || head.ms > ms + maxReorderMs) return true;
     const ballot = ballotOf(entry);
-    const { casts, verifier } = this.#world;
+    const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
       // A non-voter receives the last decided vote as its reply (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
@@ -249,15 +249,15 @@ export class Replay {
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 
-  #noteHeard({ record, ms, heard, claimant }: AnnotatedRecord): void {
+  #inferFromNotification({ record, ms, heard, claimant }: AnnotatedRecord): void {
     const { entry, sid } = record;
     if (entry.kind !== "notification" || claimant > 0 || this.#logged.has(entry.from)) return;
     const told = heard && this.#replicas.get(sid)?.decided;
     if (told) {
-      this.#heard.look(entry.from, ballotOf(entry), heard, told, ms, record);
+      this.#inferred.look(entry.from, ballotOf(entry), heard, told, ms, record);
       return;
     }
-    this.#heard.hear(entry.from, ballotOf(entry), entry.state, ms, record);
+    this.#inferred.hear(entry.from, ballotOf(entry), entry.state, ms, record);
   }
 }
 

@@ -18,17 +18,17 @@ import {
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
 /** The maximum number of segments kept: the last election, and the later ones in which servers joined its leader. */
-const mostJoins = 50;
+const maxSegments = 50;
 
 /** An event and the log record that it comes from. */
-interface Shown {
+interface SourcedEvent {
   readonly event: TraceEvent;
   readonly record: LogRecord;
 }
 
 interface Segment {
   readonly before: Snapshot;
-  readonly events: readonly Shown[];
+  readonly events: readonly SourcedEvent[];
   readonly after: Snapshot;
 }
 
@@ -45,7 +45,7 @@ export class SelectedElections implements ElectionListener {
   /** The last segment, which is shown if no election is selected. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
-  #events: Shown[] = [];
+  #events: SourcedEvent[] = [];
 
   constructor(wanted: ElectionFilter, diverged: (divergence: Divergence) => void) {
     this.#wanted = wanted;
@@ -78,7 +78,7 @@ export class SelectedElections implements ElectionListener {
     }
     if (summary.outcome.kind === "elected") this.#kept = [stretch];
     else this.#kept.push(stretch);
-    if (this.#kept.length > mostJoins) this.#kept.splice(1, 1);
+    if (this.#kept.length > maxSegments) this.#kept.splice(1, 1);
   }
 
   divergence(divergence: Divergence): void {
@@ -90,7 +90,7 @@ export class SelectedElections implements ElectionListener {
    *
    * @param summary the summary of the unfinished segment
    */
-  soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly Shown[] } {
+  soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly SourcedEvent[] } {
     const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
     const events = [...kept.flatMap((stretch) => stretch.events), ...this.#events];
     return { before: kept[0]?.before ?? this.#before, events };
@@ -115,7 +115,7 @@ export class SelectedElections implements ElectionListener {
     yield header;
     for (const shown of events) {
       countEvent(counts, shown.event);
-      yield written(shown, start);
+      yield toTraceEvent(shown, start);
     }
     const end = (events.at(-1)?.event.t ?? start) - start;
     yield buildLogTraceResult(known, after, counts, end);
@@ -126,19 +126,19 @@ export class SelectedElections implements ElectionListener {
 export class AllElections implements ElectionListener {
   /** The number of elections found. */
   elections = 0;
-  readonly #known: EnsembleInfo;
+  readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #diverged: (divergence: Divergence) => void;
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
   /** Events buffered until the first election ends, because the header needs them. Null after the header is written. */
-  #early: Shown[] | null = [];
+  #early: SourcedEvent[] | null = [];
   #start = 0;
   #end = 0;
   #after: Snapshot = emptySnapshot;
 
   constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
-    this.#known = known;
+    this.#ensemble = known;
     this.#write = write;
     this.#diverged = diverged;
   }
@@ -149,7 +149,7 @@ export class AllElections implements ElectionListener {
 
   event(event: TraceEvent, record: LogRecord): void {
     if (this.#early) this.#early.push({ event, record });
-    else this.#tell({ event, record });
+    else this.#writeEvent({ event, record });
   }
 
   end(summary: ElectionSummary | undefined, after: Snapshot): void {
@@ -174,25 +174,25 @@ export class AllElections implements ElectionListener {
   /** Writes the rest of the trace. */
   finish(): void {
     if (this.#early) this.#begin(this.#early);
-    this.#write(buildLogTraceResult(this.#known, this.#after, this.#counts, this.#end));
+    this.#write(buildLogTraceResult(this.#ensemble, this.#after, this.#counts, this.#end));
   }
 
-  #begin(early: readonly Shown[]): void {
+  #begin(early: readonly SourcedEvent[]): void {
     this.#early = null;
     this.#start = early[0]?.event.t ?? 0;
     const events = early.map(({ event }) => event);
-    this.#write(buildLogTraceHeader(this.#known, this.#before, events));
-    for (const shown of early) this.#tell(shown);
+    this.#write(buildLogTraceHeader(this.#ensemble, this.#before, events));
+    for (const shown of early) this.#writeEvent(shown);
   }
 
-  #tell(shown: Shown): void {
+  #writeEvent(shown: SourcedEvent): void {
     countEvent(this.#counts, shown.event);
     this.#end = shown.event.t - this.#start;
-    this.#write(written(shown, this.#start));
+    this.#write(toTraceEvent(shown, this.#start));
   }
 }
 
 /** Adds the log position to an event and makes its time relative to the start of the trace. */
-function written({ event, record: { at, file, line } }: Shown, start: number): TraceEvent {
+function toTraceEvent({ event, record: { at, file, line } }: SourcedEvent, start: number): TraceEvent {
   return { ...event, t: event.t - start, at, log: `${file}:${line}` };
 }

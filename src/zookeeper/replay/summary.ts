@@ -11,7 +11,7 @@ export class ElectionSummarizer {
   /** The servers whose own logs show that they won this election and are still leading. */
   readonly #leading = new Set<number>();
   /** The servers that became followers in this election. Reported if the logs do not show which leader they chose. */
-  readonly #astray = new Set<number>();
+  readonly #newFollowers = new Set<number>();
   #start: LogPoint | undefined;
   #end: LogPoint | undefined;
   #established: LogPoint | null = null;
@@ -48,7 +48,7 @@ export class ElectionSummarizer {
     if (reason === "reconfigured" && to === "LEADING") this.#handedOver = { leader: sid, point };
     if (to !== "LEADING") this.#leading.delete(sid);
     else if (reason === "elected" && !event.inferred) this.#leading.add(sid);
-    if (reason === "elected" && to !== "LEADING") this.#astray.add(sid);
+    if (reason === "elected" && to !== "LEADING") this.#newFollowers.add(sid);
   }
 
   /**
@@ -110,7 +110,7 @@ export class ElectionSummarizer {
       };
     }
     const last = this.#joined.at(-1);
-    if (!last && this.#astray.size > 0) return { kind: "unknown", sids: sortUnique([...this.#astray]) };
+    if (!last && this.#newFollowers.size > 0) return { kind: "unknown", sids: sortUnique([...this.#newFollowers]) };
     if (!last) return { kind: "none" };
     const sids = this.#joined.filter(({ leader }) => leader === last.leader).map(({ sid }) => sid);
     return { kind: "joined", leader: last.leader, sids: sortUnique(sids) };

@@ -15,29 +15,29 @@ export class ReplayTally implements ElectionListener {
   /** The number of actions that cannot be checked, because the logs do not show what the server knew. */
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
-  readonly #told: (election: ElectionSummary) => void;
+  readonly #onElection: (election: ElectionSummary) => void;
   /** `#isLive` is true once the logs have gone idle. `#last` is the number of the last election reported. */
   #isLive = false;
   #last = 0;
   /** The servers whose latest decision cannot be checked, and so is not counted. */
-  readonly #open = new Set<number>();
+  readonly #uncheckable = new Set<number>();
   #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 
   /** @param told called with each selected election as soon as it ends, if the logs are still being written */
   constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
     this.#wanted = wanted;
-    this.#told = told;
+    this.#onElection = told;
   }
 
   pause(summary: ElectionSummary | undefined): void {
     this.#isLive = true;
-    for (const each of [...this.elections, ...(summary && this.#wanted(summary) ? [summary] : [])]) this.#tell(each);
+    for (const each of [...this.elections, ...(summary && this.#wanted(summary) ? [summary] : [])]) this.#report(each);
   }
 
-  #tell(election: ElectionSummary): void {
+  #report(election: ElectionSummary): void {
     if (election.number <= this.#last) return;
     this.#last = election.number;
-    this.#told(election);
+    this.#onElection(election);
   }
 
   begin(): void {
@@ -49,14 +49,14 @@ export class ReplayTally implements ElectionListener {
     if ((type !== "receive" && type !== "vote" && type !== "decide") || event.inferred) return;
     if (type === "receive") this.#now.notifications++;
     else if (type === "vote") this.#now.votes++;
-    else if (!this.#open.delete(event.sid)) this.#now.decisions++;
+    else if (!this.#uncheckable.delete(event.sid)) this.#now.decisions++;
   }
 
   end(summary: ElectionSummary | undefined): void {
     if (summary) this.all++;
     if (summary && !this.#wanted(summary)) return;
     if (summary) this.elections.push(summary);
-    if (summary && this.#isLive) this.#tell(summary);
+    if (summary && this.#isLive) this.#report(summary);
     this.notifications += this.#now.notifications;
     this.votes += this.#now.votes;
     this.decisions += this.#now.decisions;
@@ -66,6 +66,6 @@ export class ReplayTally implements ElectionListener {
 
   divergence(divergence: Divergence): void {
     this.#now.divergences.push(divergence);
-    if (divergence.unknown && divergence.found.kind === "decide") this.#open.add(divergence.sid);
+    if (divergence.unknown && divergence.found.kind === "decide") this.#uncheckable.add(divergence.sid);
   }
 }

@@ -29,14 +29,14 @@ export class Ensemble {
   readonly #nodes: readonly Node[];
   readonly #verifier: QuorumVerifier;
   readonly #limits: TickLimits;
-  readonly #establishes: boolean;
+  readonly #simulatesZab: boolean;
   readonly #clock: Clock;
   readonly #carries: (from: number, to: number) => boolean;
   readonly #events: EnsembleEvents;
   readonly #bySid: ReadonlyMap<number, Node>;
   readonly #leaderships = new Map<Node, Leadership>();
   readonly #links: QuorumNetwork;
-  readonly #serving: ZabRunner;
+  readonly #zab: ZabRunner;
   /** True if a leader has dropped learners that have not noticed yet. */
   #hasDropped = false;
   /** The first zxid whose proposals the current step holds back, or null if it holds back none. */
@@ -55,14 +55,14 @@ export class Ensemble {
     this.#bySid = new Map(nodes.map((node) => [node.sid, node]));
     this.#verifier = verifier;
     this.#limits = new TickLimits(cluster, (node) => this.#isRefused(node));
-    this.#establishes = cluster.until === "established";
+    this.#simulatesZab = cluster.until === "established";
     this.#clock = clock;
     this.#carries = carries;
     this.#events = events;
     const links = Links.of(cluster);
     const conditionsOf = links ? (from: Node, to: Node) => links.conditions(from.sid, to.sid) : undefined;
     this.#links = new QuorumNetwork(cluster.network, (from, to) => this.#cut(from, to), conditionsOf);
-    this.#serving = new ZabRunner(verifier, cluster, clock, this.#links, report, {
+    this.#zab = new ZabRunner(verifier, cluster, clock, this.#links, report, {
       linkTo: (leader, learner) => this.#sideOf(leader, learner)?.link,
       linkFrom: (learner) => this.#leaderships.get(learner)?.leader?.link,
       refuse: (leader, learner) => this.#refuse(leader, learner),
@@ -77,7 +77,7 @@ export class Ensemble {
   /** Records that the server has decided to lead or to follow. */
   decided(node: Node): void {
     this.#leaderships.set(node, newLeadership(this.#clock.now));
-    if (this.#establishes) this.#serving.begin(node, node.fle?.current.vote.leader ?? -1);
+    if (this.#simulatesZab) this.#zab.begin(node, node.fle?.current.vote.leader ?? -1);
   }
 
   /** Closes all of a server's connections when it starts a new election or crashes. */
@@ -87,7 +87,7 @@ export class Ensemble {
     if (leadership.leader) this.#links.close(leadership.leader.link);
     for (const { link } of leadership.learners.values()) this.#links.close(link);
     this.#leaderships.delete(node);
-    this.#serving.end(node);
+    this.#zab.end(node);
   }
 
   /** Sets up the initial leader and its learners before the simulation begins. */
@@ -95,7 +95,7 @@ export class Ensemble {
     for (const node of [leader, ...learners]) this.#leaderships.set(node, newLeadership(0));
     for (const node of learners) this.#attach(node, leader);
     this.#leadershipOf(leader).established = true;
-    this.#serving.install(leader, learners, committed);
+    this.#zab.install(leader, learners, committed);
   }
 
   /** Opens and closes connections until nothing more changes at the current time. */
@@ -107,7 +107,7 @@ export class Ensemble {
     while (changed) {
       changed = false;
       for (const node of this.#nodes) {
-        const reason = node.paused ? undefined : this.#reasonToLook(node);
+        const reason = node.paused ? undefined : this.#reasonForElection(node);
         if (reason) {
           this.#events.look(node, reason);
           changed = true;
@@ -128,21 +128,21 @@ export class Ensemble {
 
   /** Delivers the packets that arrive next. */
   deliver(): void {
-    this.#serving.tell();
+    this.#zab.reportCommits();
     for (const { link, to, packet } of this.#links.arrivals()) {
       // An earlier packet in this batch may have closed the link or stopped the server.
       if (!link.open || to.paused) continue;
       const leadership = this.#leadershipOf(to);
       if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
       const stage = to.leader?.stage;
-      this.#serving.receive(link, to, packet);
+      this.#zab.receive(link, to, packet);
       if (to.leader?.stage !== stage) leadership.since = this.#clock.now;
     }
   }
 
   /** Reports the pending commits. Called after all events at the current time have been handled. */
-  tell(): void {
-    this.#serving.tell();
+  reportCommits(): void {
+    this.#zab.reportCommits();
   }
 
   /** Returns the virtual time of the next timeout in ms, or Infinity if none is pending. */
@@ -155,7 +155,7 @@ export class Ensemble {
   }
 
   /** Returns the time until this server's next timeout in ms, or Infinity if none is pending. */
-  patienceOf(node: Node): number {
+  timeUntilTimeout(node: Node): number {
     const leadership = this.#leaderships.get(node);
     return leadership ? this.#limits.next(node, leadership) - this.#clock.now : Number.POSITIVE_INFINITY;
   }
@@ -178,7 +178,11 @@ export class Ensemble {
   /** Returns the leader that has a quorum of followers, or null if there is none. */
   leader(): Node | null {
     for (const [node, leadership] of this.#leaderships) {
-      if (isEstablished(node, leadership) && !node.paused && this.#isQuorum(node, this.#heard(node, leadership)))
+      if (
+        isEstablished(node, leadership) &&
+        !node.paused &&
+        this.#isQuorum(node, this.#reachableLearners(node, leadership))
+      )
         return node;
     }
     return null;
@@ -194,7 +198,7 @@ export class Ensemble {
     const leader = this.leader() ?? this.#nodes.find((node) => !node.paused && node.leader?.stage === "broadcast");
     if (!leader) return;
     if (reach && leader.leader) this.#hold(leader, leader.leader.proposed + 1n, reach);
-    this.#serving.write(leader, count, reach);
+    this.#zab.write(leader, count, reach);
     if (reach) this.#expectAcks(leader);
   }
 
@@ -250,13 +254,13 @@ export class Ensemble {
   }
 
   /** Checks whether `other` cannot reply: it is paused, or the link is cut in at least one direction. */
-  #apart(node: Node, other: Node): boolean {
+  #cannotReply(node: Node, other: Node): boolean {
     return this.#cut(node, other) || !this.#carries(other.index, node.index);
   }
 
   /** Returns the learners whose replies still reach the leader. */
-  #heard(leader: Node, leadership: Leadership): Node[] {
-    return [...leadership.learners.keys()].filter((learner) => !this.#apart(leader, learner));
+  #reachableLearners(leader: Node, leadership: Leadership): Node[] {
+    return [...leadership.learners.keys()].filter((learner) => !this.#cannotReply(leader, learner));
   }
 
   #isQuorum(leader: Node, learners: Iterable<Node>): boolean {
@@ -267,7 +271,7 @@ export class Ensemble {
     return this.#verifier.isQuorum(support);
   }
 
-  #reasonToLook(node: Node): StateReason | undefined {
+  #reasonForElection(node: Node): StateReason | undefined {
     const leadership = this.#leaderships.get(node);
     if (!leadership) return undefined;
     if (node.fle?.peerState === "LEADING") return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaving;
@@ -278,7 +282,7 @@ export class Ensemble {
   #whyLeaderGivesUp(node: Node, leadership: Leadership): StateReason | undefined {
     for (const [learner, side] of leadership.learners) {
       const isLate = side.ackUntil !== undefined && this.#clock.now >= side.ackUntil;
-      const isLost = isLate || this.#losesOther(node, learner, side, this.#limits.silenceOf(learner, node));
+      const isLost = isLate || this.#hasLostConnection(node, learner, side, this.#limits.silenceOf(learner, node));
       if (!isLost) continue;
       this.#drop(node, learner, side);
       this.#hasDropped = true;
@@ -300,7 +304,7 @@ export class Ensemble {
   #drop(leader: Node, learner: Node, { link }: ConnectionSide): void {
     this.#leadershipOf(leader).learners.delete(learner);
     this.#links.close(link);
-    this.#serving.gone(leader, learner.sid);
+    this.#zab.gone(leader, learner.sid);
   }
 
   #refuse(leader: Node, sid: number): void {
@@ -313,14 +317,14 @@ export class Ensemble {
 
   #learnerLosesLeader(node: Node, side: LeaderSide): StateReason | undefined {
     if (this.#clock.now >= this.#limits.syncUntil(node, side)) return "sync-timeout";
-    if (!this.#losesOther(node, side.link.leader, side, this.#limits.silenceOfLeader(node))) return undefined;
+    if (!this.#hasLostConnection(node, side.link.leader, side, this.#limits.silenceOfLeader(node))) return undefined;
     return side.silentSince === undefined ? "leader-lost" : "leader-silent";
   }
 
   /**
    * Checks whether this side abandons the connection, because it sees it closed or it has been silent for `limitMs`.
    */
-  #losesOther(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
+  #hasLostConnection(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
       side.silentSince ??= this.#clock.now;
       return this.#clock.now >= side.silentSince + limitMs;
@@ -334,27 +338,27 @@ export class Ensemble {
    * the link. A learner needs only the direction from the leader.
    */
   #isSilent(node: Node, other: Node): boolean {
-    if (node.fle?.peerState === "LEADING") return this.#apart(node, other);
+    if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
     return other.paused || !this.#carries(other.index, node.index);
   }
 
   /** Checks whether the chosen leader is reachable. If the learner is still unconnected, that means it was refused. */
   #isRefused(node: Node): boolean {
-    const leader = this.#chosen(node);
-    return leader !== undefined && !this.#apart(node, leader);
+    const leader = this.#chosenLeader(node);
+    return leader !== undefined && !this.#cannotReply(node, leader);
   }
 
-  #chosen(node: Node): Node | undefined {
+  #chosenLeader(node: Node): Node | undefined {
     return this.#bySid.get(node.fle?.current.vote.leader ?? -1);
   }
 
   #tryAttach(node: Node): boolean {
     const leadership = this.#leaderships.get(node);
     if (!leadership || leadership.leader || node.paused || node.fle?.peerState === "LEADING") return false;
-    const leader = this.#chosen(node);
-    if (leader?.fle?.peerState !== "LEADING" || this.#apart(node, leader)) return false;
+    const leader = this.#chosenLeader(node);
+    if (leader?.fle?.peerState !== "LEADING" || this.#cannotReply(node, leader)) return false;
     if (!this.#leaderships.has(leader)) return false;
-    this.#serving.introduce(this.#attach(node, leader));
+    this.#zab.introduce(this.#attach(node, leader));
     return true;
   }
 
@@ -372,9 +376,9 @@ export class Ensemble {
   /** If Zab is not simulated, marks a leader as established as soon as a quorum has connected to it. */
   #tryToServe(node: Node): boolean {
     const leadership = this.#leaderships.get(node);
-    if (this.#establishes || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")
+    if (this.#simulatesZab || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")
       return false;
-    if (!this.#isQuorum(node, this.#heard(node, leadership))) return false;
+    if (!this.#isQuorum(node, this.#reachableLearners(node, leadership))) return false;
     leadership.established = true;
     leadership.since = this.#clock.now;
     return true;

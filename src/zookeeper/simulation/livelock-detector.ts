@@ -2,12 +2,12 @@ import { counterOf, epochOf } from "../../zxid.ts";
 import type { Node } from "./node.ts";
 
 /** How many times a state must repeat at equal intervals before it counts as a livelock. */
-const enoughTimes = 3;
+const minRepeats = 3;
 /** Repetitions required on a random network, where intervals vary and the cycle may eventually break. */
-const enoughDrawn = 50;
+const minRandomRepeats = 50;
 
 /** The state of all servers at one moment. */
-interface Picture {
+interface ClusterSample {
   /** The serialized state without logical clocks and epochs, because those only grow. */
   readonly text: string;
   readonly clocks: readonly Clock[];
@@ -40,59 +40,61 @@ interface Sighting {
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
   /** Returns the time in ms until a server abandons its chosen leader, or Infinity if no timeout is pending. */
-  readonly #patienceOf: (node: Node) => number;
-  readonly #partOf: ReadonlyMap<Node, number>;
+  readonly #timeUntilTimeout: (node: Node) => number;
+  readonly #componentOf: ReadonlyMap<Node, number>;
   /** On a random network, the minimum time in ms for which a state must keep repeating. Otherwise undefined. */
-  readonly #drawnMs: number | undefined;
+  readonly #minRandomMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
   /** @param connected checks whether two servers can communicate in at least one direction */
   constructor(
     nodes: readonly Node[],
     connected: (a: Node, b: Node) => boolean,
-    patienceOf: (node: Node) => number,
-    drawnMs: number | undefined,
+    timeUntilTimeout: (node: Node) => number,
+    minRandomMs: number | undefined,
   ) {
     this.#nodes = nodes;
-    this.#patienceOf = patienceOf;
-    this.#partOf = partsOf(nodes, connected);
-    this.#drawnMs = drawnMs;
+    this.#timeUntilTimeout = timeUntilTimeout;
+    this.#componentOf = findComponents(nodes, connected);
+    this.#minRandomMs = minRandomMs;
   }
 
   /**
    * Samples the cluster after a server has abandoned its leader. Returns the period in ms once a livelock is certain.
    */
   look(now: number): number | undefined {
-    const { text, clocks } = this.#picture(now);
+    const { text, clocks } = this.#sample(now);
     const before = this.#seen.get(text);
     const interval = now - (before?.t ?? now);
     const isAgain =
       before !== undefined &&
       haveGrownAlike(before.clocks, clocks) &&
-      (this.#drawnMs !== undefined || before.times === 0 || interval === before.interval);
+      (this.#minRandomMs !== undefined || before.times === 0 || interval === before.interval);
     const sighting = isAgain
       ? { clocks, t: now, first: before.first, times: before.times + 1, interval }
       : { clocks, t: now, first: now, times: 0, interval };
     this.#seen.set(text, sighting);
     const { first, times } = sighting;
-    if (this.#drawnMs === undefined) return times >= enoughTimes ? interval : undefined;
-    return times >= enoughDrawn && now - first >= this.#drawnMs ? Math.round((now - first) / times) : undefined;
+    if (this.#minRandomMs === undefined) return times >= minRepeats ? interval : undefined;
+    return times >= minRandomRepeats && now - first >= this.#minRandomMs
+      ? Math.round((now - first) / times)
+      : undefined;
   }
 
-  #picture(now: number): Picture {
+  #sample(now: number): ClusterSample {
     const clocks: Clock[] = [];
     const texts = this.#nodes.map((node) => {
       const { fle, history, leader, learner, paused } = node;
       if (!fle || paused) return "";
       const { peerState, proposal, finalizing, logicalClock } = fle;
-      const part = this.#partOf.get(node) ?? 0;
+      const part = this.#componentOf.get(node) ?? 0;
       clocks.push({ scale: `election ${part}`, value: logicalClock });
       const epochs = [epochOf(proposal.zxid), proposal.peerEpoch, epochOf(history.zxid), history.acceptedEpoch];
       for (const value of [...epochs, history.currentEpoch]) clocks.push({ scale: `epoch ${part}`, value });
-      const wait = finalizing ? node.pollUntil - now : this.#patienceOf(node);
+      const wait = finalizing ? node.pollUntil - now : this.#timeUntilTimeout(node);
       return [
         ...[peerState, proposal.leader, counterOf(proposal.zxid), counterOf(history.zxid)],
-        ...[leader?.stage, learner?.stage, finalizing, this.#drawnMs === undefined && wait],
+        ...[leader?.stage, learner?.stage, finalizing, this.#minRandomMs === undefined && wait],
       ].join();
     });
     return { text: texts.join(" "), clocks };
@@ -117,7 +119,7 @@ function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): bool
 }
 
 /** Maps each running server to the number of its connected component in the network. */
-function partsOf(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
+function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const parts = new Map<Node, number>();
   const running = nodes.filter(({ fle, paused }) => fle && !paused);
   for (const [number, first] of running.entries()) {

@@ -213,7 +213,7 @@ export class Network {
       if (!direct) continue;
       queued.direct = undefined;
       for (const [to, notification] of direct) {
-        if (!broadcast || !this.#isVoter[to]) this.#launch(now, from, to, notification, onSend);
+        if (!broadcast || !this.#isVoter[to]) this.#sendOne(now, from, to, notification, onSend);
       }
     }
   }
@@ -231,8 +231,8 @@ export class Network {
       if (to === from) continue;
       const other = direct?.get(to);
       const channel = this.#channels.between(from, to);
-      if (other || !channel.isSteady) this.#launch(now, from, to, other ?? broadcast, onSend);
-      else if (this.#leaves(from, to, broadcast, onSend)) {
+      if (other || !channel.isSteady) this.#sendOne(now, from, to, other ?? broadcast, onSend);
+      else if (this.#recordSend(from, to, broadcast, onSend)) {
         const due = channel.arrival(now);
         const others = together.get(due);
         if (others) others.push(to);
@@ -242,13 +242,13 @@ export class Network {
     for (const [due, to] of together) this.#inFlight.add(due, { from, to, notification: broadcast });
   }
 
-  #launch(now: number, from: number, to: number, notification: Notification, onSend: OnSend | undefined): void {
-    if (!this.#leaves(from, to, notification, onSend)) return;
+  #sendOne(now: number, from: number, to: number, notification: Notification, onSend: OnSend | undefined): void {
+    if (!this.#recordSend(from, to, notification, onSend)) return;
     this.#inFlight.add(this.#channels.between(from, to).arrival(now), { from, to: [to], notification });
   }
 
   /** Records a send and returns true if the notification will arrive. Without a connection, it stays queued. */
-  #leaves(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
+  #recordSend(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
     const unsent = this.#unsent[from];
     const lastSent = this.#lastSent[from];
     if (!unsent || !lastSent) return false;

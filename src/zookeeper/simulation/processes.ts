@@ -40,7 +40,7 @@ export class Processes {
   /** The value of `#changes` when each server last resent its vote, by node index. */
   readonly #sentAgainAt: number[];
   /** The last notification received, by receiver and then by sender's sid. Recorded only on a lossy network. */
-  readonly #heard = new Map<Node, Map<number, Notification>>();
+  readonly #lastReceived = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
 
   /** @param onDecided called when a server has decided on a leader */
@@ -78,7 +78,7 @@ export class Processes {
   }
 
   /** True if a notification that a server sent to itself is still undelivered. */
-  get hasOwnMail(): boolean {
+  get hasLoopback(): boolean {
     return this.#loopback.length > 0;
   }
 
@@ -108,7 +108,7 @@ export class Processes {
   look(node: Node, reason: StateReason): void {
     const from = reason === "start" || reason === "restart" ? "DOWN" : (node.fle?.peerState ?? "DOWN");
     this.lastNews = this.#clock.now;
-    this.#heard.delete(node);
+    this.#lastReceived.delete(node);
     this.#report?.forget(node);
     const input: ElectionInput = { kind: "look", zxid: node.history.zxid, currentEpoch: node.history.currentEpoch };
     const before = this.#running(node);
@@ -145,9 +145,9 @@ export class Processes {
       node.inbox.push(notification);
       return;
     }
-    if (node.pollUntil === this.#clock.now && this.#waitsLongest(node)) this.#timeOut(node);
+    if (node.pollUntil === this.#clock.now && this.#hasMaxTimeout(node)) this.#timeOut(node);
     this.notifications++;
-    if (this.#network.lossy) this.#note(node, notification);
+    if (this.#network.lossy) this.#recordReceived(node, notification);
     const before = node.fle;
     this.#perform(node, before, this.#step(node, { kind: "receive", notification }), notification);
   }
@@ -157,14 +157,14 @@ export class Processes {
    * each postponed by the other's message. The caller therefore fires this timeout before it delivers a message that
    * arrives at the same time.
    */
-  #waitsLongest({ fle }: Node): boolean {
+  #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
   }
 
-  #note(node: Node, notification: Notification): void {
-    const heard = this.#heard.get(node) ?? new Map<number, Notification>();
+  #recordReceived(node: Node, notification: Notification): void {
+    const heard = this.#lastReceived.get(node) ?? new Map<number, Notification>();
     heard.set(notification.from, notification);
-    this.#heard.set(node, heard);
+    this.#lastReceived.set(node, heard);
   }
 
   #perform(node: Node, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
@@ -179,7 +179,7 @@ export class Processes {
           this.#broadcast(node, proposalNotification(state));
           break;
         case "answer":
-          this.#send(node, this.#named(effect.to), effect.notification);
+          this.#send(node, this.#nodeOf(effect.to), effect.notification);
           break;
         case "vote":
           this.#noteRound(state.logicalClock, state.round);
@@ -246,7 +246,7 @@ export class Processes {
     const due = this.#loopback;
     if (due.length === 0) return;
     this.#loopback = [];
-    for (const notification of due) this.#deliver(this.#named(notification.from), notification);
+    for (const notification of due) this.#deliver(this.#nodeOf(notification.from), notification);
   }
 
   /** Returns the time of the next election timeout, or Infinity if no server is waiting. */
@@ -261,12 +261,12 @@ export class Processes {
     return isSettled(
       this.#nodes,
       this.#network,
-      (node, sender) => this.#heard.get(node)?.get(sender.sid),
+      (node, sender) => this.#lastReceived.get(node)?.get(sender.sid),
       (node) => this.#sentAgainAt[node.index] === this.#changes,
     );
   }
 
-  #named(sid: number): Node {
+  #nodeOf(sid: number): Node {
     const node = this.#bySid.get(sid);
     if (!node) throw new Error(`no server ${sid}`);
     return node;

@@ -19,7 +19,7 @@ import { type Clock, Processes } from "./processes.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 
 /** Livelock detection starts once servers have abandoned a leader more often than this, on average, in one step. */
-const patience = 1;
+const electionsBeforeSampling = 1;
 
 /** Simulates a ZooKeeper cluster in virtual time: its servers, its network and the scenario steps that affect them. */
 export class Simulation {
@@ -31,13 +31,13 @@ export class Simulation {
   readonly #report: TraceReporter | undefined;
   readonly #clock: Clock = { now: 0 };
   readonly #processes: Processes;
-  #ensembleStirred = false;
+  #ensembleNeedsUpdate = false;
   /** True once a server has reached the crash point named by the next step, which ends the current step early. */
-  #isOver = false;
+  #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in this step. */
   #givenUp = 0;
   /** Servers that are suspended because the serving leader's epoch is lower than their acceptedEpoch. */
-  readonly #resting = new Set<Node>();
+  readonly #suspended = new Set<Node>();
 
   constructor(cluster: Cluster, emit?: (event: TraceEvent) => void) {
     this.#cluster = cluster;
@@ -56,49 +56,49 @@ export class Simulation {
     this.#report = emit && new TraceReporter(emit);
     this.#processes = new Processes(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
       this.#ensemble.decided(node);
-      this.#ensembleStirred = true;
+      this.#ensembleNeedsUpdate = true;
     });
     const carries = (from: number, to: number) => this.#network.carries(from, to);
     this.#ensemble = new Ensemble(this.#nodes, verifier, cluster, this.#clock, carries, this.#report, {
-      look: (node, reason) => this.#look(node, reason),
+      look: (node, reason) => this.#startElection(node, reason),
       stops: (node) => {
         this.#processes.pause(node);
-        this.#isOver = true;
+        this.#reachedCrashPoint = true;
       },
       serves: (node, epoch) => this.#processes.establish(node, epoch),
     });
-    if (cluster.leader !== null) this.#putInOffice(cluster.leader);
+    if (cluster.leader !== null) this.#installInitialLeader(cluster.leader);
   }
 
   /** Performs a step's action, then runs until the cluster settles or the step's time limit is reached. */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
-    this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#asItIs(step)) });
-    this.#isOver = false;
+    this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#effectiveStep(step)) });
+    this.#reachedCrashPoint = false;
     const begin = this.#clock.now;
     const next = this.#cluster.steps[index + 1]?.action;
-    this.#doom(next, next?.kind === "fail" ? next.at : undefined);
+    this.#setCrashPoint(next, next?.kind === "fail" ? next.at : undefined);
     this.#processes.beginStep(action.kind !== "write" && action.kind !== "wait");
-    this.#ensembleStirred = true;
+    this.#ensembleNeedsUpdate = true;
     this.#givenUp = 0;
-    this.#wake(action.kind === "pause" || action.kind === "fail" ? action.sids : []);
+    this.#resumeSuspended(action.kind === "pause" || action.kind === "fail" ? action.sids : []);
     this.#begin(action);
-    this.#instant();
+    this.#runDueEvents();
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
     if (forMs !== undefined) this.#advance(index, begin, forMs);
     else this.#settle();
-    this.#doom(next, undefined);
+    this.#setCrashPoint(next, undefined);
   }
 
   /** Returns the step as it really happens: a `fail` step loses its crash point if the server never reached it. */
-  #asItIs(step: Step): Step {
+  #effectiveStep(step: Step): Step {
     const { action } = step;
-    if (action.kind !== "fail" || this.#isOver) return step;
+    if (action.kind !== "fail" || this.#reachedCrashPoint) return step;
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
   /** If the next step crashes servers, sets the point at which they stop during the current step. */
-  #doom(next: Action | undefined, at: CrashPoint | undefined): void {
+  #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
   }
@@ -129,7 +129,7 @@ export class Simulation {
     return Math.max(0, ...this.#nodes.map((node) => node.fle?.logicalClock ?? 0));
   }
 
-  #putInOffice(sid: number): void {
+  #installInitialLeader(sid: number): void {
     const late = new Set(this.#cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
     const leader = this.#node(sid);
     const up = this.#nodes.filter((node) => !late.has(node.sid));
@@ -167,10 +167,10 @@ export class Simulation {
       return;
     }
     this.#ensemble.release();
-    this.#instant();
+    this.#runDueEvents();
     this.#act(action);
     // A leader that has used up its epoch's zxids steps down.
-    this.#ensembleStirred = true;
+    this.#ensembleNeedsUpdate = true;
   }
 
   #act(action: Action): void {
@@ -228,7 +228,7 @@ export class Simulation {
     }
     startProcess(node);
     this.#network.open(node.index);
-    this.#look(node, reason);
+    this.#startElection(node, reason);
   }
 
   #crash(node: Node): void {
@@ -245,14 +245,14 @@ export class Simulation {
     node.startClock = 0;
   }
 
-  #look(node: Node, reason: StateReason): void {
+  #startElection(node: Node, reason: StateReason): void {
     if (reason !== "start" && reason !== "restart") this.#givenUp++;
     const isFutile = reason === "leader-behind" && this.#serves(node.learner?.leader);
     this.#ensemble.left(node);
-    this.#ensembleStirred = true;
+    this.#ensembleNeedsUpdate = true;
     this.#processes.look(node, reason);
-    if (isFutile) this.#rest(node);
-    else this.#wake([]);
+    if (isFutile) this.#suspend(node);
+    else this.#resumeSuspended([]);
   }
 
   #serves(sid: number | undefined): boolean {
@@ -263,20 +263,20 @@ export class Simulation {
    * Suspends a server whose acceptedEpoch is higher than the leader's epoch. It would otherwise join and leave that
    * leader forever. It resumes at the next step, or when another server starts an election.
    */
-  #rest(node: Node): void {
-    this.#resting.add(node);
+  #suspend(node: Node): void {
+    this.#suspended.add(node);
     this.#processes.pause(node);
   }
 
-  #wake(butNot: readonly number[]): void {
-    for (const node of this.#resting) {
+  #resumeSuspended(butNot: readonly number[]): void {
+    for (const node of this.#suspended) {
       if (node.paused && !butNot.includes(node.sid)) this.#processes.resume(node);
     }
-    this.#resting.clear();
+    this.#suspended.clear();
   }
 
   /** Handles every event that is due now, including those it causes at the same time. Then reports the tallies. */
-  #instant(): void {
+  #runDueEvents(): void {
     const onSend =
       this.#report &&
       ((to: number, notification: Notification, lost: boolean) =>
@@ -289,19 +289,20 @@ export class Simulation {
       this.#processes.loop();
       if (this.#ensemble.nextArrival() <= this.#clock.now) {
         this.#ensemble.deliver();
-        this.#ensembleStirred = true;
+        this.#ensembleNeedsUpdate = true;
       }
-      this.#stirEnsemble();
-      again = this.#network.hasUnsent || this.#processes.hasOwnMail || this.#nextArrival() <= this.#clock.now;
+      this.#updateEnsemble();
+      again = this.#network.hasUnsent || this.#processes.hasLoopback || this.#nextArrival() <= this.#clock.now;
     }
-    this.#ensemble.tell();
+    this.#ensemble.reportCommits();
     if (this.#report) for (const node of this.#nodes) this.#report.tally(this.#clock.now, node);
   }
 
-  #stirEnsemble(): void {
+  #updateEnsemble(): void {
     const { now } = this.#clock;
-    if (!this.#ensembleStirred && this.#ensemble.nextDeadline() > now && this.#ensemble.nextAckLimit() > now) return;
-    this.#ensembleStirred = false;
+    if (!this.#ensembleNeedsUpdate && this.#ensemble.nextDeadline() > now && this.#ensemble.nextAckLimit() > now)
+      return;
+    this.#ensembleNeedsUpdate = false;
     this.#ensemble.update();
   }
 
@@ -325,14 +326,14 @@ export class Simulation {
     const { tickTime, initLimit, syncLimit, maxNotificationInterval } = this.#cluster.timing;
     const quietMs = 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
     const forecast = new WaitForecast(this.#clock.now, until, quietMs, processes.maxInputs);
-    for (let next = this.#nextTime(); next <= until && !this.#isOver; next = this.#nextTime()) {
+    for (let next = this.#nextTime(); next <= until && !this.#reachedCrashPoint; next = this.#nextTime()) {
       this.#clock.now = next;
-      this.#instant();
+      this.#runDueEvents();
       if (forecast.exceedsLimit(next, processes.inputs, processes.lastNews)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, processes.maxInputs] }]);
       }
     }
-    if (this.#isOver) return;
+    if (this.#reachedCrashPoint) return;
     this.#clock.now = Math.max(this.#clock.now, until);
   }
 
@@ -341,22 +342,22 @@ export class Simulation {
     let recurrence: LivelockDetector | undefined;
     let repeats: number | undefined;
     let givenUp = this.#givenUp;
-    while (!this.#isOver && repeats === undefined && !this.#settled()) {
+    while (!this.#reachedCrashPoint && repeats === undefined && !this.#settled()) {
       this.#clock.now = this.#nextTime();
-      this.#instant();
+      this.#runDueEvents();
       if (this.#givenUp === givenUp) continue;
       givenUp = this.#givenUp;
       // A few elections per server are normal, so do not sample the state for those.
-      if (givenUp <= patience * this.#nodes.length) continue;
-      recurrence ??= this.#recurrence();
+      if (givenUp <= electionsBeforeSampling * this.#nodes.length) continue;
+      recurrence ??= this.#createLivelockDetector();
       repeats = recurrence.look(this.#clock.now);
     }
-    if (this.#isOver) return;
+    if (this.#reachedCrashPoint) return;
     const leader = this.#ensemble.leader()?.sid ?? null;
     this.#report?.event({ type: "settled", t: this.#clock.now, leader, ...(repeats !== undefined && { repeats }) });
   }
 
-  #recurrence(): LivelockDetector {
+  #createLivelockDetector(): LivelockDetector {
     const { latency, loss, slow = [] } = this.#cluster.network;
     const isDrawn = [{ latency, loss }, ...slow].some(
       (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
@@ -367,7 +368,7 @@ export class Simulation {
     return new LivelockDetector(
       this.#nodes,
       (a, b) => carries(a, b) || carries(b, a),
-      (node) => this.#ensemble.patienceOf(node),
+      (node) => this.#ensemble.timeUntilTimeout(node),
       isDrawn ? 2 * longestMs : undefined,
     );
   }

@@ -18,7 +18,7 @@ export class TickLimits {
   readonly #tickMs: number;
   readonly #syncMs: number;
   readonly #initMs: number;
-  readonly #establishes: boolean;
+  readonly #simulatesZab: boolean;
   readonly #isRefused: (node: Node) => boolean;
 
   /** @param isRefused checks whether a server's chosen leader is reachable but does not accept the connection */
@@ -26,13 +26,13 @@ export class TickLimits {
     this.#tickMs = timing.tickTime;
     this.#syncMs = timing.syncLimit * timing.tickTime;
     this.#initMs = timing.initLimit * timing.tickTime;
-    this.#establishes = until === "established";
+    this.#simulatesZab = until === "established";
     this.#isRefused = isRefused;
   }
 
   /** Returns how long the leader tolerates silence from a learner, in ms. */
   silenceOf(learner: Node, { leader }: Node): number {
-    const ready = !this.#establishes || leader?.learners.get(learner.sid)?.stage === "ready";
+    const ready = !this.#simulatesZab || leader?.learners.get(learner.sid)?.stage === "ready";
     return ready ? this.#syncMs : this.#initMs;
   }
 
@@ -51,14 +51,14 @@ export class TickLimits {
 
   /** Returns the time at which a learner stops trying to connect to its chosen leader. */
   connectUntil(node: Node, { since }: Leadership): number {
-    if (!this.#establishes) return never;
+    if (!this.#simulatesZab) return never;
     const triesMs = this.#isRefused(node) ? Math.min((connectTries - 1) * connectPauseMs, this.#initMs) : this.#initMs;
     return since + triesMs;
   }
 
   /** Returns the deadline for a quorum to complete the leader's current stage. */
   quorumUntil({ since }: Leadership): number {
-    return this.#establishes ? since + this.#initMs : never;
+    return this.#simulatesZab ? since + this.#initMs : never;
   }
 
   /**

@@ -26,7 +26,7 @@ interface LastTally {
 /** Converts election effects and server state changes into trace events. */
 export class TraceReporter {
   readonly #emit: (event: TraceEvent) => void;
-  readonly #told = new Map<ReportedServer, LastTally>();
+  readonly #lastTallies = new Map<ReportedServer, LastTally>();
 
   constructor(emit: (event: TraceEvent) => void) {
     this.#emit = emit;
@@ -116,10 +116,10 @@ export class TraceReporter {
     const { fle } = node;
     if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;
     const { proposal: vote, logicalClock: electionEpoch, recvset: votes } = fle;
-    const told = this.#told.get(node);
+    const told = this.#lastTallies.get(node);
     if (told?.votes === votes && told.vote === vote && told.electionEpoch === electionEpoch) return;
     const supporters = votes.supporters(vote, electionEpoch, "all");
-    this.#told.set(node, { vote, electionEpoch, votes, supporters });
+    this.#lastTallies.set(node, { vote, electionEpoch, votes, supporters });
     const old = told?.electionEpoch === electionEpoch && sameVote(told.vote, vote) ? told.supporters : [];
     if (supporters.length === old.length && supporters.every((sid, at) => sid === old[at])) return;
     const quorum = node.self.verifier.containsQuorum(supporters);
@@ -128,6 +128,6 @@ export class TraceReporter {
 
   /** Clears the last reported tally when a server starts a new election. */
   forget(node: ReportedServer): void {
-    this.#told.delete(node);
+    this.#lastTallies.delete(node);
   }
 }

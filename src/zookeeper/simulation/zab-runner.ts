@@ -53,9 +53,9 @@ export class ZabRunner {
   readonly #clock: Clock;
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
-  readonly #wishes: ZabCallbacks;
+  readonly #callbacks: ZabCallbacks;
   /** Commits not yet reported, by leader. They are reported after all acknowledgements of the same ms have arrived. */
-  readonly #untold = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
+  readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
     verifier: QuorumVerifier,
@@ -63,7 +63,7 @@ export class ZabRunner {
     clock: Clock,
     links: QuorumNetwork,
     report: TraceReporter | undefined,
-    wishes: ZabCallbacks,
+    callbacks: ZabCallbacks,
   ) {
     this.#verifier = verifier;
     this.#commitLogCount = commitLogCount;
@@ -71,7 +71,7 @@ export class ZabRunner {
     this.#clock = clock;
     this.#links = links;
     this.#report = report;
-    this.#wishes = wishes;
+    this.#callbacks = callbacks;
   }
 
   /** Starts the discovery phase on a server that has decided on a leader. */
@@ -81,7 +81,7 @@ export class ZabRunner {
     this.#report?.event({ type: "phase", t: this.#clock.now, sid: node.sid, phase: "discovery", detail });
     if (leader === node.sid) {
       const { state, effects } = startLeading(node.sid, this.#verifier, history, this.#commitLogCount);
-      this.#led(node, state, effects);
+      this.#applyLeaderStep(node, state, effects);
     } else node.learner = startFollowing(leader, node.self.votes, history, this.#commitLogCount, this.#order);
   }
 
@@ -99,7 +99,7 @@ export class ZabRunner {
 
   /** Ends a server's role as leader or learner. It keeps the transactions that it has logged. */
   end(node: Node): void {
-    this.tell();
+    this.reportCommits();
     const history = node.learner ? historyAfterShutdown(node.learner) : node.history;
     if (node.learner || node.leader) node.history = fastForward(history, this.#commitLogCount);
     node.leader = null;
@@ -114,7 +114,7 @@ export class ZabRunner {
 
   /** Notifies the leader that a learner's connection has closed. */
   gone(leader: Node, learner: number): void {
-    if (leader.leader) this.#lead(leader, leader.leader, { kind: "gone", from: learner });
+    if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "gone", from: learner });
   }
 
   receive({ learner }: Link, to: Node, packet: Packet): void {
@@ -123,7 +123,7 @@ export class ZabRunner {
       to.learner = state;
       to.history = state.history;
       this.#perform(to, state.leader, effects);
-    } else if (to.leader) this.#lead(to, to.leader, { kind: "packet", from: learner.sid, packet });
+    } else if (to.leader) this.#stepLeader(to, to.leader, { kind: "packet", from: learner.sid, packet });
   }
 
   /**
@@ -132,25 +132,25 @@ export class ZabRunner {
    * @param reach the servers that receive them before the next step, if restricted; used only for the trace
    */
   write(leader: Node, count: number, reach: readonly number[] | undefined): void {
-    if (leader.leader) this.#lead(leader, leader.leader, { kind: "write", count }, reach);
+    if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "write", count }, reach);
   }
 
   /** Emits a `commit` event for each leader that has committed transactions since the last call. */
-  tell(): void {
-    for (const [node, { count, zxid, servers: first }] of this.#untold) {
+  reportCommits(): void {
+    for (const [node, { count, zxid, servers: first }] of this.#pendingCommits) {
       const now = node.leader ? ackersOf(node.leader, zxid) : [];
       const servers = sortUnique([...first, ...now]);
       this.#report?.event({ type: "commit", t: this.#clock.now, sid: node.sid, count, zxid, servers });
     }
-    this.#untold.clear();
+    this.#pendingCommits.clear();
   }
 
-  #lead(node: Node, before: LeaderState, input: LeaderInput, reach?: readonly number[]): void {
+  #stepLeader(node: Node, before: LeaderState, input: LeaderInput, reach?: readonly number[]): void {
     const { state, effects } = stepLeader(before, input);
-    this.#led(node, state, effects, reach);
+    this.#applyLeaderStep(node, state, effects, reach);
   }
 
-  #led(node: Node, state: LeaderState, effects: readonly ZabEffect[], reach?: readonly number[]): void {
+  #applyLeaderStep(node: Node, state: LeaderState, effects: readonly ZabEffect[], reach?: readonly number[]): void {
     node.leader = state;
     node.history = state.history;
     this.#perform(node, node.sid, effects, reach);
@@ -170,23 +170,23 @@ export class ZabRunner {
       }
       switch (effect.kind) {
         case "send": {
-          const link = leader === node.sid ? this.#wishes.linkTo(node, effect.to) : this.#wishes.linkFrom(node);
+          const link = leader === node.sid ? this.#callbacks.linkTo(node, effect.to) : this.#callbacks.linkFrom(node);
           if (link) this.#links.send(now, link, link.leader === node ? link.learner : link.leader, effect.packet);
           break;
         }
         case "refuse":
-          this.#wishes.refuse(node, effect.from);
+          this.#callbacks.refuse(node, effect.from);
           break;
         case "leave":
-          this.#wishes.leave(node, effect.reason);
+          this.#callbacks.leave(node, effect.reason);
           break;
         case "serves":
-          this.#wishes.serves(node, effect.epoch);
+          this.#callbacks.serves(node, effect.epoch);
           break;
         case "committed": {
-          const { count = 0 } = this.#untold.get(node) ?? {};
+          const { count = 0 } = this.#pendingCommits.get(node) ?? {};
           const { zxid, servers } = effect;
-          if (this.#report) this.#untold.set(node, { count: count + effect.count, zxid, servers });
+          if (this.#report) this.#pendingCommits.set(node, { count: count + effect.count, zxid, servers });
           break;
         }
       }
@@ -200,6 +200,6 @@ export class ZabRunner {
     if (node.leader) node.leader = { ...node.leader, history };
     node.failsAt = null;
     node.failedWith = loadDatabase(history, this.#commitLogCount).zxid;
-    this.#wishes.stops(node);
+    this.#callbacks.stops(node);
   }
 }

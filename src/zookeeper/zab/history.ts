@@ -46,7 +46,7 @@ export function loadDatabase(history: History, commitLogCount: number): History 
   const { log, snapshot } = history;
   const last = lastZxidOf(log);
   const zxid = last > snapshot ? last : snapshot;
-  const committedLog = remembered(logAfter(log, snapshot), commitLogCount);
+  const committedLog = trimCommittedLog(logAfter(log, snapshot), commitLogCount);
   return { ...history, zxid, processed: zxid, committedLog, beginsFile: true };
 }
 
@@ -59,7 +59,7 @@ export function fastForward(history: History, commitLogCount: number): History {
 export function commit(history: History, zxid: bigint, commitLogCount: number): History {
   if (zxid <= history.processed) return history;
   const applied = logAfter(logUpTo(history.log, zxid), history.processed);
-  const committedLog = remembered(appendToLog(history.committedLog, applied), commitLogCount);
+  const committedLog = trimCommittedLog(appendToLog(history.committedLog, applied), commitLogCount);
   // This runs once per write and server, and listing the fields is faster in V8 than an object spread.
   const { acceptedEpoch, currentEpoch, log, treeOnly, snapshot, files, beginsFile, zxid: last } = history;
   return {
@@ -126,6 +126,6 @@ export function truncateHistory(history: History, zxid: bigint, commitLogCount: 
  * Keeps the newest commitLogCount + 1 transactions. There is one extra because ZooKeeper checks the size before it adds
  * the next one (addCommittedProposal).
  */
-function remembered(log: TransactionLog, commitLogCount: number): TransactionLog {
+function trimCommittedLog(log: TransactionLog, commitLogCount: number): TransactionLog {
   return takeNewest(log, commitLogCount + 1);
 }

@@ -95,11 +95,13 @@ export function stepLeader(state: LeaderState, input: LeaderInput): Result {
 function receive(state: LeaderState, from: number, packet: Packet): Result {
   switch (packet.kind) {
     case "FOLLOWERINFO":
-      return connected(state, from, packet.acceptedEpoch, packet.votes);
+      return handleFollowerInfo(state, from, packet.acceptedEpoch, packet.votes);
     case "ACKEPOCH":
-      return epochAcked(state, from, packet.currentEpoch, packet.zxid);
+      return handleEpochAck(state, from, packet.currentEpoch, packet.zxid);
     case "ACK":
-      return counterOf(packet.zxid) === 0 ? newLeaderAcked(state, from) : handleProposalAck(state, from, packet.zxid);
+      return counterOf(packet.zxid) === 0
+        ? handleNewLeaderAck(state, from)
+        : handleProposalAck(state, from, packet.zxid);
     default:
       throw new Error(`a learner does not send ${packet.kind}`);
   }
@@ -111,7 +113,7 @@ function then(first: Result, next: (state: LeaderState) => Result): Result {
   return { state, effects: [...first.effects, ...effects] };
 }
 
-function connected(before: LeaderState, from: number, acceptedEpoch: number, votes: boolean): Result {
+function handleFollowerInfo(before: LeaderState, from: number, acceptedEpoch: number, votes: boolean): Result {
   const state = withLearnerView(before, from, { votes, stage: "connected", zxid: 0n, sent: 0n, acked: 0n });
   if (state.stage !== "epoch") return { state, effects: [leaderInfo(from, state.epoch)] };
   // An observer does not count towards the quorum, but its epoch is considered (Leader.getEpochToPropose).
@@ -147,7 +149,7 @@ function chooseEpoch(state: LeaderState): Result {
   return then({ state: next, effects: [accepted, reached, ...infos] }, finishElection);
 }
 
-function epochAcked(before: LeaderState, from: number, currentEpoch: number | null, zxid: bigint): Result {
+function handleEpochAck(before: LeaderState, from: number, currentEpoch: number | null, zxid: bigint): Result {
   const view = learnerViewOf(before, from);
   const { history, stage } = before;
   const state = withLearnerView(before, from, { ...view, stage: "acked", zxid });
@@ -205,7 +207,7 @@ function synchronize(state: LeaderState, to: number): Result {
   return { state: withLearnerView(state, to, { ...view, stage: "syncing", sent: max(sent, last) }), effects };
 }
 
-function newLeaderAcked(state: LeaderState, from: number): Result {
+function handleNewLeaderAck(state: LeaderState, from: number): Result {
   const view = learnerViewOf(state, from);
   // Learners also acknowledge UPTODATE, and the leader ignores that (Leader.processAck).
   if (view.stage !== "syncing") return { state, effects: [] };

@@ -118,23 +118,23 @@ export function stepLearner(state: LearnerState, packet: Packet): Result {
     case "SNAP":
       return beginSync(state, packet);
     case "PROPOSAL":
-      return state.stage === "broadcast" ? log(state, packet.log) : quietly(queue(state, packet.log));
+      return state.stage === "broadcast" ? log(state, packet.log) : withoutEffects(queue(state, packet.log));
     case "COMMIT":
-      return quietly(
-        state.stage === "broadcast" ? applied(state, packet.zxid) : { ...state, queuedCommit: packet.zxid },
+      return withoutEffects(
+        state.stage === "broadcast" ? applyCommitted(state, packet.zxid) : { ...state, queuedCommit: packet.zxid },
       );
     case "INFORM":
       return inform(state, packet.log);
     case "NEWLEADER":
-      return newLeader(state, packet.epoch);
+      return handleNewLeader(state, packet.epoch);
     case "UPTODATE":
-      return upToDate(state);
+      return handleUpToDate(state);
     default:
       throw new Error(`a leader does not send ${packet.kind}`);
   }
 }
 
-function quietly(state: LearnerState): Result {
+function withoutEffects(state: LearnerState): Result {
   return { state, effects: [] };
 }
 
@@ -180,20 +180,20 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
     ...{ epoch, mode, why },
     from: history.zxid,
     zxid: isSnapshot ? zxid : sent.length > 0 ? lastZxidOf(sent) : state.history.zxid,
-    ...(snapshot ? replaced(history, snapshot) : cut(history, state.history)),
+    ...(snapshot ? snapshotChanges(history, snapshot) : truncationChanges(history, state.history)),
     received: isSnapshot ? subtractLog(sent, history.log) : sent,
   };
   return { state, effects: [synchronized] };
 }
 
 /** Returns the transactions that a snapshot discards, and those that it adds only to the data tree. */
-function replaced(before: History, { log, treeOnly }: Snapshot) {
+function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
   return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
 /** Returns the transactions that a truncation discards, and those that it leaves in the data tree. */
-function cut(before: History, left: History) {
+function truncationChanges(before: History, left: History) {
   const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
   return { discarded: subtractLog(subtractLog(before.log, left.log), inTree), inTree };
 }
@@ -203,13 +203,13 @@ function queue(state: LearnerState, more: TransactionLog): LearnerState {
 }
 
 /** Handles NEWLEADER: writes the received data and the epoch, and acknowledges. The order depends on the release. */
-function newLeader(state: LearnerState, epoch: number): Result {
+function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const open = order.logsOpen && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
   // A DIFF's transactions go to the log. After TRUNC or SNAP, the learner saves everything in a snapshot.
-  const base = brought(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
-  const complete = logTransactions(brought(state, ready), open);
+  const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
+  const complete = logTransactions(historyAfterSync(state, ready), open);
   const history = { ...complete, currentEpoch: epoch };
 
   const reached = (moment: SyncMilestone, has: History): ZabEffect => ({ kind: "reached", moment, history: has });
@@ -233,7 +233,10 @@ function newLeader(state: LearnerState, epoch: number): Result {
 }
 
 /** Returns the learner's history after writing any pending snapshot and the committed transactions in `ready`. */
-function brought({ history: before, snapshot, mode, commitLogCount }: LearnerState, ready: TransactionLog): History {
+function historyAfterSync(
+  { history: before, snapshot, mode, commitLogCount }: LearnerState,
+  ready: TransactionLog,
+): History {
   const base = snapshot ? restoreSnapshot(before, snapshot) : before;
   const written = commit(logTransactions(base, ready), lastZxidOf(ready), commitLogCount);
   if (mode === "DIFF") return written;
@@ -255,23 +258,23 @@ function loggedEffects(log: TransactionLog): ZabEffect[] {
 }
 
 /** Handles UPTODATE: logs and acknowledges the queued proposals, and starts serving. */
-function upToDate(before: LearnerState): Result {
+function handleUpToDate(before: LearnerState): Result {
   const { queued, queuedCommit, epoch, owed } = before;
   const state: LearnerState = { ...before, stage: "broadcast", queued: emptyLog, owed: 0n };
   const acks = owed > 0n ? [toLeader(state, { kind: "ACK", zxid: owed })] : [];
   const { state: caughtUp, effects } = log(state, queued);
-  return { state: applied(caughtUp, queuedCommit), effects: [...acks, ...effects, { kind: "serves", epoch }] };
+  return { state: applyCommitted(caughtUp, queuedCommit), effects: [...acks, ...effects, { kind: "serves", epoch }] };
 }
 
 /** Logs proposals and acknowledges them. An observer does not acknowledge. */
 function log(state: LearnerState, more: TransactionLog): Result {
-  if (more.length === 0) return quietly(state);
+  if (more.length === 0) return withoutEffects(state);
   const history = logTransactions(state.history, more);
   const ack = state.votes ? [toLeader(state, { kind: "ACK", zxid: lastZxidOf(more) })] : [];
   return { state: { ...state, history }, effects: [...loggedEffects(more), ...ack] };
 }
 
-function applied(state: LearnerState, zxid: bigint): LearnerState {
+function applyCommitted(state: LearnerState, zxid: bigint): LearnerState {
   const { history, commitLogCount } = state;
   const known = zxid < history.zxid ? zxid : history.zxid;
   return { ...state, history: commit(history, known, commitLogCount) };
@@ -279,7 +282,7 @@ function applied(state: LearnerState, zxid: bigint): LearnerState {
 
 /** Handles INFORM, which delivers committed transactions to an observer. */
 function inform(state: LearnerState, more: TransactionLog): Result {
-  if (state.stage !== "broadcast") return quietly({ ...queue(state, more), queuedCommit: lastZxidOf(more) });
+  if (state.stage !== "broadcast") return withoutEffects({ ...queue(state, more), queuedCommit: lastZxidOf(more) });
   const { state: next, effects } = log(state, more);
-  return { state: applied(next, lastZxidOf(more)), effects };
+  return { state: applyCommitted(next, lastZxidOf(more)), effects };
 }

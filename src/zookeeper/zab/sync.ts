@@ -33,13 +33,13 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   if (zxid > most && !isBegin) return { mode: "TRUNC", why: "ahead", zxid: most, proposals: emptyLog, last: most };
   if (zxid > most) return snapshot("unknown", processed);
   if (zxid >= least) return proposalsFrom(committedLog, zxid, most, processed);
-  const onDisk = fromDisk(zxid, least, leader);
+  const onDisk = readNewestLogFile(zxid, least, leader);
   if (lastZxidOf(onDisk) < least) return snapshot("too-far", processed);
   return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, least)), zxid, most, processed);
 }
 
 /** Returns the transactions in the newest log file up to `least`, or none if the file starts too late for `zxid`. */
-function fromDisk(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
+function readNewestLogFile(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));
   return isThere ? logAfter(logUpTo(log, least), newest - 1n) : emptyLog;

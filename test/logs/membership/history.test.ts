@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { buildMemberHistory, type Membership } from "../../../src/logs/membership/history.ts";
 import type { Entry, LogRecord } from "../../../src/logs/model/record.ts";
-import { sortByTime } from "../../../src/logs/timeline/in-order.ts";
+import { sortByTime } from "../../../src/logs/timeline/sort-by-time.ts";
 
 type Said = readonly [ms: number, sid: number, entry: Entry];
 

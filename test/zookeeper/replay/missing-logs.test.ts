@@ -10,7 +10,7 @@ async function outcomes(logs: Readonly<Record<string, string>>) {
 
 describe("servers whose log is missing", () => {
   for (const missing of [1, 2, 3, 4, 5]) {
-    test(`come back as they do with it: S${missing}`, async () => {
+    test(`S${missing} rejoins in the same way with or without its log`, async () => {
       const all = logsOf("rejoin-established");
       const others = Object.entries(all).filter(([file]) => !file.includes(`-${missing}.log`));
       expect(await outcomes(Object.fromEntries(others))).toEqual(await outcomes(all));

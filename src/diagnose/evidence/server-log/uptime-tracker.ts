@@ -20,7 +20,7 @@ export class UptimeTracker {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
       // A start that is inferred from votes is noticed only after the LOOKING line.
-      const away = entry.isUnsaid ? (this.#calm ?? before) : before;
+      const away = entry.isInferred ? (this.#calm ?? before) : before;
       if (away.to > away.from && this.#absences.length < maxAbsences) this.#absences.push(away);
     }
     if (entry.kind === "state" || entry.kind === "start") {

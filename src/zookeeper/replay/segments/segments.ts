@@ -1,4 +1,4 @@
-import type { TimedRecord } from "../../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { type InferredLooking, InferredLookingTracker } from "./inferred-looking.ts";
 
 /** The maximum number of records per batch: `idlePiece` between elections, and `longestPiece` during one. */
@@ -26,7 +26,7 @@ export interface SegmentSink {
  * election or loses its leader while no other server is LOOKING.
  */
 export class Segmenter {
-  readonly #to: SegmentSink;
+  readonly #sink: SegmentSink;
   #records: AnnotatedRecord[] = [];
   readonly #looking = new Set<number>();
   /** The servers that have logged their state since they last started. */
@@ -40,7 +40,7 @@ export class Segmenter {
 
   /** @param logged the sids of the servers whose logs are available */
   constructor(to: SegmentSink, logged: ReadonlySet<number>) {
-    this.#to = to;
+    this.#sink = to;
     this.#heard = new InferredLookingTracker(logged);
   }
 
@@ -51,26 +51,26 @@ export class Segmenter {
       // A server that is seen LOOKING just before the others has lost the same leader.
       const isSame = timed.ms - this.#heardMs <= togetherMs;
       if (!isSame) {
-        this.#hand();
-        this.#to.cut();
+        this.#flush();
+        this.#sink.cut();
       }
       this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
       // A server without a log is assumed to find the existing leader, so it does not keep the segment open.
       this.#isOpen = opens;
     }
-    this.#follow(timed);
-    if (matters(timed)) this.#records.push(heard ? { ...timed, heard } : timed);
-    if (this.#records.length >= (this.#isOpen ? longestPiece : idlePiece)) this.#hand();
+    this.#trackLooking(timed);
+    if (isReplayed(timed)) this.#records.push(heard ? { ...timed, heard } : timed);
+    if (this.#records.length >= (this.#isOpen ? longestPiece : idlePiece)) this.#flush();
   }
 
   /** Flushes the buffered records unless an election is in progress. Returns true if it flushed. */
   pause(): boolean {
-    if (!this.#isOpen) this.#hand();
+    if (!this.#isOpen) this.#flush();
     return !this.#isOpen;
   }
 
   finish(): void {
-    this.#hand();
+    this.#flush();
   }
 
   /** Checks whether a record starts an election or will cause one. */
@@ -82,13 +82,13 @@ export class Segmenter {
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
-  #hand(): void {
-    if (this.#records.length > 0) this.#to.piece(this.#records);
+  #flush(): void {
+    if (this.#records.length > 0) this.#sink.piece(this.#records);
     this.#records = [];
   }
 
   /** Tracks which servers are LOOKING. Ignores a second process that claims the same sid. */
-  #follow({ record: { sid, entry }, claimant, died }: TimedRecord): void {
+  #trackLooking({ record: { sid, entry }, claimant, died }: TimedRecord): void {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
     if (claimant === 0) {
@@ -108,7 +108,7 @@ export class Segmenter {
 }
 
 /** Checks whether the replay uses this record. */
-function matters({ record: { entry }, died }: TimedRecord): boolean {
+function isReplayed({ record: { entry }, died }: TimedRecord): boolean {
   switch (entry.kind) {
     case "broken":
     case "unreachable":

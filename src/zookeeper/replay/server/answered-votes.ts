@@ -1,12 +1,12 @@
 import type { Entry } from "../../../logs/model/record.ts";
-import type { TimedRecord } from "../../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { sameVote } from "../../election/vote.ts";
 import type { Ballot } from "./context.ts";
 import { ballotOf } from "./lookahead.ts";
 
 type Heard = Extract<Entry, { kind: "notification" }>;
 
-const mostKept = 8;
+const maxKept = 8;
 /** The maximum time between two consecutive log lines of a server that is not blocked, in ms. */
 const soonMs = 1000;
 
@@ -17,7 +17,7 @@ export class AnsweredVotes {
   #kept: readonly { readonly heard: Heard; readonly ms: number }[] = [];
 
   add(heard: Heard, { ms }: TimedRecord): void {
-    if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - mostKept), { heard, ms }];
+    if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
   /** Removes and returns a recent vote that equals the server's own new vote, so the server must have counted it. */

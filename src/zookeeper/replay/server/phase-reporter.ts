@@ -8,7 +8,7 @@ type Mode = PhaseEvent["detail"]["mode"];
 export class PhaseReporter {
   readonly #sid: number;
   readonly #emit: (event: TraceEvent) => void;
-  readonly #told = new Set<Phase>();
+  readonly #reported = new Set<Phase>();
   #zxid: bigint | undefined;
   #inTree: ZxidRange | undefined;
 
@@ -19,12 +19,12 @@ export class PhaseReporter {
 
   /** True once the server has reached the broadcast phase. */
   get isServing(): boolean {
-    return this.#told.has("broadcast");
+    return this.#reported.has("broadcast");
   }
 
   /** Resets the phases when the server gets a new leader. */
   begin(): void {
-    this.#told.clear();
+    this.#reported.clear();
     this.#zxid = undefined;
     this.#inTree = undefined;
   }
@@ -47,10 +47,10 @@ export class PhaseReporter {
   }
 
   enter(phase: Phase, mode: Mode, leader: number, epoch: number | undefined, t: number): void {
-    if (this.#told.has(phase)) return;
+    if (this.#reported.has(phase)) return;
     // A learner logs this phase twice. Wait for the second line, which includes the mode.
     if (phase === "synchronization" && mode === undefined && leader !== this.#sid) return;
-    this.#told.add(phase);
+    this.#reported.add(phase);
     const detail = {
       leader,
       ...(epoch !== undefined && phase === "broadcast" && { epoch }),

@@ -1,5 +1,5 @@
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
-import type { TimedRecord } from "../../../logs/timeline/timed.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
@@ -19,7 +19,7 @@ import { ballotOf, type Lookahead } from "./lookahead.ts";
 import { PhaseReporter } from "./phase-reporter.ts";
 import { ServerReporter } from "./server-reporter.ts";
 
-type Heard = Extract<Entry, { kind: "notification" }>;
+type LoggedNotification = Extract<Entry, { kind: "notification" }>;
 
 /**
  * Replays one server's log. It feeds the logged inputs to the election state machine, emits the resulting events, and
@@ -35,7 +35,7 @@ export class Replica {
   currentEpoch: number | undefined;
   /** The server's last logged zxid at the start of its latest election. */
   zxid: bigint | undefined;
-  readonly #world: ReplayContext;
+  readonly #context: ReplayContext;
   readonly #reporter: ServerReporter;
   readonly #votes = new ExpectedVotes();
   readonly #phases: PhaseReporter;
@@ -48,7 +48,7 @@ export class Replica {
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
   /** The last vote received from a FOLLOWING or LEADING server in this election. */
-  #toldLeader: Ballot | null = null;
+  #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #early: TimedRecord[] = [];
   readonly #answered = new AnsweredVotes();
@@ -57,24 +57,24 @@ export class Replica {
   /** True if the log has any vote in the current election, including the server's own. */
   #hasVotes = false;
   /** True if the log has only state changes, so the server's votes are unknown. */
-  #isMute = false;
+  #hasOnlyStates = false;
   /** True after a reconfiguration. From then on, the server's membership list is unknown. */
   #reconfigured = false;
   /** The ZooKeeper release, detected from the format of the logged notifications. */
-  #release: Heard["release"] = "3.6.0";
+  #release: LoggedNotification["release"] = "3.6.0";
   /** Whether this election's FOLLOWING and LEADING notifications had a version. Has both values if they were mixed. */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
-  #tellsPhases = false;
+  #logsPhases = false;
   /** For logs without phase lines: true once the leader has synchronized this server. */
   #isSynchronized = false;
 
   /** @param silent true for a second process that claims another server's sid; only its `receive` events are emitted */
-  constructor(sid: number, world: ReplayContext, silent: boolean) {
+  constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
-    this.#world = world;
-    this.self = { sid, ...world.electorateOf(sid), ...world.timing };
-    this.#reporter = new ServerReporter(sid, world, silent);
+    this.#context = context;
+    this.self = { sid, ...context.electorateOf(sid), ...context.timing };
+    this.#reporter = new ServerReporter(sid, context, silent);
     this.#phases = new PhaseReporter(sid, (event) => this.#reporter.event(event));
   }
 
@@ -87,10 +87,10 @@ export class Replica {
         this.#start(ms);
         break;
       case "look":
-        this.#look(entry.zxid, ms, ahead);
+        this.#startElection(entry.zxid, ms, ahead);
         break;
       case "notification":
-        this.#hear(timed, entry, ahead);
+        this.#handleNotification(timed, entry, ahead);
         break;
       case "timeout":
         this.#timeOut(entry.next, ms);
@@ -103,20 +103,20 @@ export class Replica {
         this.#takeState(entry.state, ms);
         break;
       case "phase":
-        this.#tellsPhases = true;
+        this.#logsPhases = true;
         this.#takeState(entry.state, ms);
         if (entry.phase) this.#enterPhase(entry.phase, entry.mode, ms);
         break;
       case "sync":
         this.#phases.sync(entry.zxid);
-        if (this.#isSilentOnPhases) this.#synchronize(entry.mode, ms);
+        if (this.#lacksPhaseLines) this.#synchronize(entry.mode, ms);
         break;
       case "loaded":
         this.#phases.loaded(entry.zxid);
         break;
       case "quorum":
-        this.#world.established.set(this.sid, epochOf(entry.zxid));
-        if (this.#isSilentOnPhases) this.#enterPhase("broadcast", null, ms);
+        this.#context.established.set(this.sid, epochOf(entry.zxid));
+        if (this.#lacksPhaseLines) this.#enterPhase("broadcast", null, ms);
         break;
       case "left":
         // If several lines report this, use the first one that gives a reason.
@@ -135,24 +135,24 @@ export class Replica {
         this.#reporter.sending(entry, ms);
         break;
     }
-    if (this.#looking && !this.#isMute) this.#reporter.tally(ms, this);
+    if (this.#looking && !this.#hasOnlyStates) this.#reporter.tally(ms, this);
   }
 
   /** Applies a membership change. A LOOKING server keeps the old membership until its next election. */
   learnMembers(): void {
     if (this.#looking) return;
-    this.self = { ...this.self, ...this.#world.electorateOf(this.sid) };
+    this.self = { ...this.self, ...this.#context.electorateOf(this.sid) };
     if (this.fle) this.fle = { ...this.fle, self: this.self };
   }
 
   /** True if the log has no lines for the Zab phases, as in releases before 3.6. */
-  get #isSilentOnPhases(): boolean {
-    return this.#release !== "3.6.0" && !this.#tellsPhases;
+  get #lacksPhaseLines(): boolean {
+    return this.#release !== "3.6.0" && !this.#logsPhases;
   }
 
   /** Marks the process as DOWN, citing `record` as the evidence. */
   die(ms: number, record: LogRecord, reason: StateReason): void {
-    this.#tellEarly();
+    this.#flushEarly();
     this.#reporter.at = record;
     const from = this.#reporter.state;
     const electionEpoch = this.fle?.logicalClock ?? 0;
@@ -172,13 +172,13 @@ export class Replica {
     this.#clockKnown = true;
   }
 
-  #look(logged: bigint | null, ms: number, ahead: Lookahead): void {
-    this.#isMute = logged === null;
+  #startElection(logged: bigint | null, ms: number, ahead: Lookahead): void {
+    this.#hasOnlyStates = logged === null;
     const zxid = logged ?? this.zxid ?? 0n;
     const initial = ahead.initialVote(this.sid);
     const from = this.#reporter.state;
     const hasStarted = this.fle !== null;
-    this.self = { ...this.self, ...this.#world.electorateOf(this.sid) };
+    this.self = { ...this.self, ...this.#context.electorateOf(this.sid) };
     let before = this.fle ? { ...this.fle, self: this.self } : newServer(this.self, 0);
     if (initial && !this.#clockKnown) before = { ...before, logicalClock: initial.electionEpoch - 1 };
     this.#clockKnown ||= initial !== undefined;
@@ -186,26 +186,26 @@ export class Replica {
     this.#votes.loosen();
     this.#versioned.clear();
     this.#reporter.forget(this);
-    this.zxid = this.self.votes && !this.#isMute ? zxid : undefined;
+    this.zxid = this.self.votes && !this.#hasOnlyStates ? zxid : undefined;
     this.currentEpoch = currentEpoch;
     const { state, effects } = stepElection(before, { kind: "look", zxid, currentEpoch });
     this.fle = state;
     this.#looking = true;
     this.#joined = null;
-    this.#toldLeader = null;
+    this.#reportedLeader = null;
     // It is a start if the log shows the process starting or exiting, or if this is its first election.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaving = null;
     if (from !== "LOOKING") this.#reporter.changeState(ms, state.logicalClock, from, "LOOKING", reason, detail);
-    if (!this.#isMute) this.#perform(ms, before, effects);
+    if (!this.#hasOnlyStates) this.#perform(ms, before, effects);
     const early = this.#early;
     this.#early = [];
     this.#hasVotes = early.length > 0;
     for (const { record, ...timed } of early) {
       this.#reporter.at = record;
-      const entry = record.entry as Heard;
-      const cast = this.#world.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? ms;
+      const entry = record.entry as LoggedNotification;
+      const cast = this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? ms;
       this.#feed({ ...timed, record, ms: Math.max(ms, cast) }, entry);
     }
   }
@@ -214,7 +214,7 @@ export class Replica {
     return this.decided ? "restart" : "start";
   }
 
-  #hear(timed: TimedRecord, entry: Heard, ahead: Lookahead): void {
+  #handleNotification(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
     this.#learnRules(entry);
     this.#hasVotes = true;
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
@@ -236,7 +236,7 @@ export class Replica {
   }
 
   /** Checks whether finalizeWait ended before the server read this notification, which would have changed its vote. */
-  #hasDecided({ vote, state }: Heard, ahead: Lookahead): boolean {
+  #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
     const index = this.self.verifier.indexOf(vote.leader);
     const weight = index === undefined ? 0 : this.self.verifier.weightOf(index);
@@ -248,7 +248,7 @@ export class Replica {
    * without a version are mixed, only the leader is compared (Vote.equals). That lets a server join during a rolling
    * upgrade.
    */
-  #learnRules({ release, state, unversioned }: Heard): void {
+  #learnRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
     const isMixed = this.#versioned.size > 1;
     if (release === this.#release && isMixed === this.#isMixed) return;
@@ -260,11 +260,11 @@ export class Replica {
   }
 
   /** Passes the notification to the election state machine. */
-  #feed({ ms }: TimedRecord, entry: Heard): void {
+  #feed({ ms }: TimedRecord, entry: LoggedNotification): void {
     const notification = this.#notificationOf(entry);
     const before = this.fle;
     this.#heardMs = ms;
-    if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#toldLeader = notification;
+    if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#reportedLeader = notification;
     if (!before) {
       this.#answer(ms, entry);
       return;
@@ -279,16 +279,16 @@ export class Replica {
   /**
    * Emits the `receive` event for a server that is not LOOKING: it replies to a LOOKING sender and ignores the rest.
    */
-  #answer(ms: number, entry: Heard): void {
+  #answer(ms: number, entry: LoggedNotification): void {
     const replied = entry.state === "LOOKING";
     const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
     this.#reporter.receive(ms, this.#notificationOf(entry), outcome, by);
   }
 
-  #notificationOf(heard: Heard): Notification {
+  #notificationOf(heard: LoggedNotification): Notification {
     const { from, state } = heard;
     const ballot = ballotOf(heard);
-    const { casts } = this.#world;
+    const { casts } = this.#context;
     const round = state === "LOOKING" ? casts.roundOf(from, ballot) : casts.roundOfDecision(from, ballot);
     return { from, state, round, vote: ballot.vote, electionEpoch: ballot.electionEpoch };
   }
@@ -304,7 +304,7 @@ export class Replica {
         // clock before the proposal (WorkerReceiver.run).
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
-      if (!this.#reporter.silent) this.#world.casts.cast(this.sid, proposal, proposal.round, ms);
+      if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
       if (this.self.votes) this.#votes.add(proposal, false);
     }
   }
@@ -313,7 +313,7 @@ export class Replica {
    * Counts a vote that was logged while the server was not LOOKING, if the server's own vote shows that it was counted.
    * The election can begin between the log line and the next state check (FastLeaderElection.WorkerReceiver.run).
    */
-  #hearLate(own: Ballot, ms: number): void {
+  #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
     if (!before || !this.#looking || this.#joined || sameVote(own.vote, before.proposal)) return;
     const late = this.#answered.take(own, ms);
@@ -330,20 +330,20 @@ export class Replica {
   }
 
   /** Reports a notification as ignored because the server has already decided. */
-  #ignore({ ms }: TimedRecord, entry: Heard): void {
+  #ignore({ ms }: TimedRecord, entry: LoggedNotification): void {
     this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
   }
 
   /** Checks the server's logged vote against the vote that the state machine expects. */
-  #checkVote({ record, ms }: TimedRecord, entry: Heard): void {
+  #checkVote({ record, ms }: TimedRecord, entry: LoggedNotification): void {
     const ballot = ballotOf(entry);
     if (!this.fle || this.fle.round === 0) return;
-    this.#hearLate(ballot, ms);
+    this.#countLateVote(ballot, ms);
     const expected = this.#votes.found(ballot);
     if (expected === undefined) return;
     const act = expected ? voteAct(expected) : ({ kind: "none" } as const);
     const unknown = this.#reconfigured;
-    this.#world.diverge({ sid: this.sid, record, expected: act, found: voteAct(ballot), unknown });
+    this.#context.diverge({ sid: this.sid, record, expected: act, found: voteAct(ballot), unknown });
     if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
   }
 
@@ -354,7 +354,7 @@ export class Replica {
     const { by } = compareVotes(vote, before.proposal, 1);
     const round = before.round + 1;
     this.fle = { ...before, proposal: vote, round, logicalClock: electionEpoch, finalizing: false };
-    this.#world.casts.cast(this.sid, { vote, electionEpoch }, round, t);
+    this.#context.casts.cast(this.sid, { vote, electionEpoch }, round, t);
     this.#reporter.event({ type: "vote", t, sid: this.sid, electionEpoch, round, vote, was: before.proposal, by });
   }
 
@@ -385,7 +385,7 @@ export class Replica {
       this.#leaving ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left", detail: "" };
     } else if (this.#looking) this.#decide(ms, state);
     else {
-      this.#tellEarly();
+      this.#flushEarly();
       if (!this.fle) this.#adoptState(ms, state);
       else if (this.decided && (state !== this.#reporter.state || this.#leaving)) this.#handOver(ms, state);
     }
@@ -399,7 +399,7 @@ export class Replica {
     const before = this.fle;
     if (!before || !this.decided) return;
     const leader =
-      state === "LEADING" ? this.sid : (this.#world.leaderBesides(this.sid, ms) ?? this.decided.vote.leader);
+      state === "LEADING" ? this.sid : (this.#context.leaderBesides(this.sid, ms) ?? this.decided.vote.leader);
     const vote = { ...this.decided.vote, leader };
     this.decided = { ...this.decided, vote };
     this.fle = { ...before, peerState: state, current: { ...before.current, vote } };
@@ -407,7 +407,7 @@ export class Replica {
     this.#phases.begin();
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, before.logicalClock, from, state, "reconfigured");
-    if (state === "LEADING" && this.#reporter.at) this.#world.handedOver(this.sid, ms, this.#reporter.at);
+    if (state === "LEADING" && this.#reporter.at) this.#context.handedOver(this.sid, ms, this.#reporter.at);
   }
 
   /** Points a follower's vote at the new leader after a change of leader without an election. */
@@ -420,16 +420,16 @@ export class Replica {
 
   /** Emits the remaining events at the end of the log. */
   finish(): void {
-    this.#tellEarly();
+    this.#flushEarly();
   }
 
   /** Reports the queued notifications as ignored. They belong to an election whose start is missing from the log. */
-  #tellEarly(): void {
+  #flushEarly(): void {
     const [now, early] = [this.#reporter.at, this.#early];
     this.#early = [];
     for (const timed of early) {
       this.#reporter.at = timed.record;
-      this.#ignore(timed, timed.record.entry as Heard);
+      this.#ignore(timed, timed.record.entry as LoggedNotification);
     }
     this.#reporter.at = now;
   }
@@ -459,8 +459,8 @@ export class Replica {
         { kind: "decide", state, leader: state === "LEADING" ? this.sid : null },
         this.#reconfigured || !this.#hasVotes,
       );
-      const leading = this.#world.leaderBesides(this.sid, ms);
-      const forced = inferLoggedDecision(this.sid, before, state, this.#toldLeader, leading, this.#hasVotes);
+      const leading = this.#context.leaderBesides(this.sid, ms);
+      const forced = inferLoggedDecision(this.sid, before, state, this.#reportedLeader, leading, this.#hasVotes);
       this.fle = forced.state;
       decided = forced.decided;
     }
@@ -469,15 +469,15 @@ export class Replica {
     this.#leaving = null;
     this.#phases.begin();
     this.#isSynchronized = false;
-    if (state === "LEADING") this.#world.established.delete(this.sid);
+    if (state === "LEADING") this.#context.established.delete(this.sid);
     const { fle } = this;
     if (!fle) return;
     const { vote, electionEpoch, round } = fle.current;
     this.decided = { vote, electionEpoch };
     const { at, silent } = this.#reporter;
     if (silent) return;
-    this.#world.casts.decide(this.sid, this.decided, round, ms);
-    if (at) this.#world.decided(this.decided, ms, at);
+    this.#context.casts.decide(this.sid, this.decided, round, ms);
+    if (at) this.#context.decided(this.decided, ms, at);
     // The leader is unknown for an observer that logged no notifications.
     if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
@@ -489,7 +489,7 @@ export class Replica {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
     const leader = this.fle?.current.vote.leader;
-    if (leader != null && this.#world.established.has(leader)) this.#enterPhase("broadcast", null, ms);
+    if (leader != null && this.#context.established.has(leader)) this.#enterPhase("broadcast", null, ms);
   }
 
   /**
@@ -497,7 +497,7 @@ export class Replica {
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
-    if (!follows || !this.#isSilentOnPhases) return;
+    if (!follows || !this.#lacksPhaseLines) return;
     this.#reporter.at = record;
     this.#enterPhase("broadcast", null, ms);
   }
@@ -506,7 +506,7 @@ export class Replica {
   #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
     const leader = this.fle?.current.vote.leader;
     if (!this.fle || leader == null || this.#looking) return;
-    const epoch = this.#world.established.get(leader);
+    const epoch = this.#context.established.get(leader);
     if (!this.#reporter.silent) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;

@@ -14,25 +14,25 @@ export class ServerReporter {
   /** True for a second process that claims another server's sid. Only its `receive` events are emitted. */
   readonly silent: boolean;
   readonly #sid: number;
-  readonly #world: ReplayContext;
+  readonly #context: ReplayContext;
   readonly #reporter: TraceReporter;
 
-  constructor(sid: number, world: ReplayContext, silent: boolean) {
+  constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.#sid = sid;
-    this.#world = world;
+    this.#context = context;
     this.silent = silent;
     this.#reporter = new TraceReporter((event) => this.event(event));
   }
 
   /** The server's state according to the trace so far. */
   get state(): ServerState {
-    return this.#world.states.get(this.#sid) ?? "DOWN";
+    return this.#context.states.get(this.#sid) ?? "DOWN";
   }
 
   event(event: TraceEvent): void {
     if (!this.at) return;
-    if (!this.silent) this.#world.emit(event, this.at);
-    else if (event.type === "receive") this.#world.emit({ ...event, claimed: true }, this.at);
+    if (!this.silent) this.#context.emit(event, this.at);
+    else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.at);
   }
 
   /** Emits the trace events for the effects of one election step. */
@@ -67,7 +67,7 @@ export class ServerReporter {
 
   sending({ to, vote: { electionEpoch, ...vote } }: Extract<Entry, { kind: "sending" }>, t: number): void {
     if (to === this.#sid) return;
-    const round = this.#world.casts.roundOf(this.#sid, { vote, electionEpoch });
+    const round = this.#context.casts.roundOf(this.#sid, { vote, electionEpoch });
     this.event({ type: "send", t, sid: this.#sid, to, electionEpoch, round, vote, state: "LOOKING" });
   }
 
@@ -80,12 +80,12 @@ export class ServerReporter {
     detail = "",
   ): void {
     if (this.silent) return;
-    this.#world.states.set(this.#sid, to);
+    this.#context.states.set(this.#sid, to);
     this.event({ type: "state", t, sid: this.#sid, electionEpoch, from, to, reason, ...(detail && { detail }) });
   }
 
   /** Reports that the current log record disagrees with the election algorithm. */
   diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {
-    if (this.at) this.#world.diverge({ sid: this.#sid, record: this.at, expected, found, unknown });
+    if (this.at) this.#context.diverge({ sid: this.#sid, record: this.at, expected, found, unknown });
   }
 }

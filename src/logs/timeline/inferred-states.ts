@@ -3,7 +3,7 @@ import type { LogRecord } from "../model/record.ts";
 import { StateInference } from "./state-inference.ts";
 
 /** How many records are held back as lookahead. Only a later vote shows that an election follows a restart. */
-const ahead = 100;
+const lookaheadRecords = 100;
 
 /** Adds inferred start, election and state records to a log that lacks those lines. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
@@ -23,7 +23,7 @@ export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): 
     for (const record of records) courseOf(record).expect(record);
     const isPaused = records.length === 0;
     const ready = waiting.concat(records);
-    waiting = isPaused ? [] : ready.splice(-ahead);
+    waiting = isPaused ? [] : ready.splice(-lookaheadRecords);
     const all = taken(ready);
     if (all.length > 0) yield all;
     if (isPaused) yield [];
