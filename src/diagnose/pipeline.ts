@@ -12,7 +12,7 @@ import {
   mergeServerTraits,
   quoteStartupComplaint,
 } from "./engine/merge.ts";
-import { registryOrder, reportOrder } from "./engine/order.ts";
+import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/order.ts";
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
 import { markByClosingStatus, markByLaterStatus, markRestarted, markServingAtEnd } from "./engine/recovery.ts";
 import type { AnyRule } from "./engine/rule-set.ts";
@@ -47,7 +47,7 @@ export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
 }
 
 /**
- * The last stage: merges repeats, sorts, and quotes a server's complaint about its configuration.
+ * The last stage: merges repeats, adds the basis, sorts, and quotes a server's complaint about its configuration.
  *
  * @param select filters and adjusts the sorted findings as the user asked
  */
@@ -55,8 +55,10 @@ export function arrangeForReport(
   { causes, explained }: LinkedFindings,
   select: (sorted: Finding[]) => Finding[],
 ): { findings: Finding[]; explained: Finding[] } {
-  const arrange = (findings: readonly Finding[]) =>
-    select(mergeRepeats(findings, rules).sort(reportOrder(findings, rules)));
+  const arrange = (findings: readonly Finding[]) => {
+    const merged = mergeRepeats(findings, rules).map((finding) => ({ ...finding, basis: rules.basis(finding) }));
+    return select(putObservedCausesFirst(merged.sort(reportOrder(findings, rules)), rules));
+  };
   const hidden = arrange(explained);
   return { findings: quoteStartupComplaint(arrange(causes), hidden, rules), explained: hidden };
 }
@@ -85,7 +87,7 @@ function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Find
 
 /** If a log has gaps, a missing line proves nothing. */
 function dropUnprovable(findings: readonly Finding[], { isExcerpt }: Facts): Finding[] {
-  return findings.filter((finding) => !isExcerpt || rules.basis(finding) === "observed");
+  return findings.filter((finding) => !isExcerpt || !rules.needsWholeLog(finding));
 }
 
 function enrich(findings: readonly Finding[], facts: Facts): Finding[] {

@@ -2,6 +2,7 @@
 
 import type { Facts } from "../facts/facts.ts";
 import type { Finding, Severity } from "../model/finding.ts";
+import { includesAny } from "../model/finding-helpers.ts";
 import type { Rank } from "./rule.ts";
 import type { RuleSet } from "./rule-set.ts";
 
@@ -23,6 +24,23 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   const depth = (finding: Finding) => depths[rules.rank(finding)];
   const time = ({ first }: Finding) => first?.ms ?? Number.NEGATIVE_INFINITY;
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
+}
+
+/** Moves each inferred finding behind the last observed cause for the same servers, and keeps the order otherwise. */
+export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
+  const isObservedCause = (finding: Finding) =>
+    finding.severity !== "note" &&
+    !finding.past &&
+    rules.basis(finding) === "observed" &&
+    rules.rank(finding) !== "symptom" &&
+    !rules.hasTag(finding, "symptom-only");
+  const placed = sorted.map((finding, index) => {
+    if (rules.basis(finding) === "observed") return { finding, position: index };
+    const servers = rules.involved(finding);
+    const lastCause = sorted.findLastIndex((one) => isObservedCause(one) && includesAny(rules.involved(one), servers));
+    return { finding, position: Math.max(index, lastCause + 0.5) };
+  });
+  return placed.sort((a, b) => a.position - b.position).map(({ finding }) => finding);
 }
 
 /** Returns the comparator that breaks the ties of `reportOrder`: by position in the registry, or by file within a `fileGroup`. */

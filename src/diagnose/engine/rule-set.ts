@@ -1,8 +1,8 @@
 /** Looks up what the rules say about a finding. */
 
-import type { Finding } from "../model/finding.ts";
+import type { Basis, Finding } from "../model/finding.ts";
 import type { Kind } from "../model/finding-helpers.ts";
-import type { Basis, Rank, Recovery, Rule, Tag } from "./rule.ts";
+import type { Rank, Recovery, Rule, Tag } from "./rule.ts";
 
 /** A rule of unknown kind. The engine only passes it findings of its own kind, which the compiler cannot verify. */
 export type AnyRule = Rule<Kind, Finding>;
@@ -31,6 +31,11 @@ export class RuleSet {
   basis(finding: Finding): Basis {
     const { basis } = this.of(finding);
     return typeof basis === "function" ? basis(finding) : basis;
+  }
+
+  needsWholeLog(finding: Finding): boolean {
+    const { needsWholeLog = false } = this.of(finding);
+    return typeof needsWholeLog === "function" ? needsWholeLog(finding) : needsWholeLog;
   }
 
   rank(finding: Finding): Rank {

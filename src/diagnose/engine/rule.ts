@@ -1,7 +1,7 @@
 /** The interface that every rule implements. `pipeline.ts` shows when each part is used. */
 
 import type { Facts } from "../facts/facts.ts";
-import type { Finding, Severity } from "../model/finding.ts";
+import type { Basis, Finding, Severity } from "../model/finding.ts";
 import type { FindingOf, Kind } from "../model/finding-helpers.ts";
 
 /** The kinds of input in which a fault can show. */
@@ -53,9 +53,6 @@ export type Recovery =
 
 /** Position in the report. Errors ranked "first" or "urgent" lead it, because fixing anything else first can lose data. */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
-
-/** "observed": a line shows the fault. "absence": an expected line is missing, which proves nothing if a log has gaps. */
-export type Basis = "observed" | "absence";
 
 type PerFinding<F, T> = T | ((finding: F) => T);
 
@@ -119,7 +116,10 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly severities: readonly Severity[];
   /** The inputs in which the fault can show. Shown in docs/findings.md. */
   readonly needs: readonly Source[];
+  /** An inferred finding must be worded as one, and is listed after the observed causes for the same servers. */
   readonly basis: PerFinding<F, Basis>;
+  /** Whether a line that was left out of a log could disprove the finding. If so, it is dropped for logs with gaps. */
+  readonly needsWholeLog?: PerFinding<F, boolean>;
   /** "dependent" rules see the other rules' findings. "late" rules run after causes are linked, and explain nothing. */
   readonly stage?: "dependent" | "late";
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];

@@ -30,8 +30,16 @@ export interface Evidence {
  */
 export type Severity = "error" | "warning" | "note";
 
+/**
+ * `observed`: the quoted lines show the finding, or it follows from them by ZooKeeper's rules. `inferred`: it is
+ * concluded from missing lines, or is only the likeliest cause.
+ */
+export type Basis = "observed" | "inferred";
+
 export interface Common {
   readonly severity: Severity;
+  /** How the finding is known. Every reported finding has it, except in documents from earlier releases. */
+  readonly basis?: Basis;
   /** On which servers it was seen, the first one first; empty where a configuration does not say whose it is. */
   readonly sids: readonly number[];
   /** Lines that show it: the first of each server, and one of each kind. */

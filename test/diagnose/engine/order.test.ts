@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { logOf, type Said } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 
 test("mistakes in several configurations are listed file by file", async () => {
@@ -9,4 +10,23 @@ test("mistakes in several configurations are listed file by file", async () => {
     (await diagnosed({ "a/zoo.cfg": first, "b/zoo.cfg": second })).findings.map(({ kind }) => kind);
   expect(await kindsIn(noLimit, repeatedId)).toEqual(["setting-missing", "id-twice"]);
   expect(await kindsIn(repeatedId, noLimit)).toEqual(["id-twice", "setting-missing"]);
+});
+
+test("an inferred error comes after an observed cause for the same server, but not after one for another server", async () => {
+  const starts = [0, 30, 60, 90].flatMap((seconds): Said[] => [
+    [seconds, "Starting quorum peer, myid=1"],
+    [seconds + 1, "LOOKING"],
+    [seconds + 2, "FOLLOWING"],
+  ]);
+  const pause: Said = [100, "Detected pause in JVM or host machine (eg GC): pause of approximately 9000 ms"];
+  const orderOf = async (files: Record<string, string>) =>
+    (await diagnosed(files)).findings.map(({ kind, basis }) => `${basis} ${kind}`);
+  expect(await orderOf({ "1.log": logOf(1, ...starts, pause) })).toEqual([
+    "observed paused",
+    "inferred stopped-outside",
+  ]);
+  expect(await orderOf({ "1.log": logOf(1, ...starts), "2.log": logOf(2, pause) })).toEqual([
+    "inferred stopped-outside",
+    "observed paused",
+  ]);
 });

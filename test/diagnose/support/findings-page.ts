@@ -16,8 +16,8 @@ This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm ru
 - **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`.
 - **Severity** applies while the fault lasts. Notes do not count as problems.
 - **Input** is where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
-- **Basis** is "observed" if a line shows the fault, and "absence" if an expected line is missing. Findings based on absence are not
-  reported if a log has gaps.`;
+- **Basis** is the \`basis\` in \`--json\`. It is "observed" if the quoted lines show the fault, and "inferred" if the fault is concluded from
+  missing lines or is only the likeliest cause. An inferred finding never comes before an observed cause for the same servers.`;
 
 const causesIntroduction = `## Causes
 

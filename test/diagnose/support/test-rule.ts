@@ -5,6 +5,7 @@ import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import type { Finding, Severity } from "../../../src/diagnose/model/finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render.ts";
+import { rules } from "../../../src/diagnose/rules/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
 
@@ -56,6 +57,7 @@ export function requireCases<K extends Kind>(kind: K, { valid, invalid }: RuleCa
 export async function checkValid(kind: Kind, { files }: ValidCase): Promise<void> {
   const diagnosis = await diagnoseFiles(files);
   expect([...diagnosis.findings, ...diagnosis.explained].filter((found) => found.kind === kind)).toEqual([]);
+  checkDeclarations(diagnosis);
   checkRendering(diagnosis);
 }
 
@@ -66,7 +68,17 @@ export async function checkInvalid<K extends Kind>(kind: K, expected: InvalidCas
     .map((found) => ({ ...found, evidence: found.evidence.map(({ file, line }) => `${file}:${line}`) }));
   expect(reported, `all findings: ${kindsOf(diagnosis.findings)}`).toMatchObject([expected.finding]);
   expect(kindsOf(diagnosis.explained)).toEqual(expected.explains ?? []);
+  checkDeclarations(diagnosis);
   checkRendering(diagnosis);
+}
+
+/** Checks every finding against the severities and the basis that its rule declares. */
+function checkDeclarations({ findings, explained }: Pick<Diagnosis, "findings" | "explained">): void {
+  for (const finding of [...findings, ...explained]) {
+    if (!finding.past)
+      expect(rules.of(finding).severities, `severities of ${finding.kind}`).toContain(finding.severity);
+    expect(finding.basis, `basis of ${finding.kind}`).toMatch(/^(?:observed|inferred)$/);
+  }
 }
 
 function kindsOf(findings: readonly Finding[]): Kind[] {

@@ -9,7 +9,7 @@ export const clientCutOffRule: Rule<"client-cut-off"> = {
     "A client cannot connect although the servers are healthy. It uses another port, or something blocks the way.",
   severities: ["error"],
   needs: ["client logs"],
-  basis: "observed",
+  basis: "inferred",
   stage: "late",
   check: (facts, { reported }) =>
     ofKind("client-log", reported)

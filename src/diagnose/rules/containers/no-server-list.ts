@@ -10,7 +10,7 @@ export const noServerListRule: Rule<"no-server-list"> = {
     "run` or Kubernetes).",
   severities: ["error"],
   needs: ["containers"],
-  basis: "observed",
+  basis: "inferred",
   check: findContainersWithoutList,
 };
 

@@ -25,7 +25,7 @@ export const sidecarRule: Rule<"sidecar"> = {
     "Pods have an Istio sidecar, and `quorumListenOnAllIPs` is not set. It is reported only if no leader is shown.",
   severities: ["error"],
   needs: ["containers"],
-  basis: "observed",
+  basis: "inferred",
   check: findSidecars,
   causedBy: [
     {

@@ -18,7 +18,7 @@ export const mishapRule: Rule<"mishap"> = {
     "could not read a settings file.",
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
-  basis: "observed",
+  basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),
   check: findRecoverableErrors,
   causedBy: [
     {

@@ -14,7 +14,7 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   summary: "Connections are accepted and then closed before a vote arrives, as with a proxy or a sidecar.",
   severities: ["error"],
   needs: ["server logs"],
-  basis: "observed",
+  basis: "inferred",
   rank: "link",
   tags: ["link-broken"],
   check: findClosedConnections,

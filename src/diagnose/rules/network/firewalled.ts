@@ -14,7 +14,8 @@ export const firewalledRule: Rule<"firewalled"> = {
   summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
   severities: ["error", "warning"],
   needs: ["host output"],
-  basis: "observed",
+  // Without its rules, a firewall is only the likeliest cause of the failed connections.
+  basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
   rank: "link",
   tags: ["seen-from-outside"],
   recovery: ["closing-status"],

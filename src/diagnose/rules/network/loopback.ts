@@ -17,7 +17,7 @@ export const loopbackRule: Rule<"loopback"> = {
   summary: "A server listens for elections on 127.0.0.1 or 127.0.1.1, and the others are on other hosts.",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg", "host output"],
-  basis: "observed",
+  basis: ({ unlisted }) => (unlisted ? "inferred" : "observed"),
   rank: "link",
   tags: ["link-broken", "server-trait"],
   check: (facts) => [

@@ -8,7 +8,8 @@ export const partitionRule: Rule<"partition"> = {
   summary: "The network split, and each side kept some of the servers.",
   severities: ["error", "warning"],
   needs: ["server logs"],
-  basis: "absence",
+  basis: "inferred",
+  needsWholeLog: true,
   rank: "symptom",
   check: (facts) => [
     ...findingsOf("partition", findSilentPeers, facts),

@@ -16,8 +16,9 @@ export const unreachableRule: Rule<"unreachable"> = {
   tags: ["link-broken", "symptom-only", "names-first-server"],
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
+  basis: "observed",
   // A short outage only counts because no line shows that it ended.
-  basis: (finding) => (durationMs(finding) < graceMs ? "absence" : "observed"),
+  needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
     ...finding,

@@ -15,7 +15,7 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
     "3.5.7, and 3.6.0). It is a note if nothing shows any harm.",
   severities: ["error", "warning", "note"],
   needs: ["server logs", "zoo.cfg"],
-  basis: "observed",
+  basis: ({ proven }) => (proven ? "observed" : "inferred"),
   rank: "link",
   tags: ["link-broken"],
   fileGroup: "ensemble",

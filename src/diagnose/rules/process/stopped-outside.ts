@@ -11,7 +11,7 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
     "supervisor.",
   severities: ["error", "note"],
   needs: ["server logs"],
-  basis: "observed",
+  basis: "inferred",
   tags: ["blocks-leading", "symptom-only"],
   check: findSilentRestarts,
   causedBy: [

@@ -30,10 +30,11 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   tags: ["blocks-leading"],
   recovery: ["serving-at-end", "closing-status"],
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
-  basis: ({ cause, reason, count, sids }) => {
+  basis: "observed",
+  needsWholeLog: ({ cause, reason, count, sids }) => {
     // An excerpt may omit that the server had synchronized before, and one failure without an exception may be a stopped leader.
     const isSingle = reason === "" && count <= sids.length;
-    return cause === "read-timeout" || cause === "closed" || isSingle ? "absence" : "observed";
+    return cause === "read-timeout" || cause === "closed" || isSingle;
   },
   servers: { involved: sidsAndLeader },
   causedBy: [

@@ -9,7 +9,7 @@ export const startUnfinishedRule: Rule<"start-unfinished"> = {
   summary: "A server's log ends during startup, while the other logs continue.",
   severities: ["warning"],
   needs: ["server logs"],
-  basis: "observed",
+  basis: "inferred",
   stage: "dependent",
   check: (facts, earlier) => findUnfinishedStarts(facts, findServersReportedAbsent(earlier)),
 };

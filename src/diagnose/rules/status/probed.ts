@@ -11,7 +11,7 @@ export const probedRule: Rule<"probed"> = {
   summary: "Health checks connect to the quorum or election port and hang up. It is reported only if nothing is wrong.",
   severities: ["note"],
   needs: ["server logs"],
-  basis: "observed",
+  basis: "inferred",
   stage: "late",
   // Next to a real fault, this note would only distract.
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),

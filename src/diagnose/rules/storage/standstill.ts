@@ -11,7 +11,8 @@ export const standstillRule: Rule<"standstill"> = {
   needs: ["server logs"],
   tags: ["blocks-leading"],
   check: findStandstills,
-  basis: ({ dataMs }) => (dataMs === null ? "absence" : "observed"),
+  basis: ({ dataMs }) => (dataMs === null ? "inferred" : "observed"),
+  needsWholeLog: ({ dataMs }) => dataMs === null,
   servers: { cutOff: ({ sids }) => sids },
 };
 
