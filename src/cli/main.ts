@@ -52,6 +52,7 @@ export async function main(words: readonly string[], world: Platform): Promise<n
   const program = new Command("zk-elect")
     .version(manifest.version, "-V, --version")
     .option("-q, --quiet")
+    .option("--no-pager")
     .helpCommand(false);
   program.hook("preAction", (_, command) => inferFormatFromFileName(command));
   for (const load of commandsOf(argv)) {

@@ -27,7 +27,7 @@ export function WhatIfPanel({ words, name, names, changes, error, onChange, onSa
         <div class="actions">
           {actions.map((kind) => (
             <button key={kind} type="button" class="small" onClick={() => add({ kind, sid })}>
-              {words[kind]} {name}
+              {words[kind].replace("{name}", name)}
             </button>
           ))}
           <label>

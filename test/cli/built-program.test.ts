@@ -41,7 +41,7 @@ describe("the built program", () => {
       "zk-elect: -:2:19: expect.leader: no server 4; servers are 1 to 3\n",
     ],
     ["no YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this\n"],
-    ["nothing", "", 2, "zk-elect: -: is empty; expected a cluster description (JSON, YAML or zoo.cfg)\n"],
+    ["nothing", "", 2, "zk-elect: -: is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
   ])("ends with the exit code of an expectation that is %s", async (_, input, code, err) => {
     const ended = await runProgram(["simulate", "-"], { input });
     expect(ended).toEqual({ code, err, out: code === 2 ? "" : expect.stringContaining("S3 becomes the leader") });

@@ -88,7 +88,7 @@ describe("an option that no type holds a program to", () => {
   });
 
   const wrong: Record<string, () => Promise<unknown>> = {
-    'protocols: no protocol "kraft"; it elects as raft does: write raft': () =>
+    'protocols: unknown protocol "kraft"; that system elects like raft, so use raft': () =>
       zk.compare(raft, { protocols: ["kraft"] }),
     "runs: expected an integer from 1 to 100000, found 0": () => zk.compare(raft, { runs: 0 }),
     "runs: expected an integer from 1 to 100000, found -5": () => zk.compare(raft, { runs: -5 }),

@@ -14,7 +14,7 @@ const broken: [string, string][] = [
   ['{"servers": [1 2]}', '1:16: not valid JSON: expected "," or "]", found "2"'],
   ['{"servers": 03}', '1:14: not valid JSON: expected "," or "}", found "3"'],
   ['{"servers": 3} x', '1:16: not valid JSON: expected the end of the text, found "x"'],
-  ['{"title": "a\\x"}', "1:11: not valid JSON: a text that does not end, or has a bad escape in it"],
+  ['{"title": "a\\x"}', "1:11: not valid JSON: a string is unterminated or has an invalid escape"],
   [`{"a": ${"[".repeat(100)}`, "1:71: not valid JSON: more than 64 levels deep"],
 ];
 
@@ -26,7 +26,7 @@ describe("problems in JSON", () => {
   test("an integer that other programs would round is refused, as it was written", async () => {
     const text = '{"servers": [\n {"sid": 1, "zxid": 9007199254740993},\n {"sid": 9007199254740993}\n]}';
     expect(await problemsOf(text, "-")).toEqual([
-      '-:2:21: servers[0].zxid: 9007199254740993 is not exact as a number; write it as a string, "0x20000000000001"',
+      '-:2:21: servers[0].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"',
       "-:3:10: servers[1].sid: expected a server id, an integer from 0 to 9007199254740991, found 9007199254740993",
     ]);
   });
@@ -34,8 +34,8 @@ describe("problems in JSON", () => {
   test("a zxid beyond 64 bits, or with an exponent", async () => {
     const text = '{"servers": [{"sid": 1, "zxid": 18446744073709551616}, {"sid": 2, "zxid": 1e17}]}';
     expect(await problemsOf(text, "c.json")).toEqual([
-      "c.json:1:33: servers[0].zxid: 18446744073709551616 does not fit 64 bits (0x0 to 0xffffffffffffffff)",
-      'c.json:1:75: servers[1].zxid: 100000000000000000 is not exact as a number; write it as a string, "0x16345785d8a0000"',
+      "c.json:1:33: servers[0].zxid: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",
+      'c.json:1:75: servers[1].zxid: 100000000000000000 loses precision as a number; write it as a string, "0x16345785d8a0000"',
     ]);
   });
 

@@ -13,13 +13,19 @@ test.each([
   ["servers:\n- { sid: 1 zxid: 8 }\n", "2:12: a comma is missing before this"],
   ["{\nservers: 5\nleader: 3\n}\n", "3:1: a comma is missing before this"],
   ["servers:\n- { sid: 1, zxid: 8\n- { sid: 2 }\n", "3:1: a closing } is missing before this"],
-  ["servers:\n- sid: 1, zxid: 8\n", "2:8: several fields in a line; expected a line for each, or { sid: 1, zxid: 8 }"],
-  ["servers: 5\ntitle: Why: the votes\n", "2:8: a second colon in the line; a text with a colon needs quotation marks"],
+  [
+    "servers:\n- sid: 1, zxid: 8\n",
+    "2:8: several fields on one line; expected one field per line, or { sid: 1, zxid: 8 }",
+  ],
+  [
+    "servers: 5\ntitle: Why: the votes\n",
+    "2:8: a second colon in the line; put quotes around a value that contains a colon",
+  ],
   ["servers:\n- sid: 1\n zxid: 8\n", "3:1: not indented like the lines around it"],
   ["servers:\n-{ sid: 1 }\n-{ sid: 2 }\n", '2:1: no space after the dash; expected "- "'],
   ["servers: 5\nleader: {{ leader }}\n", '2:10: not valid YAML: "{" is not expected here'],
   ["servers: 5\nsteps: [{ fail: [3] }]]\n", '2:23: not valid YAML: "]" is not expected here'],
-  ["servers: 5\nleader: *3\n", "2:9: a text that begins with * needs quotation marks"],
+  ["servers: 5\nleader: *3\n", "2:9: a value that begins with * must be quoted"],
 ])("%j", async (text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([`f:${problem}`]);
 });

@@ -122,5 +122,5 @@ test("explain makes the same page with its explanation, for a cluster and for it
     expect(why?.["zh-CN"]).toMatch(/^S2 当选 Leader/);
   }
   const { code, err } = await run(["explain", "--what-if", "4.zxid=9", "-f", "html"]);
-  expect([code, err]).toEqual([2, "zk-elect: --what-if: does not go with --format html\n"]);
+  expect([code, err]).toEqual([2, "zk-elect: --what-if: cannot be used with --format html\n"]);
 });

@@ -199,9 +199,9 @@ describe("flags on top of a file", () => {
 
 describe("problems with flags", () => {
   test.each<[ScenarioFlags, string[]]>([
-    [{}, ["no servers; give --servers, a file, or the name of a built-in scenario"]],
-    [{ steps: [start("2,3")] }, ["no servers; give --servers, a file, or the name of a built-in scenario"]],
-    [{ zxid: "8" }, ["no servers; give --servers, a file, or the name of a built-in scenario"]],
+    [{}, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
+    [{ steps: [start("2,3")] }, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
+    [{ zxid: "8" }, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
     [
       {
         servers: "x",
@@ -231,11 +231,14 @@ describe("problems with flags", () => {
     [
       { servers: "5", zxid: "1,2", epoch: "1,2,3" },
       [
-        "--zxid: 2 values for 5 servers (1 to 5); expected one for all, or one for each",
-        "--epoch: 3 values for 5 servers (1 to 5); expected one for all, or one for each",
+        "--zxid: 2 values for 5 servers (1 to 5); expected one value for all, or one per server",
+        "--epoch: 3 values for 5 servers (1 to 5); expected one value for all, or one per server",
       ],
     ],
-    [{ servers: "2", zxid: "-" }, ['--zxid: "-" stands for the highest zxid of the others, and none of them has one']],
+    [
+      { servers: "2", zxid: "-" },
+      ['--zxid: "-" means the highest zxid of the other servers, but no server has a zxid'],
+    ],
     [{ servers: "3", steps: [partition("1,4/2")] }, ["--partition: no server 4; servers are 1 to 3"]],
     [{ servers: "1,2,2" }, ["--servers: server 2 is in this list twice"]],
     [
@@ -250,12 +253,14 @@ describe("problems with flags", () => {
     [{ servers: "3", latency: "20-1" }, ["--latency: expected [min, max] with min at most max, found [20, 1]"]],
     [
       { servers: "3", leader: "1", steps: [start("1")] },
-      ["--leader: server 1 leads before the first step, yet --start starts it; leave out --start, or the leader"],
+      [
+        "--leader: server 1 is the initial leader, so it is already up, but --start starts it; remove --start or the leader",
+      ],
     ],
     [
       { servers: "5", leader: "3", steps: [restart("1,2"), { flag: "resume", text: "4" }] },
       [
-        "--restart: servers 1 and 2 have not crashed; let them fail first: --fail 1,2 --restart 1,2",
+        "--restart: servers 1 and 2 have not crashed; crash them first: --fail 1,2 --restart 1,2",
         "--resume: server 4 has not been paused; pause it first: --pause 4 --resume 4",
       ],
     ],
@@ -281,7 +286,7 @@ describe("problems with flags", () => {
 
   test("a file that is no description is said to be none", async () => {
     expect(await failure(() => withFlags({ servers: "3" }, "- 1"))).toEqual([
-      "c.yaml:1:1: expected a cluster description, an object with the field servers, found a list",
+      "c.yaml:1:1: expected a scenario, an object with the field servers, found a list",
     ]);
   });
 

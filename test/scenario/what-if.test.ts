@@ -57,7 +57,7 @@ test.each([
   ["4.zxid=-1", '--what-if: 4.zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "-1"'],
   [
     "4.zxid=18446744073709551616",
-    "--what-if: 4.zxid: 18446744073709551616 does not fit 64 bits (0x0 to 0xffffffffffffffff)",
+    "--what-if: 4.zxid: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",
   ],
   ["4.epoch=1.5", '--what-if: 4.epoch: expected an integer, found "1.5"'],
   ["4.role=leader", '--what-if: 4.role: expected participant or observer, found "leader"'],
@@ -83,15 +83,15 @@ test.each([
   [
     "five-server-restart",
     "4.weight=2",
-    "--what-if: 4.weight=2: a weight counts only with groups; give every participant a group",
+    "--what-if: 4.weight=2: weights apply only with groups; give every participant a group",
   ],
   ["five-server-restart", "3.role=observer", "--what-if: server 3 is an observer and cannot lead"],
   [
     "five-server-restart",
     "start=1,2,3",
-    "--what-if: start: leader 3 leads at the start and no step starts anybody; a server can be put up or down",
+    "--what-if: start: the scenario begins with leader 3 and has no start step to change; set a server up or down instead",
   ],
-  ["no-quorum", "1.down 2.down", "--what-if: nobody is left to start"],
+  ["no-quorum", "1.down 2.down", "--what-if: no server is left to start"],
 ])("%s cannot be changed by %j", async (name, text, problem) => {
   expect(await failure(() => changed(name, text))).toEqual([problem]);
 });

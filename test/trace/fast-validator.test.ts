@@ -166,7 +166,7 @@ test("a long trace is read like a short one, and its errors are reported", async
   const lines = [header, ...events, result];
   expect((await read(...lines.map((line) => `${line}`))).map(encodeLine)).toEqual(lines);
   const wrong = lines.with(-2, '{"type":"settled","t":-1,"leader":null}\n').join("");
-  expect(await complaint(wrong)).toBe(`${lines.length - 1}:t: expected a number from 0 up, found -1`);
+  expect(await complaint(wrong)).toBe(`${lines.length - 1}:t: expected a number of 0 or more, found -1`);
 });
 
 const scenarios = builtinScenarios().filter(({ protocol }) => protocol !== undefined && protocol !== "zookeeper");

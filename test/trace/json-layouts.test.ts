@@ -40,7 +40,7 @@ describe("a trace is read the same way in any layout", () => {
 
 test("a missing header and another kind of document are each reported as such", async () => {
   const votes = each((line) => line).filter((line) => line.includes('"type":"vote"'));
-  expect(await complaint(votes.join("\n"))).toMatch(/^1:: not a trace without its first line/);
+  expect(await complaint(votes.join("\n"))).toMatch(/^1:: the trace is missing its header line/);
   expect(await complaint('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(
     '1:: is JSON of type "explanation", not a trace; zk-elect simulate --json writes one',
   );

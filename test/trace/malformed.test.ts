@@ -58,7 +58,7 @@ describe("input that is not a trace", () => {
     ["an array of something else", '[{"a":1},{"b":2}]', /^1:: not a trace/],
     ["numbers", "[1,2]", /^1:: not a trace/],
     ["YAML", "servers: 5\n", /^1:: not a trace/],
-    ["an event without a header", `${written[1]}\n`, /^1:: not a trace/],
+    ["an event without a header", `${written[1]}\n`, /^1:: the trace is missing its header line/],
   ])("%s", async (_, input, expected) => {
     expect(await complaint(input)).toMatch(expected);
   });
@@ -72,7 +72,9 @@ describe("input that is not a trace", () => {
   });
 
   test("anything after the result is rejected", async () => {
-    expect(await complaint(`${text}${written[1]}\n`)).toMatch(new RegExp(`^${count + 1}:: text after the result`));
+    expect(await complaint(`${text}${written[1]}\n`)).toMatch(
+      new RegExp(`^${count + 1}:: unexpected text after the result`),
+    );
     expect(await complaint(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: not JSON`));
     expect(await complaint(`[${written.join(",")}] more`)).toMatch(/^1:: not JSON/);
   });
@@ -91,7 +93,7 @@ describe("an invalid field", () => {
     ["a zxid that is a number", "vote", '"zxid":"0x8"', '"zxid":8', "vote.zxid: expected string, found 8"],
     ["a missing zxid", "vote", '"zxid":"0x8",', "", "vote.zxid: missing"],
     ["a sid that is a text", "receive", /"sid":\d/, '"sid":"1"', 'sid: expected number, found "1"'],
-    ["a negative sid", "send", /"to":\d/, '"to":-1', "to: expected a number from 0 up, found -1"],
+    ["a negative sid", "send", /"to":\d/, '"to":-1', "to: expected a number of 0 or more, found -1"],
     ["a round that is a fraction", "send", /"round":\d/, '"round":1.5', "round: expected an integer, found 1.5"],
     ["a state that does not exist", "state", '"to":"DOWN"', '"to":"ASLEEP"', "to: expected "],
     ["an outcome that does not exist", "receive", /"outcome":"\w+"/, '"outcome":"liked"', "outcome: expected "],

@@ -82,14 +82,14 @@ describe("a trace of another protocol", () => {
     ],
     ["a cut after a line", lines.slice(0, 3).join("\n"), /^3:: the trace is cut short/],
     ["a cut in a line", text.slice(0, text.indexOf(heard) + 9), /^5:: not JSON, or cut short/],
-    ["a second header", text.replace(heard, header), "5:: a second header; expected one trace"],
-    ["more after the result", `${text}${heard}`, "8:: text after the result, the last line of a trace"],
+    ["a second header", text.replace(heard, header), "5:: a second header; expected only one trace"],
+    ["more after the result", `${text}${heard}`, "8:: unexpected text after the result, which must be the last line"],
     ["a field of its own missing", text.replace(',"text":"hi"', ""), "5:text: missing"],
     ["a field of its own that is wrong", text.replace('"zookeeper","text"', '"dog","text"'), /^5:from: expected /],
     [
       "a shared field that is wrong",
       text.replace('"messages":1', '"messages":-1'),
-      /^7:messages: expected a number from 0/,
+      /^7:messages: expected a number of 0 or more/,
     ],
     ["a state that is none", text.replace('"to":"LEADING"', '"to":"KING"'), /^3:to: expected /],
   ])("%s is reported", async (_, trace, expected) => {

@@ -6,7 +6,7 @@ export const en = {
   whyNot: "Why not the others",
   whyNobody: "Why nobody was elected",
   unknown: "What the trace does not show",
-  cut: (line: number) => `The trace is cut after line ${line}; this is the story up to there.`,
+  cut: (line: number) => `The trace is cut after line ${line}; this explanation covers only that part.`,
   /** Sentences of one paragraph. */
   sentences: (texts: readonly string[]) => texts.join(" "),
   /** Before what is said of them. */

@@ -53,8 +53,8 @@ export function spellOutCount(count: number): string {
 /** Why it is not known how many votes are needed: a sentence. */
 export function explainUnknownQuorum(voters: number, guessed: NonNullable<Support["guessed"]>): string {
   return guessed === "weights"
-    ? "The servers have weights, so how many votes are needed only their configuration says."
-    : `The logs name ${plural(voters, "server")}; whether there are more, and so how many votes are needed, they do not say.`;
+    ? "The servers have weights, so only their configuration shows how many votes are needed."
+    : `The logs name ${plural(voters, "server")}, but there may be more, so the number of votes needed is unknown.`;
 }
 
 /** The votes that there are, or the groups: "3 of 5", "2 of 3 groups"; "3 votes" where nobody knows of how many. */

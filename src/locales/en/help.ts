@@ -10,8 +10,8 @@ export interface CommandHelp {
   readonly examples: readonly Example[];
 }
 
-const input = "a trace, logs of real servers, a cluster description, a built-in name, or - for standard input";
-const scenario = "a cluster description (YAML, JSON, zoo.cfg), - for standard input, or a built-in name";
+const input = "a trace, server logs, a scenario file, a built-in scenario, or - for standard input";
+const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or - for standard input";
 
 /** The help, in English. The other languages have the same keys. */
 export const en = {
@@ -25,9 +25,9 @@ export const en = {
 
   /** What each schema is of. */
   schemas: {
-    cluster: "a cluster description, which simulate, explain and compare read",
-    trace: "a line of a trace: simulate --json, trace",
-    explanation: "explain --json, with --why-not and --what-if, too",
+    cluster: "a scenario: the input of simulate, explain and compare",
+    trace: "one line of a trace: the output of simulate --json and trace",
+    explanation: "explain --json, also with --why-not or --what-if",
     diagnosis: "diagnose --json",
     comparison: "compare --json",
     elections: "trace --list --json",
@@ -35,7 +35,7 @@ export const en = {
     quiz: "quiz --json",
     lessons: "learn --json",
     lesson: "learn 3 --json",
-    rules: "rules --json, of a term, --myths and --source, too",
+    rules: "rules --json, also with a term, --myths or --source",
     scenarios: "scenarios --json",
   },
 
@@ -45,82 +45,86 @@ export const en = {
     topics: (names: readonly string[]) => `More: zk-elect help ${names.join(", ")}`,
     examples: [
       ["zk-elect simulate", "the classic example: five servers, two fail"],
-      ["zk-elect explain", "why it ended so"],
-      ["zk-elect learn", "how it works, in thirteen short lessons"],
-      ["zk-elect scenarios", "all the examples, by name"],
-      ["zk-elect diagnose logs/", "your own servers: what is wrong with them"],
-      ["zk-elect explain logs/", "and why they elected whom they did"],
+      ["zk-elect explain", "why that server won"],
+      ["zk-elect learn", "learn the election in thirteen short lessons"],
+      ["zk-elect scenarios", "list the built-in examples"],
+      ["zk-elect diagnose logs/", "find problems in your own ensemble"],
+      ["zk-elect explain logs/", "explain its last election"],
     ] as readonly Example[],
   },
 
   /** Options that mean the same wherever they are. */
   options: {
     version: "print the version",
-    quiet: "no notes, hints or progress on standard error; with every command",
+    quiet: "hide notes, hints and progress (works with every command)",
+    "no-pager": "do not send long output to a pager (works with every command)",
     help: "print this help",
-    lang: "language of the words",
+    lang: "language of the output",
     output: "write to a file instead of standard output",
-    ascii: "plain ASCII instead of other signs",
+    ascii: "use only ASCII symbols",
     "no-color": "no colour, even on a terminal",
-    format: "how to print it",
+    format: "output format",
     json: "print JSON (the same as --format json)",
-    tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (UTC)",
+    tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (default: UTC)",
 
-    servers: "how many servers, or their sids: 5, or 1,2,4",
-    zxid: "last write of each server, or one for all: 8,8,7, 0x100000008, 1:8; - if unknown",
+    servers: "number of servers, or their sids: 5, or 1,2,4",
+    zxid: "last zxid of each server (8,8,7), or one for all; a zxid is 8, 0x100000008, 1:8, or - if unknown",
     epoch: "currentEpoch of each server, or one for all",
-    observers: "who has no vote: 4,5",
-    leader: "who is the leader at the start",
-    start: "who starts, one after another; 1+2,3 starts 1 and 2 together",
-    fail: "who fails, all at once; given again: one after another",
-    restart: "crashed servers that come back",
-    pause: "servers that stop, as in a long garbage collection",
-    resume: "paused servers that go on",
-    heal: "all reach each other again",
-    write: "so many writes are committed",
-    wipe: "servers that are down get an empty disk",
-    partition: "who still reaches whom when the network splits: 1,2,3/4,5",
-    seed: "seed of a random latency or loss",
+    observers: "servers that do not vote: 4,5",
+    leader: "the initial leader",
+    start: "servers to start, in order; 1+2,3 starts 1 and 2 together",
+    fail: "servers that crash together; repeat the option to crash them in turn",
+    restart: "crashed servers to restart",
+    pause: "servers to pause, as in a long garbage collection",
+    resume: "paused servers to resume",
+    heal: "restore all network links",
+    write: "number of writes to commit",
+    wipe: "erase the data of these servers, which must be down",
+    partition: "split the network into these groups of servers: 1,2,3/4,5",
+    seed: "seed for random latency and loss",
     latency: "one-way latency in ms, fixed or a range: 1, 1-20",
-    loss: "share of notifications that are lost, 0 to 1",
-    protocol: "how they elect: zookeeper, or another one that zk-elect knows",
-    set: "an option of a protocol, or of the timing: timing.tickTime=500; or release=3.9.3; may be repeated",
+    loss: "probability that a notification is lost, 0 to 1",
+    protocol: "election protocol, such as zookeeper or raft",
+    set: "set a timing or protocol option, such as timing.tickTime=500 or release=3.9.3; can be repeated",
 
-    messages: "every vote that was sent, round by round",
-    step: "only this step of the story",
-    full: "every step, however long the story is",
-    rounds: "only these rounds, such as 2 or 1-2 (with every message)",
-    server: "only the rows of these servers, such as 1,4 (with every message)",
-    phases: "also what follows an election: discovery, synchronization, broadcast (with every message)",
+    messages: "show every vote that was sent, round by round",
+    step: "show only this step of the scenario",
+    full: "show every step, even in a long scenario",
+    rounds: "show only these rounds, such as 2 or 1-2 (implies --messages)",
+    server: "show only these servers, such as 1,4 (implies --messages)",
+    phases: "also show discovery, synchronization and broadcast (implies --messages)",
   } as Readonly<Record<string, string>>,
 
   commands: {
     simulate: {
-      description: "run an election and show it on a board: a column a server, time running down",
+      description: "simulate an election and show the votes, one column per server",
       arguments: { scenario },
       options: {
-        play: "a row at a time: Enter shows the next one",
+        play: "show one row at a time; press Enter for the next",
         json: "print the trace (the same as --format ndjson)",
       },
       examples: [
         ["zk-elect simulate", "five servers, of which two fail"],
-        ["zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5", "the same from flags"],
-        ["zk-elect simulate --servers 5 --start 1,2,3,4,5", "one after another"],
+        [
+          "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5",
+          "the same scenario as flags",
+        ],
+        ["zk-elect simulate --servers 5 --start 1,2,3,4,5", "start servers in turn"],
         ["zk-elect simulate zoo.cfg --zxid 9,8,8", "your own ensemble"],
-        ["zk-elect simulate late-joiner --json | jq .type", "for a program"],
+        ["zk-elect simulate late-joiner --json | jq .type", "JSON for scripts"],
       ],
     },
     explain: {
-      description: "say why an election ended as it did, in words",
+      description: "explain the result of an election",
       arguments: { input },
       options: {
-        "why-not": "only this server: why it did not win, and with what it would have",
-        "what-if": 'both outcomes, with such changes as "4.zxid=9" or "5.up"',
-        server: "the story as these servers saw it, such as 1,4",
-        round: "only these rounds, such as 2 or 1-2",
-        full: "every vote and every comparison",
-        brief: "the answer alone, in one line",
-        source: "the Java class and method behind each step",
+        "why-not": "explain why this server lost, and what would make it win",
+        "what-if": 'compare the result before and after a change, such as "4.zxid=9" or "5.up"',
+        server: "explain from the viewpoint of these servers, such as 1,4",
+        round: "explain only these rounds, such as 2 or 1-2",
+        full: "show every vote and every comparison",
+        brief: "print only the answer, in one line",
+        source: "name the Java class and method for each step",
         json: "print the facts (the same as --format json)",
       },
       examples: [
@@ -133,8 +137,8 @@ export const en = {
       ],
     },
     table: {
-      description: "show a trace as simulate shows it",
-      arguments: { trace: "a trace (NDJSON or a JSON array); standard input when it is a pipe, or -" },
+      description: "show a saved trace the way simulate shows a run",
+      arguments: { trace: "a trace file (NDJSON or a JSON array), or - for standard input (the default in a pipe)" },
       options: { json: "print the trace as one JSON document (the same as --format json)" },
       examples: [
         ["zk-elect simulate late-joiner --json | zk-elect table", ""],
@@ -142,19 +146,19 @@ export const en = {
       ],
     },
     trace: {
-      description: "turn logs of real servers into a trace of their elections",
+      description: "convert server logs to a trace of their elections",
       arguments: {
-        logs: "files, directories, archives or patterns, also gzipped; standard input when it is a pipe, or -",
+        logs: "log files (plain or gzip), directories, archives, glob patterns, or - for standard input (the default in a pipe)",
       },
       options: {
-        list: "list the elections in the logs, a line each",
-        election: "only that one of the list",
-        since: "only elections that go on after it, such as 09:54 or 2026-11-22T09:54",
-        until: "only elections that begin before it",
-        all: "all elections; without any of these the last one, and one that still goes on",
-        replay: "hold what servers did against the protocol; exit 1 where they differ",
-        config: "the ensemble's zoo.cfg; without it, members are those that the logs speak of",
-        json: "print the trace; of a list or a replay one JSON document (the same as --format ndjson)",
+        list: "list the elections in the logs, one per line",
+        election: "select an election by its number in --list",
+        since: "skip elections that ended before this time, such as 09:54 or 2026-11-22T09:54",
+        until: "select elections that began before this time",
+        all: "select all elections (default: the last one, and any still in progress)",
+        replay: "check the logged votes against the election algorithm; exit 1 if they differ",
+        config: "the ensemble's zoo.cfg; without it, the members are inferred from the logs",
+        json: "print the trace (the same as --format ndjson); with --list or --replay, print one JSON document",
       },
       examples: [
         ["zk-elect trace logs/*.log | zk-elect explain", ""],
@@ -165,16 +169,16 @@ export const en = {
       ],
     },
     diagnose: {
-      description: "say what is wrong with an ensemble, by its logs and configurations",
+      description: "find problems in an ensemble from its logs and configuration",
       arguments: {
         paths:
-          "server logs, zoo.cfg, dynamic and myid files, docker-compose files, saved answers to srvr, directories or archives of them, or - for standard input",
+          "server logs, zoo.cfg, dynamic and myid files, docker-compose files, saved srvr output, directories or archives of these, or - for standard input",
       },
       options: {
         json: "print the findings (the same as --format json)",
-        since: "only what was still seen after it, such as 09:54 or 2026-11-22T09:54",
-        until: "as if the logs ended then",
-        ignore: "findings that do not count, by their kinds: slow-disk,even-ensemble; may be repeated",
+        since: "skip problems that ended before this time, such as 09:54 or 2026-11-22T09:54",
+        until: "ignore log lines after this time",
+        ignore: "kinds of findings to ignore, such as slow-disk,even-ensemble; can be repeated",
       },
       examples: [
         ["zk-elect diagnose /var/log/zookeeper", ""],
@@ -184,11 +188,11 @@ export const en = {
       ],
     },
     compare: {
-      description: "run the same failure under other election systems, side by side",
+      description: "compare how election protocols handle the same failure",
       arguments: { scenario },
       options: {
-        protocols: "only these, such as zookeeper,raft",
-        runs: "as many runs, each with a seed of its own: medians, worst cases, histograms",
+        protocols: "protocols to compare, such as zookeeper,raft",
+        runs: "run n times with different seeds; show medians, worst cases and histograms",
         json: "print the comparison as one JSON document (the same as --format json)",
       },
       examples: [
@@ -201,40 +205,40 @@ export const en = {
     },
     learn: {
       description: "thirteen short lessons on elections, each with questions",
-      arguments: { n: "which one, 1 to 13; without it a list, and where you stopped" },
+      arguments: { n: "lesson number, 1 to 13; omit it to see the list and your progress" },
       options: {
-        "no-save": "do not remember where you stop (it is in $XDG_STATE_HOME/zk-elect/learn.json)",
+        "no-save": "do not save your progress (normally saved in $XDG_STATE_HOME/zk-elect/learn.json)",
         json: "print JSON (the same as --format json)",
       },
       examples: [
         ["zk-elect learn", ""],
-        ["zk-elect learn 3 -o lesson.md", "for a class"],
+        ["zk-elect learn 3 -o lesson.md", "a handout for a class"],
       ],
     },
     quiz: {
-      description: "be asked what happens next, and learn why",
+      description: "answer questions about what happens next in an election",
       arguments: { scenario: input },
       options: {
-        random: "about made-up elections, without end; the same ones for one --seed",
-        questions: "how many questions at most",
-        answers: "mark these answers, such as a,c,b (- leaves one out); exit 1 if one is not right",
+        random: "keep asking about random elections; use --seed to get the same ones again",
+        questions: "maximum number of questions",
+        answers: "grade these answers, such as a,c,b (- skips a question); exit 1 unless all are right",
         json: "print questions and answers as one JSON document (the same as --format json)",
-        seed: "with --random: which elections; else the seed of a random latency or loss",
+        seed: "seed for the elections of --random, or else for random latency and loss",
       },
       examples: [
         ["zk-elect quiz five-server-restart", ""],
         ["zk-elect quiz --random", ""],
-        ["zk-elect quiz logs/", "about the last election of your own servers"],
-        ["zk-elect quiz late-joiner -o quiz.md", "a sheet for a class"],
-        ["zk-elect quiz late-joiner --answers b,a", "marked"],
+        ["zk-elect quiz logs/", "the last election in your logs"],
+        ["zk-elect quiz late-joiner -o quiz.md", "a worksheet for a class"],
+        ["zk-elect quiz late-joiner --answers b,a", "grade two answers"],
       ],
     },
     rules: {
       description: "print the rules of the election, and common misunderstandings",
-      arguments: { term: "a word, by any name (epoch, recvset, 选举轮次, lookForLeader), or a question" },
+      arguments: { term: "a term to look up (epoch, recvset, 选举轮次, lookForLeader), or a question" },
       options: {
-        myths: "everything that is often said, and wrong",
-        source: "the way through ZooKeeper's source, from its start to the end of an election",
+        myths: "list all common misunderstandings",
+        source: "show a tour of ZooKeeper's source, from startup to the end of an election",
       },
       examples: [
         ["zk-elect rules --lang zh-CN", ""],
@@ -244,36 +248,36 @@ export const en = {
       ],
     },
     completion: {
-      description: "print a script with which a shell completes commands, options and scenarios",
+      description: "print a shell completion script for commands, options and scenarios",
       arguments: { shell: "bash, zsh or fish" },
       options: {},
       examples: [
-        ["source <(zk-elect completion bash)", "in ~/.bashrc; zsh in ~/.zshrc"],
-        ["zk-elect completion fish | source", "in ~/.config/fish/config.fish"],
+        ["source <(zk-elect completion bash)", "add to ~/.bashrc (zsh: ~/.zshrc)"],
+        ["zk-elect completion fish | source", "add to ~/.config/fish/config.fish"],
       ],
     },
     scenarios: {
-      description: "list the built-in scenarios, print one as YAML, or play with them all on a page",
-      arguments: { name: "which one to print" },
+      description: "list the built-in scenarios, print one as YAML, or export them as an interactive page",
+      arguments: { name: "the scenario to print" },
       options: { json: "print JSON" },
       examples: [
-        ["zk-elect scenarios late-joiner > mine.yaml", "copy one, to change it"],
-        ["zk-elect simulate mine.yaml", "and run that"],
-        ["zk-elect scenarios -o playground.html", "a page to play with"],
+        ["zk-elect scenarios late-joiner > mine.yaml", "copy one to edit"],
+        ["zk-elect simulate mine.yaml", "run your copy"],
+        ["zk-elect scenarios -o playground.html", "an interactive page"],
       ],
     },
     schema: {
       description: "print the JSON Schema of a format, or list the formats",
-      arguments: { name: "which format: cluster, trace, explanation and others; without it they are listed" },
-      options: { json: "print JSON; without a name all schemas" },
+      arguments: { name: "a format, such as cluster, trace or explanation; omit it to list all" },
+      options: { json: "print JSON; without a name, print all schemas" },
       examples: [
         ["zk-elect schema", ""],
         ["zk-elect schema cluster -o cluster.schema.json", "for an editor"],
       ],
     },
     help: {
-      description: "explain a command",
-      arguments: { command: "which one" },
+      description: "show help for a command or topic",
+      arguments: { command: "a command or topic" },
       options: {},
       examples: [],
     },
@@ -287,45 +291,45 @@ export type HelpMessages = Omit<typeof en, "commands"> & {
 
 /** The pages of `zk-elect help TOPIC`. The example scenario can be run unchanged. */
 export const topics = {
-  scenario: `A scenario is a YAML or JSON file. What you leave out has a default.
+  scenario: `A scenario is a YAML or JSON file. Omitted fields have default values.
 
 servers: 5              # or [{ sid: 1, zxid: 8 }, { sid: 2, role: observer }]
-leader: 5               # who leads at first; without it all start together
-steps:                  # each goes on until the cluster has settled
-  - start: [1, 2]       # both together; one after another: a step for each
+leader: 5               # initial leader; if omitted, all start together
+steps:                  # each step runs until the cluster has settled
+  - start: [1, 2]       # start together; use separate steps to start in turn
   - fail: [5]           # a crash
-  - write: 2            # so many transactions are committed
+  - write: 2            # commit two transactions
   - restart: [5]
-  - pause: [4]          # the process stops, its connections open
+  - pause: [4]          # the process freezes; its connections stay open
   - resume: [4]
   - partition: [[1, 2], [3, 4, 5]]
   - heal: true
-expect: { leader: 5 }   # else the exit code is 1
+expect: { leader: 5 }   # exit with code 1 if the result differs
 
   zk-elect simulate mine.yaml                 run it
-  zk-elect scenarios late-joiner > mine.yaml  begin with an example
+  zk-elect scenarios late-joiner > mine.yaml  start from an example
   zk-elect schema cluster                     every field
 `,
-  json: `--json prints for programs what is otherwise printed for people.
+  json: `--json prints machine-readable output.
 
-simulate and trace print a trace: one JSON object a line. The first describes
-the cluster, the last is the result; between them stands each event, with its
-time t in ms. zxids are texts such as "0x100000008".
+simulate and trace print a trace: one JSON object per line. The first line
+describes the cluster and the last is the result. Each line between them is an
+event, with its time t in ms. zxids are strings such as "0x100000008".
 
-  zk-elect simulate --json | jq -r .type | sort | uniq -c  which events
-  zk-elect simulate --json | zk-elect explain              explain reads it
+  zk-elect simulate --json | jq -r .type | sort | uniq -c  count event types
+  zk-elect simulate --json | zk-elect explain              explain a trace
   zk-elect schema trace                                    every field
 
-All other commands print one document. --format document gives it a type and a
-version everywhere; --json keeps the forms of release 0.1.
+All other commands print one document. With --format document, it always has
+a type and a version field. --json keeps the layout of release 0.1.
 
-  zk-elect schema                                          which documents
+  zk-elect schema                                          list the formats
 `,
-  "exit-codes": `0  done, and everything that was expected held
-1  done, but the answer is no: an expectation failed, or something is wrong
+  "exit-codes": `0  success, and all expectations were met
+1  negative result: an expectation failed, or a problem was found
 2  wrong usage or bad input; standard error says where
-3  a fault of zk-elect itself
-4  not decided: diagnose was not given enough to judge
+3  an internal error in zk-elect
+4  undecided: diagnose did not have enough evidence
 `,
 };
 

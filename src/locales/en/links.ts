@@ -6,7 +6,7 @@ import { capitalize, list } from "./grammar.ts";
 export function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;
   // Both directions of all links of one server.
-  if (both) return `from and to S${from ?? to}`;
+  if (both) return `to and from S${from ?? to}`;
   return [from === undefined ? [] : [`from S${from}`], to === undefined ? [] : [`to S${to}`]].flat().join(" ");
 }
 
@@ -14,7 +14,7 @@ export function formatLink({ from, to, both }: LinkName): string {
 const most = 4;
 
 export function formatLinks(links: readonly LinkName[]): string {
-  return links.length > most ? `over ${links.length} links` : list(links.map(formatLink));
+  return links.length > most ? `on ${links.length} links` : list(links.map(formatLink));
 }
 
 function slowText({ links, latency, loss }: SlowLinks): string {

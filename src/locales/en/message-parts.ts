@@ -19,9 +19,9 @@ export const phrases: MessagePartCatalog = {
   commaOr: (close) => `"," or "${close}"`,
   end: "the end of the text",
 
-  clusterDescription: "a cluster description, an object with the field servers",
+  clusterDescription: "a scenario, an object with the field servers",
   field: (example) => `a field and its value, such as ${example}`,
-  columnNames: (example) => `the names of the columns first, such as ${example}`,
+  columnNames: (example) => `a header row, such as ${example}`,
   tableRow: "a row with a cell for each column",
   integer: (min, max) => `an integer from ${min} to ${max}`,
   sid: (min, max) => `a server id, an integer from ${min} to ${max}`,
@@ -49,7 +49,7 @@ export const phrases: MessagePartCatalog = {
   steps: (example) => `a list of steps such as ${example}`,
   sidList: (example) => `a list of server ids such as ${example}`,
   partitionName: (example) => `a name of letters, digits, ".", "_" and "-", such as ${example}`,
-  partitionNames: (example) => `a list of names of partitions such as ${example}`,
+  partitionNames: (example) => `a list of partition names such as ${example}`,
   partitions: (example) => `a number of partitions, or a list such as ${example}`,
   zxidList: (example) => `a list of zxids such as ${example}`,
   sidLists: (example) => `a list of lists of server ids such as ${example}`,
@@ -68,12 +68,12 @@ export const phrases: MessagePartCatalog = {
   change: (example) => `a change such as ${example}, 5.up or start=1,2+3`,
   setting: "an option and its value, such as timing.tickTime=500",
   latencyFlag: "milliseconds such as 1, or a range such as 1-20",
-  rounds: "a round from 1 up, or a range such as 1-2",
+  rounds: "a round number from 1, or a range such as 1-2",
   zone: "a time zone such as Asia/Shanghai or +08:00",
   fileName: "a file name",
 
   hexZxid: 'a zxid as "0x…", lower case, at most 64 bits',
-  fromZero: "a number from 0 up",
+  fromZero: "a number of 0 or more",
 
   /** Of an error that has no name here. */
   system: (text) => text,
@@ -88,6 +88,6 @@ export const phrases: MessagePartCatalog = {
   EIO: "input or output error",
   ENAMETOOLONG: "the name is too long",
   ELOOP: "too many symbolic links",
-  EDQUOT: "the disk quota is used up",
+  EDQUOT: "disk quota exceeded",
   EFBIG: "the file is too large",
 };

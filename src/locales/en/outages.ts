@@ -12,7 +12,7 @@ import { shortServers } from "./grammar.ts";
 const parts: OutagePhaseMessages = {
   noticed: (ms, patience) => `${ms} until noticed${patience && ` (${patience})`}`,
   tooFew: (ms) => `${ms} until enough servers were back`,
-  vain: (ms) => `${ms} for a leader that never served`,
+  vain: (ms) => `${ms} lost on a leader that never served`,
   votes: (ms) => `${ms} for the votes`,
   wait: (ms) => `${ms} wait`,
   serving: (ms, leader) => `${ms} until S${leader} serves`,

@@ -52,7 +52,7 @@ function momentsAfter(sids: readonly number[]): CrashPointMessages {
   const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
     "epoch-accepted": `${have} written acceptedEpoch`,
-    "transactions-written": `${have} written what ${pluralForm(sids, "it", "they")} got`,
+    "transactions-written": `${have} written the received transactions`,
     "epoch-written": `${have} written currentEpoch`,
     acknowledged: `${have} acknowledged NEWLEADER`,
   };
@@ -65,10 +65,10 @@ function stepText(action: StepAction): string {
     return `${does(action.fail, "fail")}${formatCrashPoint(action.at, momentsAfter(extractNumbers(action.fail)))}`;
   if (action.restart) return does(action.restart, "restart");
   if (action.pause) return does(action.pause, "pause");
-  if (action.resume) return does(action.resume, "continue");
+  if (action.resume) return does(action.resume, "resume");
   if (action.wipe) return `${does(action.wipe, "get")} an empty disk`;
   if (action.cut) return `messages ${formatLinks(parseLinkNames(action.cut))} stop`;
-  if (action.heal) return "the network is whole again";
+  if (action.heal) return "the network recovers";
   if (action.write !== undefined) return writeText(action.write);
   if (action.wait !== undefined) return `${Number(action.wait)} ms pass`;
   if (Array.isArray(action.partition)) {
@@ -93,10 +93,10 @@ const because: Record<StateReason, string> = {
   crash: "crashed",
   "leader-lost": "leader lost",
   "leader-silent": "leader silent",
-  "leader-unreachable": "leader not reached",
+  "leader-unreachable": "leader unreachable",
   "quorum-lost": "lost its quorum",
   "quorum-never": "never had a quorum",
-  "sync-timeout": "not synchronised in time",
+  "sync-timeout": "not synchronized in time",
   "leader-behind": "ahead of its leader",
   "epoch-behind": "epoch older than its last zxid",
   "zxid-rollover": "no zxid left in its epoch",
@@ -105,7 +105,7 @@ const because: Record<StateReason, string> = {
   left: "gave up",
   reconfigured: "members changed",
   exited: "exited",
-  heard: "as heard",
+  heard: "as reported",
 };
 
 /** Every text of the tables, in English. The other languages have the same keys. */
@@ -171,7 +171,7 @@ export const en = {
   /** Of a server that comes to a leader that others follow. */
   answers: "Answers and older votes",
   noChange: "no vote changes",
-  noChangeLate: "no vote changes; who has a quorum stops counting",
+  noChangeLate: "no vote changes; a server stops counting once it has a quorum",
 
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
@@ -180,7 +180,7 @@ export const en = {
   agreesLate: "agrees late",
   /** A vote whose sender has a leader by now, and what it comes to. */
   old: (said: string) => `old, ${said}`,
-  oldVotes: "old votes were sent before their servers had a leader",
+  oldVotes: "old votes were sent before their senders had a leader",
   weightless: "loses, weight 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
   newerElection: (epoch: number, comparison: string) => `newer election epoch ${epoch}; ${comparison}`,
@@ -214,8 +214,8 @@ export const en = {
   established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows.`,
   commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
     `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
-  nothingCommitted: "No leader serves: nothing is written.",
-  nothingHappens: "No server looks for a leader.",
+  nothingCommitted: "There is no active leader, so nothing is written.",
+  nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader}, which is ${state === "DOWN" ? "down" : state}.`,
   /** @param voted who votes for it; `support` is what the leader itself had counted when it decided */
@@ -238,13 +238,13 @@ export const en = {
     `No decision yet after ${ms} ms: ${formatSupport(support)} for ${vote} are a quorum, but the wait of ${waitMs} ms for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
   turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
-    `S${sid} has accepted epoch ${accepted}; leader S${leader}, which serves in epoch ${epoch}, will turn it away again and again.`,
+    `S${sid} has accepted epoch ${accepted}; leader S${leader}, which serves in epoch ${epoch}, will keep rejecting it.`,
   end: (leader: number | null, byState: ServersByState) =>
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
       .map(({ state, sids }) => `${state} ${servers(sids)}`)
       .join("; ")}.`,
   /** Of a step that comes to no end. */
-  repeats: (ms: number) => `Left alone, this goes on for ever: the same comes again every ${ms} ms.`,
+  repeats: (ms: number) => `Without intervention, this repeats forever, once every ${ms} ms.`,
   expected: (met: boolean, leader: number | null, found: number | null) => {
     const wanted = leader === null ? "no leader" : `leader S${leader}`;
     return met ? `As expected: ${wanted}.` : `Expected ${wanted}, found ${found === null ? "none" : `S${found}`}.`;

@@ -1,8 +1,8 @@
 import type { HelpMessages, HelpTopics } from "../en/help.ts";
 import { list } from "./grammar.ts";
 
-const input = "trace、真实服务器的日志、集群描述文件、内置场景的名称，或 -（标准输入）";
-const scenario = "集群描述文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
+const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";
+const scenario = "场景文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
 
 /** The help, in simplified Chinese. */
 export const zhCN: HelpMessages = {
@@ -13,7 +13,7 @@ export const zhCN: HelpMessages = {
   extra: (texts) => `（${texts.join("；")}）`,
 
   schemas: {
-    cluster: "集群描述，供 simulate、explain 和 compare 读取",
+    cluster: "场景，供 simulate、explain 和 compare 读取",
     trace: "trace 中的一行：simulate --json、trace",
     explanation: "explain --json，包括 --why-not 和 --what-if",
     diagnosis: "diagnose --json",
@@ -43,7 +43,8 @@ export const zhCN: HelpMessages = {
 
   options: {
     version: "显示版本号",
-    quiet: "标准错误输出不显示提示、建议和进度；所有命令都可用",
+    quiet: "不显示提示、建议和进度（所有命令都可用）",
+    "no-pager": "长输出不使用分页程序（所有命令都可用）",
     help: "显示本帮助",
     lang: "输出所用的语言",
     output: "写入文件，而不是标准输出",
@@ -69,16 +70,16 @@ export const zhCN: HelpMessages = {
     partition: "网络分区后，哪些服务器仍能互相通信：1,2,3/4,5",
     seed: "随机延迟和随机丢失所用的种子",
     latency: "单程延迟（ms），固定值或范围：1、1-20",
-    loss: "通知丢失的比例，0 到 1",
+    loss: "通知丢失的概率，0 到 1",
     protocol: "选举所用的协议：zookeeper，或 zk-elect 支持的其他协议",
     set: "设置协议或时间参数，例如 timing.tickTime=500，或 release=3.9.3；可以多次使用",
 
     messages: "逐轮显示发送过的每一张选票",
     step: "只显示这一步",
     full: "显示全部步骤，不论多长",
-    rounds: "只显示这几轮交换，例如 2 或 1-2（显示每一条消息）",
-    server: "只显示这些服务器的行，例如 1,4（显示每一条消息）",
-    phases: "同时显示选举之后的发现、同步和广播阶段（显示每一条消息）",
+    rounds: "只显示这几轮交换，例如 2 或 1-2（隐含 --messages）",
+    server: "只显示这些服务器的行，例如 1,4（隐含 --messages）",
+    phases: "同时显示选举之后的发现、同步和广播阶段（隐含 --messages）",
   },
 
   commands: {
@@ -130,7 +131,7 @@ export const zhCN: HelpMessages = {
       arguments: { logs: "文件、目录、压缩包或通配模式，可以是 gzip；省略时读取管道，- 表示标准输入" },
       options: {
         list: "列出日志里的选举，每次一行",
-        election: "只取列表中的这一次",
+        election: "按 --list 中的序号选择一次选举",
         since: "只取在此之后仍在进行的选举，例如 09:54 或 2026-11-22T09:54",
         until: "只取在此之前开始的选举",
         all: "全部选举；这几项都不写时，取最后一次和仍在进行的一次",
@@ -170,7 +171,7 @@ export const zhCN: HelpMessages = {
       arguments: { scenario },
       options: {
         protocols: "只比较这些协议，例如 zookeeper,raft",
-        runs: "运行这么多次，每次换一个种子：给出中位数、最坏情况和直方图",
+        runs: "运行 n 次，每次使用不同的种子：给出中位数、最坏情况和直方图",
         json: "把比较结果输出为一份 JSON（等同于 --format json）",
       },
       examples: [
@@ -197,7 +198,7 @@ export const zhCN: HelpMessages = {
       description: "猜猜接下来发生什么，并弄懂原因",
       arguments: { scenario: input },
       options: {
-        random: "随机生成的选举，题目不断；相同的 --seed 给出相同的题目",
+        random: "用随机生成的选举不断出题；相同的 --seed 给出相同的题目",
         questions: "最多几题",
         answers: "批改这些答案，例如 a,c,b（- 表示未作答）；有不对的，退出码为 1",
         json: "以一个 JSON 文档输出题目和答案（等同于 --format json）",
@@ -254,8 +255,8 @@ export const zhCN: HelpMessages = {
       ],
     },
     help: {
-      description: "说明一个命令的用法",
-      arguments: { command: "哪个命令" },
+      description: "显示命令或主题的帮助",
+      arguments: { command: "命令或主题" },
       options: {},
       examples: [],
     },
@@ -285,7 +286,7 @@ expect: { leader: 5 }   # 否则退出码为 1
   json: `--json 输出供程序使用的内容。
 
 simulate 和 trace 输出 trace：每行一个 JSON 对象。第一行描述集群，最后一行是
-结果，中间是各个事件，t 是以 ms 计的时间。zxid 是 "0x100000008" 这样的文字。
+结果，中间是各个事件，t 是以 ms 计的时间。zxid 是 "0x100000008" 这样的字符串。
 
   zk-elect simulate --json | jq -r .type | sort | uniq -c  有哪些事件
   zk-elect simulate --json | zk-elect explain              explain 可以读取

@@ -20,11 +20,11 @@ const warnings: Record<
   "voted-server": (sid) => `当作 S${sid} 的日志：其中最先收到的是它的选票，而服务器最先收到自己的`,
   "assumed-server": (sid, name) =>
     name === undefined ? `仅凭日志行上方的文字，把这些行当作 S${sid} 的` : `仅凭名称（${name}）当作 S${sid}`,
-  "same-server": (sid, other) => `这份日志也自称来自 S${sid}，与 ${other} 同时`,
+  "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
   "unknown-notification": (count) => `通知的写法无法识别，略去${more(count)}；请向我们报告`,
-  guessed: (at) => `格式未知；按 ZooKeeper 自己的文字找出各行${at === undefined ? "" : `，以“${at}”为时间`}`,
-  "no-time": () => "各行没有时间；按行的顺序讲述",
-  repeated: () => "日志从此处起又重复一遍；重复的内容只讲一次",
+  guessed: (at) => `格式未知；按 ZooKeeper 的日志消息识别各行${at === undefined ? "" : `，以“${at}”为时间`}`,
+  "no-time": () => "各行没有时间戳；按行的顺序处理",
+  repeated: () => "日志从此处起又重复一遍；重复的内容只处理一次",
   excerpt: () => "此日志缺了一些行（如 grep 的输出）；其中没有的内容视为未知",
   nothing: () => "其中没有与选举有关的内容",
   "broken-archive": () => "压缩文件已损坏或不完整；能解压的部分已经读取",
@@ -44,18 +44,18 @@ export const zhCN: LogMessages = {
   },
   inferred: (sids) => `注意：成员取自日志：${servers(sids)}；--config 可给出准确的成员`,
   weightless: (sids) =>
-    `提示：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重为 0；请用 --config 给出该文件，过半才能算对`,
+    `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重为 0；请用 --config 给出该文件，过半才能算对`,
   moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
   configured: (file) => `注意：成员取自 ${file}`,
   differ: (folder) =>
-    `注意：${folder === undefined ? "给出" : `${folder} 里`}的配置写的成员不同；zk-elect diagnose 会指出`,
+    `注意：${folder === undefined ? "给出" : `${folder} 里`}的配置列出的成员不同；详情请运行 zk-elect diagnose`,
   alone: (sids, place) =>
     `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
-  noElection: "注意：这些日志里没有选票，也就没有选举可讲",
+  noElection: "注意：这些日志里没有选票，因此没有可显示的选举",
   diverged: (count) => `注意：有 ${count} 行与协议应有的行为不同；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
   last: (of) =>
-    `提示：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect trace … --election N | zk-elect explain 说明其中某一次`,
+    `注意：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect trace … --election N | zk-elect explain 说明其中某一次`,
   reading: (megabytes) => `正在读取：${megabytes} MB`,
 
   columns: { number: "#", when: "时间", looking: "LOOKING", outcome: "结果", took: "用时" },

@@ -29,10 +29,10 @@ export const phrasesZhCN: MessagePartCatalog = {
   commaOr: (close) => `"," 或 "${close}"`,
   end: "文本末尾",
 
-  clusterDescription: "集群描述（含 servers 字段的对象）",
+  clusterDescription: "场景描述（含 servers 字段的对象）",
   field: (example) => `字段和它的值${suchAs(example)}`,
-  columnNames: (example) => `各列的名称在第一行${suchAs(example)}`,
-  tableRow: "每列一格的一行",
+  columnNames: (example) => `表头行${suchAs(example)}`,
+  tableRow: "列数与表头相同的一行",
   integer,
   sid: (min, max) => `服务器 ID（${integer(min, max)}）`,
   sidOrNull: (min, max) => `服务器 ID（${integer(min, max)}）或 null`,

@@ -12,7 +12,7 @@ export const zhCN: NoticeMessages = {
     fromFlags: "用选项写出同一个例子，便于修改",
     whyNot: (sid) => `S${sid} 差在哪里`,
     whatIf: (sid) => `假如 S${sid} 在线`,
-    term: "一个词的意思，例如 recvset",
+    term: "查询术语，例如 recvset",
     full: "每一次比较",
     picture: "同一次选举，画成表",
   },
@@ -30,7 +30,7 @@ export const zhCN: NoticeMessages = {
     `注意：${list(names)} 在这里是 ${list(sids.map((sid) => `S${sid}`))}；选票相同时，编号大者胜出`,
   unsimulated: (settings) =>
     `注意：忽略 ${list(settings)}：它${settings.length > 1 ? "们" : ""}开启的功能不在模拟范围内`,
-  ignored: (protocols, what) => `注意：${list(protocols)} 用不到 ${list(what)}`,
+  ignored: (protocols, what) => `注意：${list(protocols)} 会忽略 ${list(what)}`,
   beginWith: "从这里开始：",
   observersAlone: (sid) =>
     `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,

@@ -20,11 +20,15 @@ test.each([
   [
     "cluster.xlsx",
     zip("[Content_Types].xml"),
-    "is a document (Office), not a text; save it as plain text, or a table as CSV",
+    "is a document (Office), not a text file; save it as plain text, or as CSV if it is a table",
   ],
-  ["cluster.rtf", "{\\rtf1 servers: 3}", "is a document (RTF), not a text; save it as plain text, or a table as CSV"],
-  ["slide.png", "\x89PNG\r\n", "is an image (PNG), and only text is read"],
-  ["cluster.bz2", "BZh9", "is packed with bzip2, which is not read; unpack it first: bzip2 -dk cluster.bz2"],
+  [
+    "cluster.rtf",
+    "{\\rtf1 servers: 3}",
+    "is a document (RTF), not a text file; save it as plain text, or as CSV if it is a table",
+  ],
+  ["slide.png", "\x89PNG\r\n", "is an image (PNG); only text files can be read"],
+  ["cluster.bz2", "BZh9", "is compressed with bzip2, which is not supported; unpack it first: bzip2 -dk cluster.bz2"],
 ])("%s is called what it is by every command", async (name, content, problem) => {
   writeFileSync(join(folder, name), Buffer.from(content, "latin1"));
   for (const command of ["simulate", "explain", "table", "compare"]) {
@@ -37,10 +41,10 @@ test("an archive has to be unpacked, where no logs are read", async () => {
   writeFileSync(join(folder, "cluster.tgz"), gzipSync(tarOf({ "cluster.yaml": text })));
   for (const command of ["simulate", "table", "compare"]) {
     const { err } = await runIn(folder, [command, "cluster.zip"]);
-    expect(err).toContain("is packed with zip, which is not read; unpack it first: unzip cluster.zip\n");
+    expect(err).toContain("is compressed with zip, which is not supported; unpack it first: unzip cluster.zip\n");
     expect((await runIn(folder, [command, "cluster.tgz"])).err).toContain("unpack it first: tar xf cluster.tgz\n");
   }
-  expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: has no log in it");
+  expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: contains no logs");
 });
 
 test("gzip is read, from a file and from standard input", async () => {

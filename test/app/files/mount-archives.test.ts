@@ -161,7 +161,7 @@ describe("an archive is read like a directory", () => {
     const earlier = { "a/1.log": looking(1).repeat(15), "a/2.log": looking(2).repeat(20), "a/zoo.cfg": config("zk") };
     const cwd = placed({ ...logs, "zoo.cfg": config("zk"), "logs.tgz": gzipSync(tarOf(earlier)) });
     expect(await runIn(cwd, ["diagnose", "."])).toEqual(wanted);
-    expect((await runIn(cwd, ["trace", ".", "--list"])).err).not.toContain("this log, too");
+    expect((await runIn(cwd, ["trace", ".", "--list"])).err).not.toContain("both claim to be from");
     // One that has more than they do is read.
     const longer = { "a/1.log": looking(1).repeat(25) };
     const other = placed({ ...logs, "logs.tgz": gzipSync(tarOf(longer)) });
@@ -173,9 +173,9 @@ describe("an archive is read like a directory", () => {
       tarOf({ "etc/zoo.cfg": config("old-host-"), "apt/history.log": "Start-Date: 2025-11-01\n" }),
     );
     const cwd = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), "backup-2025.tgz": backup });
-    const note = "the configuration in it is taken for an older one than that beside it, and not read";
+    const note = "skipped the configuration in this archive, assuming that the one outside it is newer";
     const { out, err } = await runIn(cwd, ["diagnose", "."]);
-    expect(err).toContain(`zk-elect: ./backup-2025.tgz: note: ${note}; name the archive to have it read\n`);
+    expect(err).toContain(`zk-elect: ./backup-2025.tgz: note: ${note}; pass the archive by name to read it\n`);
     expect(out).toContain("1 log of 1 server and 1 configuration");
     expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("have other addresses in");
     for (const others of [
@@ -262,7 +262,7 @@ describe("names in archives", () => {
 
 describe("what cannot be read of it", () => {
   test("of one that ends too early there is the rest, and a warning", async () => {
-    const warning = "warning: the compressed file is damaged or ends too early; what could be unpacked was read";
+    const warning = "warning: the compressed file is damaged or truncated; only the intact part was read";
     const whole = tarOf({ "zk1.log": failing, "zk2.log": looking(2).repeat(100) });
     const packed = gzipSync(whole);
     const cwd = placed({ "a.tar": whole.subarray(0, 3000), "a.tgz": packed.subarray(0, packed.length - 30) });
@@ -286,7 +286,7 @@ describe("what cannot be read of it", () => {
     expect(code).toBe(4);
     expect(out.replace(/\s+/g, " ")).toContain("2 logs of 2 servers");
     expect(out.replace(/\s+/g, " ")).not.toContain(unfinished);
-    expect(err.match(/damaged or ends too early/g)).toHaveLength(1);
+    expect(err.match(/damaged or truncated;/g)).toHaveLength(1);
     expect((await runIn(cwd, ["trace", "cut.tar", "--list"])).err.match(/damaged or/g)).toHaveLength(1);
   });
 
@@ -295,7 +295,7 @@ describe("what cannot be read of it", () => {
     const cwd = placed({ "a.tar": whole.subarray(0, 512 + 512 + 512 + 300) });
     const { out, err } = await runIn(cwd, ["diagnose", "a.tar"]);
     expect(out).toContain("1 problem found in 1 log of 1 server ");
-    expect(err).toContain("damaged or ends too early");
+    expect(err).toContain("damaged or truncated;");
   });
 
   test("of a zip whose end is missing, too", async () => {
@@ -310,13 +310,13 @@ describe("what cannot be read of it", () => {
         expect(out).toContain(`  a.zip/zk1.log:2  ${unreachable}`);
         expect(out).toContain("2 logs of 2 servers");
         expect(err).toBe(
-          "zk-elect: a.zip: warning: the compressed file is damaged or ends too early; what could be unpacked was read\n",
+          "zk-elect: a.zip: warning: the compressed file is damaged or truncated; only the intact part was read\n",
         );
       }
     }
     expect(await runIn(placed({ "a.zip": "PK\x03\x04" }), ["diagnose", "a.zip"])).toMatchObject({
       code: 2,
-      err: "zk-elect: a.zip: is compressed, and damaged or cut short; copy it again\n",
+      err: "zk-elect: a.zip: is a damaged or truncated compressed file; copy it again\n",
     });
   });
 
@@ -336,7 +336,7 @@ describe("what cannot be read of it", () => {
       err: `zk-elect: some.zip/zk2.log: ${first} some.zip\n`,
     });
     expect((await runIn(cwd, ["diagnose", "long.zip"])).err).toBe(
-      "zk-elect: long.zip/zk2.log: is packed with Deflate64, which is not read; unpack it first: unzip long.zip\n",
+      "zk-elect: long.zip/zk2.log: is compressed with Deflate64, which is not supported; unpack it first: unzip long.zip\n",
     );
   });
 
@@ -381,7 +381,7 @@ describe("what cannot be read of it", () => {
       ["my logs.z01", "my logs.zip", "my logs-whole.zip", "zip -s 0 './my logs.zip' --out './my logs-whole.zip'"],
     ] as const) {
       const parts = { [first]: whole.subarray(0, half), [second]: whole.subarray(half) };
-      const problem = `./${second}: is a part of an archive that was split; put it together first: ${command}\n`;
+      const problem = `./${second}: is one part of a split archive; join the parts first: ${command}\n`;
       expect(await runIn(placed(parts), ["diagnose", "."])).toMatchObject({
         code: 2,
         err: expect.stringContaining(problem),
@@ -411,7 +411,7 @@ describe("what cannot be read of it", () => {
     }
   });
 
-  test("what is packed within it in another way, or too deep, is named, with what unpacks the outer one", async () => {
+  test("what is compressed within it in another way, or too deep, is named, with what unpacks the outer one", async () => {
     const deep = gzipSync(tarOf({ "zk2.tgz": gzipSync(tarOf({ "zk2.log": failing })) }));
     const secret = zipOf([{ name: "zk2.log", text: "?", isEncrypted: true }]);
     for (const [name, bytes, place = name] of [
@@ -423,7 +423,7 @@ describe("what cannot be read of it", () => {
       expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
         code: 2,
         out: expect.stringContaining(unreachable),
-        err: `zk-elect: a.tar/${place}: is packed within an archive; unpack the outer one first: tar xf a.tar\n`,
+        err: `zk-elect: a.tar/${place}: is compressed inside another archive; unpack the outer archive first: tar xf a.tar\n`,
       });
     }
   });
@@ -438,7 +438,7 @@ describe("what cannot be read of it", () => {
     const cwd = placed({ [name]: Buffer.from(magic, "hex") });
     for (const path of [name, "."]) {
       const shown = path === "." ? `./${name}` : name;
-      const problem = `is packed with ${kind}, which is not read; unpack it first: ${command} ${shown}`;
+      const problem = `is compressed with ${kind}, which is not supported; unpack it first: ${command} ${shown}`;
       expect(await runIn(cwd, ["diagnose", path])).toEqual({
         code: 2,
         out: "",
@@ -460,7 +460,7 @@ describe("what cannot be read of it", () => {
       "zk2.log": failing,
     });
     const problem =
-      "unpacks to more than 250 times its size, as logs do not; where that is right, unpack it yourself: tar xzf";
+      "unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: tar xzf";
     expect(await runIn(cwd, ["diagnose", "."])).toMatchObject({
       code: 2,
       out: expect.stringContaining(unreachable),

@@ -60,7 +60,7 @@ describe("a trace that is cut", () => {
       expect(await told(["explain"], cut)).toBe(0);
       const { err } = await run(["table", "-"], { stdin: `${cut.join("\n")}\n` });
       expect(err).toBe(
-        `zk-elect: -:${end}: the trace is cut short after this line; expected a result as the last one\n`,
+        `zk-elect: -:${end}: the trace is cut short after this line; expected a result as the last line\n`,
       );
     }
   });
@@ -99,7 +99,7 @@ describe("what is refused is named:", () => {
     [
       "a time that is none",
       () => race?.map((line, at) => (at === 3 ? line.replace(/"t":\d+/, '"t":-1') : line)),
-      /^4: t: expected a number from 0/,
+      /^4: t: expected a number of 0 or more/,
     ],
     ["no time", () => race?.map((line) => line.replace(/("type":"watch"),"t":\d+/, "$1")), /^\d+: t: missing/],
   ])("%s", async (_, lines, expected) => {

@@ -7,8 +7,8 @@ import { runProgram } from "../run-program.ts";
 const known = ["zookeeper", ...Object.keys(protocols)].join(", ");
 
 /** What the classic example has in vain. */
-const notes = `zk-elect: note: elasticsearch and kafka-controller have no use for epoch
-zk-elect: note: curator and znode-race have no use for zxid, epoch
+const notes = `zk-elect: note: elasticsearch and kafka-controller ignore epoch
+zk-elect: note: curator and znode-race ignore zxid, epoch
 `;
 
 describe("zk-elect compare", () => {
@@ -110,13 +110,13 @@ describe("what a protocol has no use for", () => {
       const ignored = new Map<string, string[]>();
       for (const protocol of ["zookeeper", ...Object.keys(protocols)]) {
         const lines = linesOf(await run(["simulate", scenario, "--protocol", protocol]));
-        const [, what = ""] = /^zk-elect: note: \S+ has no use for (.*)$/.exec(lines[0] ?? "") ?? [];
+        const [, what = ""] = /^zk-elect: note: \S+ ignores (.*)$/.exec(lines[0] ?? "") ?? [];
         if (lines.length === 0) continue;
         const key = what.split(", ").sort().join();
         ignored.set(key, [...(ignored.get(key) ?? []), protocol]);
       }
       const told = compared.map((line) => {
-        const [, who = "", what = ""] = /^zk-elect: note: (.*) ha(?:s|ve) no use for (.*)$/.exec(line) ?? [];
+        const [, who = "", what = ""] = /^zk-elect: note: (.*) ignores? (.*)$/.exec(line) ?? [];
         return [what.split(", ").sort().join(), who.split(/, | and /)];
       });
       expect(told, scenario).toEqual([...ignored]);
@@ -126,11 +126,11 @@ describe("what a protocol has no use for", () => {
   test("of --set is what nobody who takes part knows", async () => {
     const set = ["--set", "curator.turnMs=5", "--set", "timing.tickTime=500"];
     expect(linesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,curator", ...set]))).toEqual([
-      "zk-elect: note: curator has no use for tickTime",
+      "zk-elect: note: curator ignores tickTime",
     ]);
     expect(linesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,raft", ...set]))).toEqual([
-      "zk-elect: note: raft has no use for tickTime",
-      "zk-elect: note: zookeeper and raft have no use for curator.turnMs",
+      "zk-elect: note: raft ignores tickTime",
+      "zk-elect: note: zookeeper and raft ignore curator.turnMs",
     ]);
   });
 });

@@ -173,7 +173,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     });
     expect(await problems(["diagnose", "c.log"], { files })).toEqual(["c.log: no such file or directory"]);
     expect(await problems(["diagnose"])).toEqual([
-      "no log named; expected files, directories or patterns, or logs on standard input",
+      "no logs given; expected files, directories or patterns, or logs on standard input",
     ]);
     const piped = await run(["diagnose"], { stdin: "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:A@1] - LOOKING\n" });
     expect(piped.code).toBe(4);
@@ -267,7 +267,11 @@ test("a time of which the logs have nothing is no health, and a server that has 
     ["--since", "2027-01-01"],
     ["--since", "07:00", "--until", "06:00"],
   ]) {
-    expect(await diagnosed(...time)).toMatchObject({ code: 2, out: "", err: expect.stringContaining("in that time") });
+    expect(await diagnosed(...time)).toMatchObject({
+      code: 2,
+      out: "",
+      err: expect.stringContaining("in that period"),
+    });
   }
   const { out: all } = await diagnosed("--json");
   const { out: late } = await diagnosed("--json", "--since", "2026-12-01 06:08:50,500");

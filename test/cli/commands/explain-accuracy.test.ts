@@ -52,7 +52,7 @@ describe("votes", () => {
   test("that were sent before their servers had a leader are called old, and no round has a number for them", async () => {
     for (const name of ["deposed-leader", "late-joiner", "repeated-failures"]) {
       for (const text of [await told(["explain", name, "--full"]), await told(["simulate", name, "--messages"])]) {
-        expect(text).toContain("Answers and older votes old votes were sent before their servers had a leader");
+        expect(text).toContain("Answers and older votes old votes were sent before their senders had a leader");
         expect(text).not.toContain("Round 3");
       }
     }

@@ -85,7 +85,7 @@ test("the trace of a simulation is run again, one of real servers is not", async
   expect(out).toContain("It lost to S2 in round 2: lower zxid (7 < 8)");
   expect(out).toContain("What real servers did cannot be run again, so none is named.");
   expect(await problems(["explain", "-", "--what-if", "5.up"], { stdin: real })).toEqual([
-    "--what-if: what real servers did cannot be run again; expected a scenario, or the trace of a simulation",
+    "--what-if: an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   ]);
 });
 
@@ -106,11 +106,11 @@ test.each([
   [["--why-not", "9"], "--why-not: no server 9; servers are 1 to 5"],
   [["--what-if", "9.up"], "--what-if: 9.up: no server 9; servers are 1 to 5"],
   [["--what-if", "4.zxd=9"], '--what-if: unknown field "zxd"; did you mean zxid?'],
-  [["--why-not", "4", "--what-if", "5.up"], "--what-if: does not go with --why-not"],
-  [["--why-not", "4", "--brief"], "--brief: does not go with --why-not"],
-  [["--what-if", "5.up", "--server", "4"], "--server: does not go with --what-if"],
-  [["--what-if", "5.up", "--round", "2"], "--round: does not go with --what-if"],
-  [["--what-if", "5.up", "--source"], "--source: does not go with --what-if"],
+  [["--why-not", "4", "--what-if", "5.up"], "--what-if: cannot be used with --why-not"],
+  [["--why-not", "4", "--brief"], "--brief: cannot be used with --why-not"],
+  [["--what-if", "5.up", "--server", "4"], "--server: cannot be used with --what-if"],
+  [["--what-if", "5.up", "--round", "2"], "--round: cannot be used with --what-if"],
+  [["--what-if", "5.up", "--source"], "--source: cannot be used with --what-if"],
 ])("%j is refused", async (options, problem) => {
   expect(await problems(["explain", "five-server-restart", ...options])).toEqual([problem]);
 });

@@ -162,17 +162,17 @@ describe("a trace that is cut", async () => {
       code: 0,
       out: (await run(["explain", "-", "--why-not", "4"], { stdin: ndjson })).out,
     });
-    expect(err).toBe("zk-elect: the trace is cut after line 30; the scenario in its header is run again, to its end\n");
+    expect(err).toBe("zk-elect: the trace is cut after line 30; running the scenario from its header again\n");
   });
 
   test("but not one that is wrong in the middle, or has no header", async () => {
     const wrong = [...lines.slice(0, 9), "{", ...lines.slice(9)].join("\n");
     expect(await problems(["explain"], { stdin: wrong })).toEqual([
-      "-:10: not JSON, or cut short; expected one JSON object a line",
+      "-:10: not JSON, or cut short; expected one JSON object per line",
     ]);
     expect(await problems(["explain"], { stdin: `${lines.slice(1).join("\n")}\n` })).toHaveLength(1);
     expect(await problems(["explain"], { stdin: "" })).toEqual([
-      "-: is empty; expected a cluster description (JSON, YAML or zoo.cfg)",
+      "-: is empty; expected a scenario (JSON, YAML or zoo.cfg)",
     ]);
   });
 });
@@ -253,7 +253,7 @@ describe("narrowed", () => {
   test.each([
     [["--server", "9"], "--server: no server 9; servers are 1 to 5"],
     [["--server", "x"], '--server: expected server ids such as 1,4, found "x"'],
-    [["--round", "0"], '--round: expected a round from 1 up, or a range such as 1-2, found "0"'],
+    [["--round", "0"], '--round: expected a round number from 1, or a range such as 1-2, found "0"'],
     [["--round", "9"], "--round: no round 9; the last one is 3"],
     [["--format", "table"], '--format: unknown format "table"; known: text, markdown, json, document, html'],
   ])("not by %s", async (options, problem) => {

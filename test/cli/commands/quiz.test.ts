@@ -104,7 +104,7 @@ describe("random questions", () => {
   });
 
   test("go with no scenario", async () => {
-    expect(await problems(["quiz", "late-joiner", "--random"])).toEqual(["late-joiner: does not go with --random"]);
+    expect(await problems(["quiz", "late-joiner", "--random"])).toEqual(["late-joiner: cannot be used with --random"]);
     expect(await problems(["quiz", "--random", "--seed", "x"])).toHaveLength(1);
   });
 });

@@ -362,12 +362,12 @@ test("what is named to be run runs", async () => {
 test("a word in place of a scenario is explained elsewhere", async () => {
   for (const command of ["explain", "simulate"]) {
     expect(await problems([command, "recvset"])).toEqual([
-      'no scenario or file "recvset"; what the word means: zk-elect rules recvset',
+      'no scenario or file "recvset"; to look up this term, run: zk-elect rules recvset',
     ]);
   }
 });
 
 test("one thing is asked for at a time", async () => {
-  expect(await problems(["rules", "epoch", "--myths"])).toEqual(["--myths: does not go with epoch"]);
-  expect(await problems(["rules", "--source", "--myths"])).toEqual(["--source: does not go with --myths"]);
+  expect(await problems(["rules", "epoch", "--myths"])).toEqual(["--myths: cannot be used with epoch"]);
+  expect(await problems(["rules", "--source", "--myths"])).toEqual(["--source: cannot be used with --myths"]);
 });

@@ -6,7 +6,7 @@ test("the list begins with five scenarios to begin with, and has every scenario 
   const { out } = await run(["scenarios"]);
   const [first = "", ...others] = out.split("\n\n");
   const namesIn = (text: string) => [...text.matchAll(/^(\S+) {2,}/gm)].map(([, name]) => name);
-  expect(first).toMatch(/^To begin with:\nfive-server-restart /);
+  expect(first).toMatch(/^Start here:\nfive-server-restart /);
   expect(namesIn(first)).toHaveLength(5);
   const names = [first, ...others].flatMap(namesIn);
   expect(names.toSorted()).toEqual(builtinScenarios().map(({ name }) => name));

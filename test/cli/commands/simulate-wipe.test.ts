@@ -36,7 +36,7 @@ test("a single one gets everything again", async () => {
   expect(out).toContain("S1 lacked writes 1 to 8 and got them from S3");
 });
 
-test("protocols that keep a log lose it, too; others have no use for that", async () => {
+test("protocols that keep a log lose it, too; others ignore that", async () => {
   const files = { "c.json": replaced([2, 3]) };
   const { out, err } = await run(["compare", "c.json", "--json"], { files });
   const written = JSON.parse(out).rows.map((one: { protocol: string; write: string }) => [one.protocol, one.write]);
@@ -45,8 +45,8 @@ test("protocols that keep a log lose it, too; others have no use for that", asyn
     raft: "committed-lost",
     "kafka-controller": "committed-lost",
   });
-  expect(err).toContain("elasticsearch has no use for wipe");
-  expect(err).toContain("curator and znode-race have no use for zxid, wipe");
+  expect(err).toContain("elasticsearch ignores wipe");
+  expect(err).toContain("curator and znode-race ignore zxid, wipe");
 });
 
 test("only of who is down the disk can be replaced", async () => {

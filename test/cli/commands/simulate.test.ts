@@ -86,7 +86,7 @@ describe("from flags", () => {
   test("what is wrong in the file keeps its place", async () => {
     const files = { "cluster.yaml": "servers: 3\nleader: 9\n" };
     expect(await problems(["simulate", "cluster.yaml", "--zxid", "9,8"], { files })).toEqual([
-      "--zxid: 2 values for 3 servers (1 to 3); expected one for all, or one for each",
+      "--zxid: 2 values for 3 servers (1 to 3); expected one value for all, or one per server",
       "cluster.yaml:2:9: leader: no server 9; servers are 1 to 3",
     ]);
   });

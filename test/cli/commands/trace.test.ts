@@ -12,14 +12,14 @@ const trace = (...argv: string[]) => runIn(folder, ["trace", ...argv]);
 afterAll(() => rmSync(output, { recursive: true }));
 
 /** Members are said on standard error whenever no configuration is named. */
-const members = (name: string) => `zk-elect: note: members are those of ${name}/zoo-1.cfg\n`;
+const members = (name: string) => `zk-elect: note: members read from ${name}/zoo-1.cfg\n`;
 
 describe("a configuration among the logs", () => {
   const names = ["zookeeper-1.log", "zoo-1.cfg", "zookeeper-2.log"];
 
   test("says who the members are", async () => {
     const { code, err } = await runIn(join(folder, "leader-crash"), ["trace", ...names, "--list"]);
-    expect([code, err]).toEqual([0, "zk-elect: note: members are those of zoo-1.cfg\n"]);
+    expect([code, err]).toEqual([0, "zk-elect: note: members read from zoo-1.cfg\n"]);
   });
 
   test("of another ensemble leaves them to the logs", async () => {
@@ -29,12 +29,12 @@ describe("a configuration among the logs", () => {
     const { err } = await run(["trace", ...names, "b.cfg", "--list"], {
       files: { ...files, "b.cfg": "clientPort=2181\nserver.1=a:1:2\nserver.7=b:1:2\n" },
     });
-    expect(err).toContain("the configurations name different members");
+    expect(err).toContain("the configurations list different members");
   });
 
   test("alone is no log", async () => {
     const { code, err } = await runIn(join(folder, "leader-crash"), ["trace", "zoo-1.cfg"]);
-    expect([code, err]).toEqual([2, expect.stringContaining("is no log of a ZooKeeper server")]);
+    expect([code, err]).toEqual([2, expect.stringContaining("is not a ZooKeeper server log")]);
   });
 });
 
@@ -101,7 +101,7 @@ describe("a trace", () => {
     const { out, err } = await trace("rejoin-established", "--format", "table", "--messages");
     expect(headings(out)).toEqual(["2026-11-22 09:53:45,068", "2026-11-22 09:53:51,331  at 6263 ms"]);
     expect(err).toBe(
-      `${members("rejoin-established")}zk-elect: note: 2 of 5 elections; --list names them, --all shows all\n`,
+      `${members("rejoin-established")}zk-elect: note: showing 2 of 5 elections; --list lists them, --all shows all\n`,
     );
     expect(
       headings((await trace("rejoin-established", "--election", "2", "-f", "table", "--messages")).out),
@@ -154,14 +154,14 @@ describe("a trace", () => {
 describe("a replay", () => {
   test("says in one line that all agree", async () => {
     expect((await trace("article-8-8-8-7-7", "--replay")).out).toBe(
-      "The protocol agrees with the logs: 1 election, 18 notifications received, 6 votes cast and 3 decisions as they must be.\n",
+      "The protocol agrees with the logs: 1 election, 18 notifications received, 6 votes cast and 3 decisions, all as expected.\n",
     );
   });
 
   test("leaves open what servers do after their members have changed", async () => {
     const { code, out, err } = await trace("3.8.0-reconfig-add-server", "--replay");
     expect(code).toBe(0);
-    expect(out).toContain("6 decisions as they must be.\n1 place cannot be judged:");
+    expect(out).toContain("6 decisions, all as expected.\n1 place cannot be checked:");
     expect(err).toBe("");
     expect((await trace("3.8.0-reconfig-add-server", "--replay", "--lang", "zh-CN")).out).toContain(
       "另有 1 处无法判断",
@@ -175,7 +175,7 @@ describe("a replay", () => {
     const input = log.replace(/.* Notification: .*\n/g, "");
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
     expect(code).toBe(0);
-    expect(out).toContain("0 decisions as they must be.\n1 place cannot be judged: the logs lack the votes");
+    expect(out).toContain("0 decisions, all as expected.\n1 place cannot be checked: the logs lack the votes");
   });
 
   test("names the line that differs, and ends with 1", async () => {
@@ -193,15 +193,9 @@ describe("a replay", () => {
 describe("what is wrong is said in a line", () => {
   test.each([
     [["nothing.log"], "zk-elect: nothing.log: no such file or directory\n"],
-    [["leader-crash/zoo-1.cfg"], "is no log of a ZooKeeper server, or has nothing in it about elections\n"],
-    [
-      ["leader-crash", "--election", "9"],
-      "--election: election 9 is not in these logs; they have 4 (--list names them)\n",
-    ],
-    [
-      ["leader-crash", "--since", "10:00"],
-      "--since: no election of these logs is in that time; they have 4 (--list names them)\n",
-    ],
+    [["leader-crash/zoo-1.cfg"], "is not a ZooKeeper server log, or contains nothing about elections\n"],
+    [["leader-crash", "--election", "9"], "--election: election 9 is not in these logs; they have 4 (see --list)\n"],
+    [["leader-crash", "--since", "10:00"], "--since: no election in that period; the logs have 4 (see --list)\n"],
     [
       ["leader-crash", "--since", "25:00"],
       '--since: expected a time such as 09:54, or 2026-11-22T09:54:13, found "25:00"\n',
@@ -211,10 +205,10 @@ describe("what is wrong is said in a line", () => {
       '--tz: expected a time zone such as Asia/Shanghai or +08:00, found "+99:00"\n',
     ],
     [["leader-crash", "--election", "0"], '--election: expected the number of an election, from 1, found "0"\n'],
-    [["leader-crash", "--list", "--replay"], "--replay: does not go with --list\n"],
-    [["leader-crash", "--list", "--format", "svg"], "--format: does not go with --list\n"],
-    [["leader-crash", "--format", "document"], "--format document: goes only with --list\n"],
-    [["leader-crash", "--all", "--election", "1"], "--election: does not go with --all\n"],
+    [["leader-crash", "--list", "--replay"], "--replay: cannot be used with --list\n"],
+    [["leader-crash", "--list", "--format", "svg"], "--format: cannot be used with --list\n"],
+    [["leader-crash", "--format", "document"], "--format document: can be used only with --list\n"],
+    [["leader-crash", "--all", "--election", "1"], "--election: cannot be used with --all\n"],
   ])("%j", async (argv, message) => {
     const { code, out, err } = await trace(...argv);
     expect({ code, out }).toEqual({ code: 2, out: "" });
@@ -237,7 +231,7 @@ describe("what is wrong is said in a line", () => {
 test("without a log, or a pipe, it asks for one", async () => {
   expect(await run(["trace"], {})).toMatchObject({
     code: 2,
-    err: "zk-elect: no log named; expected files, directories or patterns, or logs on standard input\n",
+    err: "zk-elect: no logs given; expected files, directories or patterns, or logs on standard input\n",
   });
 });
 
@@ -279,7 +273,9 @@ describe("what cannot be read", () => {
     writeFileSync(join(output, "a b.log"), Buffer.from(magic, "hex"));
     const { code, out, err } = await runIn(output, ["trace", "a b.log", "--list"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
-    expect(err).toBe(`zk-elect: a b.log: is packed with ${kind}, which is not read; unpack it first: ${command}\n`);
+    expect(err).toBe(
+      `zk-elect: a b.log: is compressed with ${kind}, which is not supported; unpack it first: ${command}\n`,
+    );
   });
 });
 
@@ -371,7 +367,7 @@ test("a server for which nobody votes though it has the better vote has weight 0
     return run(["explain", ...Object.keys(world.files)], world);
   };
   const { out, err } = await explained([260, "FOLLOWING"]);
-  expect(err).toContain("nobody else votes for S3, though a vote for it was the better one: weight 0");
+  expect(err).toContain("no other server votes for S3, although that vote was better, which indicates weight 0");
   expect(out).toMatch(/S2 leads: S1 and S2 vote for it\..*S3 +weight 0: cannot lead/s);
   // Another vote for it, and it is none.
   expect((await explained([250, note(1, 3)])).err).not.toContain("weight 0");
@@ -395,7 +391,7 @@ describe("logs that do not belong together", () => {
       const { code, out, err } = await run([command, ...Object.keys(files)], { files });
       expect({ code, out }).toEqual({ code: 2, out: "" });
       expect(err).toBe(
-        `zk-elect: these are logs of 2 ensembles; name those of one: zk-elect ${command} ${one}, or zk-elect ${command} ${other}\n`,
+        `zk-elect: these logs come from 2 ensembles; pass one ensemble at a time: zk-elect ${command} ${one}, or zk-elect ${command} ${other}\n`,
       );
     }
   });
@@ -415,7 +411,7 @@ describe("logs that do not belong together", () => {
     const log = `[2024-05-06 03:12:00,100] WARN ${line} (org.apache.zookeeper.server.quorum.QuorumPeerMain)\n`;
     const files = { "zk1/zookeeper.log": log, "zk2/zookeeper.log": log };
     const said =
-      "S1 and S2 each run stand-alone (zk1/zookeeper.log:1): no server.N lines in zoo.cfg, so no ensemble, and no election; write the same ones on every server\n";
+      "S1 and S2 each run stand-alone (zk1/zookeeper.log:1): zoo.cfg has no server.N lines, so there is no ensemble and no election; add the same server.N lines on every server\n";
     const { code, out, err } = await run(["trace", ...Object.keys(files)], { files });
     expect({ code, out, err }).toEqual({ code: 1, out: "", err: `zk-elect: ${said}` });
     expect(await run(["explain", ...Object.keys(files)], { files })).toMatchObject({ code: 1, out: said, err: "" });

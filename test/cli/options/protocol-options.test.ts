@@ -167,7 +167,7 @@ describe("a scenario of another protocol", () => {
 describe("--protocol and --set", () => {
   test("run a scenario of ZooKeeper's under another, of which nothing is expected then", async () => {
     const { code, out, err } = await run(["simulate", "five-server-restart", "--protocol", "fakeProtocol"]);
-    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: fakeProtocol has no use for epoch\n" });
+    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: fakeProtocol ignores epoch\n" });
     expect(out).toContain("fakeProtocol · 5 servers · S3 is the leader at the start");
     expect(out).not.toContain("xpected");
     expect((await run(["explain", "five-server-restart", "--protocol", "fakeProtocol", "--brief"])).out).toBe(
@@ -177,7 +177,7 @@ describe("--protocol and --set", () => {
 
   test("and back", async () => {
     const { code, out, err } = await run(["simulate", "talk.yaml", "--protocol", "zookeeper"], { files });
-    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: zookeeper has no use for say, lead\n" });
+    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: zookeeper ignores say, lead\n" });
     expect(out).toContain("S2 becomes the leader");
   });
 
@@ -186,7 +186,7 @@ describe("--protocol and --set", () => {
     const { code, out, err } = await run(["simulate", "talk.yaml", ...set], { files });
     expect({ code, err }).toEqual({
       code: 0,
-      err: "zk-elect: note: fakeProtocol has no use for raft.preVote, raft.heartbeat\n",
+      err: "zk-elect: note: fakeProtocol ignores raft.preVote, raft.heartbeat\n",
     });
     expect(out).toBe((await run(["simulate", "talk.yaml"], { files })).out);
     // What the description itself says to several protocols is no mistake.
@@ -236,12 +236,12 @@ describe("--protocol and --set", () => {
     ],
     [
       ["--rounds", "1"],
-      "--rounds: means nothing in a trace of protocol fakeProtocol; only ZooKeeper's own election has it",
+      "--rounds: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election",
     ],
-    [["--phases"], "--phases: means nothing in a trace of protocol fakeProtocol; only ZooKeeper's own election has it"],
+    [["--phases"], "--phases: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election"],
     [
       ["--server", "1"],
-      "--server: means nothing in a trace of protocol fakeProtocol; only ZooKeeper's own election has it",
+      "--server: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election",
     ],
   ])("%s is refused", async (options, expected) => {
     const told = await problems(["simulate", "talk.yaml", ...options], { files });
@@ -252,15 +252,15 @@ describe("--protocol and --set", () => {
     const told = await problems(["explain", "talk.yaml", option], { files });
     const [name] = option.split("=");
     expect(told).toEqual([
-      `${name}: means nothing in a trace of protocol fakeProtocol; only ZooKeeper's own election has it`,
+      `${name}: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election`,
     ]);
   });
 
   test("change no trace", async () => {
     const stdin = await traceOf(talk);
     expect(await problems(["explain", "--protocol", "zookeeper", "--set", "fakeProtocol.quiet=1"], { stdin })).toEqual([
-      "--protocol: is for a scenario that is to be run; a trace tells what has been",
-      "--set: is for a scenario that is to be run; a trace tells what has been",
+      "--protocol: applies only to a scenario, but the input is a trace or a log",
+      "--set: applies only to a scenario, but the input is a trace or a log",
     ]);
   });
 });

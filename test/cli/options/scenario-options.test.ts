@@ -30,7 +30,7 @@ test("explain takes the flags of simulate, alone and on top of a scenario or a p
 
 test("a trace has been run: flags cannot change it", async () => {
   const stdin = (await run(["simulate", "no-quorum", "--json"])).out;
-  const onlyScenario = "is for a scenario that is to be run; a trace tells what has been";
+  const onlyScenario = "applies only to a scenario, but the input is a trace or a log";
   expect(await problems(["explain", "--zxid", "8", "--fail", "1", "--fail", "2"], { stdin })).toEqual([
     `--zxid: ${onlyScenario}`,
     `--fail: ${onlyScenario}`,
@@ -73,7 +73,7 @@ test("a zxid that an article leaves out is taken as the highest, and that is sai
   const { err, leader, servers } = await traced(...crashed);
   expect([leader, servers[2].zxid]).toEqual([4, "0x3e7"]);
   expect(err).toBe(
-    "zk-elect: note: the last write (zxid) of S3 is not given; taken as 999, the highest of the others\n",
+    "zk-elect: note: the last write (zxid) of S3 is not given; assuming 999, the highest of the others\n",
   );
   const files = { "c.yaml": 'servers: [{ sid: 1, zxid: "-" }, { sid: 2, zxid: 7 }, { sid: 3, zxid: "-" }]' };
   const said = await run(["explain", "c.yaml", "--lang", "zh"], { files });
@@ -83,9 +83,7 @@ test("a zxid that an article leaves out is taken as the highest, and that is sai
 test("zxids written sid:zxid are read as epochs, and a note says how to give them", async () => {
   const { err, leader } = await traced("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
   expect(leader).toBe(5);
-  expect(err).toBe(
-    "zk-elect: note: 3:9 is read as write 9 of epoch 3; if it means S3 with zxid 9, give --zxid 9,8,8\n",
-  );
+  expect(err).toBe("zk-elect: note: 3:9 is read as write 9 of epoch 3; if it means S3 with zxid 9, use --zxid 9,8,8\n");
   expect(await traced("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
   expect((await traced("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");
 });
@@ -93,7 +91,7 @@ test("zxids written sid:zxid are read as epochs, and a note says how to give the
 test("a hexadecimal zxid without its prefix is read as decimal, and a note says so", async () => {
   const { err } = await traced("--servers", "3", "--zxid", "0x100000008,0x100000008,200000001");
   expect(err).toBe(
-    "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in names of log files, write 0x200000001\n",
+    "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in log file names, write 0x200000001\n",
   );
   // The same as 1:8, and many writes of which none looks like the name of a file.
   expect((await traced("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");
@@ -142,7 +140,7 @@ test("what a zoo.cfg turns on and is not simulated is said", async () => {
   const errOf = async (settings: string, ...more: string[]) =>
     (await run(["simulate", "zoo.cfg", ...more], { files: { "zoo.cfg": settings + servers } })).err;
   expect(await errOf("reconfigEnabled=true\noraclePath=/oracle\n", "--zxid", "8")).toBe(
-    "zk-elect: note: oraclePath and reconfigEnabled are ignored: what they turn on is not simulated\n",
+    "zk-elect: note: oraclePath and reconfigEnabled are ignored: these features are not simulated\n",
   );
   expect(await errOf("reconfigEnabled=false\n")).toBe("");
 });

@@ -41,12 +41,12 @@ test("what is suggested follows from what was shown", async () => {
   expect(await notes("simulate")).toEqual([
     "why S2, and why not S4",
     "every vote that was sent",
-    "the same from flags, to change",
+    "the same scenario as flags",
   ]);
   expect(await notes("explain")).toEqual(["what S4 lacked", "if S5 were up", "every comparison"]);
   expect(await notes("simulate late-joiner")).toContain("why S4, and why not S5");
   expect(await notes("simulate deposed-leader")).toContain("why S5");
-  expect(await notes("simulate no-quorum --messages")).toEqual(["why nobody leads"]);
+  expect(await notes("simulate no-quorum --messages")).toEqual(["why there is no leader"]);
 });
 
 test("the same from flags is the same board", async () => {

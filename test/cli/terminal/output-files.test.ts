@@ -48,7 +48,7 @@ test("a compressed file that is cut short is a problem of the file", async () =>
     expect(await inFolder([command, "cut.gz"])).toEqual({
       code: 2,
       out: "",
-      err: "zk-elect: cut.gz: is compressed, and damaged or cut short; copy it again\n",
+      err: "zk-elect: cut.gz: is a damaged or truncated compressed file; copy it again\n",
     });
   }
 });
@@ -76,7 +76,7 @@ describe("-o", () => {
     for (const name of ["trace", "link"]) {
       expect(await inFolder(["table", "trace", "-o", name])).toMatchObject({
         code: 2,
-        err: `zk-elect: ${name}: is read by this command, and would be replaced; nothing was written\n`,
+        err: `zk-elect: ${name}: is also an input of this command and would be overwritten; nothing was written\n`,
       });
       expect(textOf("trace")).toBe(trace);
     }
@@ -151,9 +151,7 @@ test("an output file says which formats there are, and the table of a descriptio
     "a.txt": "something else\n",
   };
   const table = async (file: string) => (await run(["table", file], { files })).err;
-  expect(await table("e.md")).toBe(
-    "zk-elect: e.md: is no trace, but describes a cluster; to run it: zk-elect simulate e.md\n",
-  );
-  expect(await table("a.log")).toContain("a server log; its elections: zk-elect trace a.log");
+  expect(await table("e.md")).toBe("zk-elect: e.md: is a scenario, not a trace; to run it: zk-elect simulate e.md\n");
+  expect(await table("a.log")).toContain("a server log, not a trace; to see its elections: zk-elect trace a.log");
   expect(await table("a.txt")).toContain("a.txt:1: not a trace; expected the header");
 });

@@ -12,12 +12,12 @@ async function problemsOf(command: "simulate" | "table", file: string, text: str
 const notATrace =
   '1: not a trace; expected the header {"type":"trace","version":1,…} first, as zk-elect simulate --json writes it';
 const hexOrPair = 'expected a zxid (an integer, "0x…" or "epoch:counter")';
-const tooLarge = "does not fit 64 bits (0x0 to 0xffffffffffffffff)";
+const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
 describe("a cluster description in YAML", () => {
   test.each<[string, string, string[]]>([
-    ["empty", "", [" is empty; expected a cluster description (JSON, YAML or zoo.cfg)"]],
-    ["blank", "\n \n", [" is empty; expected a cluster description (JSON, YAML or zoo.cfg)"]],
+    ["empty", "", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
+    ["blank", "\n \n", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
     ["a tab for indentation", "servers:\n\t- 1\n", ["2:1: indented with a tab; expected spaces"]],
     [
       "unknown fields",
@@ -39,7 +39,7 @@ describe("a cluster description in YAML", () => {
       'servers:\n  - { sid: 1, epoch: 2, acceptedEpoch: 1 }\n  - { sid: 2, log: ["1:8", "1:7"] }\ncommitted: "1:9"\n',
       [
         "2:40: servers[0].acceptedEpoch: the accepted epoch, 1, is less than the current epoch, 2; a server accepts an epoch before it serves in it",
-        "3:28: servers[1].log[1]: 1:7 stands after 1:8; expected the zxids of a log in ascending order, each once",
+        "3:28: servers[1].log[1]: 1:7 comes after 1:8; expected the log's zxids in ascending order, without duplicates",
         "4:12: committed: 1:9 is committed, but no server has it",
       ],
     ],
@@ -51,7 +51,7 @@ describe("a cluster description in YAML", () => {
     [
       "half of the servers in groups",
       "servers:\n  - { sid: 1, group: 1 }\n  - { sid: 2 }\n",
-      ["3:5: servers[1]: server 2 has no group; when one server names a group, every participant must"],
+      ["3:5: servers[1]: server 2 has no group; if one server has a group, every participant needs one"],
     ],
     [
       "a leader expected that is down",
@@ -87,7 +87,7 @@ describe("a cluster description in JSON", () => {
     [
       "a zxid that most readers of JSON would round",
       '{"servers":[{"sid":1,"zxid":9007199254740993}]}',
-      ['1:29: servers[0].zxid: 9007199254740993 is not exact as a number; write it as a string, "0x20000000000001"'],
+      ['1:29: servers[0].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"'],
     ],
     [
       "zxids that are none",
@@ -114,14 +114,14 @@ describe("a trace", async () => {
     [
       "cut between lines",
       `${header}\n${second}\n`,
-      "2: the trace is cut short after this line; expected a result as the last one",
+      "2: the trace is cut short after this line; expected a result as the last line",
     ],
     [
       "cut inside a line",
       `${header}\n${second.slice(0, 9)}`,
-      "2: not JSON, or cut short; expected one JSON object a line",
+      "2: not JSON, or cut short; expected one JSON object per line",
     ],
-    ["cut inside the header", header.slice(0, 99), "1: not JSON, or cut short; expected one JSON object a line"],
+    ["cut inside the header", header.slice(0, 99), "1: not JSON, or cut short; expected one JSON object per line"],
     ["of another program", '{"event":1}\n{"event":2}\n', notATrace],
     ["a table", "┌────────┐\n", notATrace],
     ["a list", "[1, 2]", notATrace],
@@ -133,11 +133,11 @@ describe("a trace", async () => {
       `${header}\n{"type":"settled","t":"\\u001b[31m"}`,
       String.raw`2: t: expected number, found "\u001b[31m"`,
     ],
-    ["with a header in it", `${header}\n${header}`, "2: a second header; expected one trace"],
+    ["with a header in it", `${header}\n${header}`, "2: a second header; expected only one trace"],
     [
       "with more after its end",
       [...lines, second].join("\n"),
-      `${lines.length + 1}: text after the result, the last line of a trace`,
+      `${lines.length + 1}: unexpected text after the result, which must be the last line`,
     ],
   ])("%s", async (_, text, expected) => {
     expect(await problemsOf("table", "trace.ndjson", text)).toEqual([expected]);
@@ -146,16 +146,16 @@ describe("a trace", async () => {
   test.each([
     "servers: 3\n",
     '{\n  "servers": 3\n}\n',
-  ])("that is a cluster description has a command of its own: %j", async (text) => {
+  ])("that is a scenario has a command of its own: %j", async (text) => {
     expect(await problems(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
-      "a.txt: is no trace, but describes a cluster; to run it: zk-elect simulate a.txt",
+      "a.txt: is a scenario, not a trace; to run it: zk-elect simulate a.txt",
     ]);
     expect(await problems(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}`]);
   });
 
   test("is sent to the command that reads it", async () => {
     expect(await problemsOf("simulate", "trace.ndjson", lines.join("\n"))).toEqual([
-      " is a trace, not a cluster description; zk-elect table prints it, zk-elect explain explains it",
+      " is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
     ]);
   });
 
@@ -206,7 +206,7 @@ describe("a file", () => {
   });
 
   test.each([
-    ["simulate", "-: has more than 5000000 characters, too many for a cluster description"],
+    ["simulate", "-: has more than 5000000 characters, too many for a scenario"],
     ["table", `-:${notATrace}`],
   ])("that never ends is not read to its end by %s", async (command, problem) => {
     async function* endless(): AsyncGenerator<string> {

@@ -76,10 +76,10 @@ describe("the program, asked for simplified Chinese,", () => {
         "zoo.cfg:4:1: group.1: 没有服务器 9；现有服务器 1、2",
       ],
     ],
-    ["simulate empty.yaml", ["empty.yaml: 内容为空，应为集群描述（JSON、YAML 或 zoo.cfg）"]],
+    ["simulate empty.yaml", ["empty.yaml: 内容为空，应为场景描述（JSON、YAML 或 zoo.cfg）"]],
     [
       "simulate trace.ndjson",
-      ["trace.ndjson: 是 trace，不是集群描述；请用 zk-elect table 显示，用 zk-elect explain 解释"],
+      ["trace.ndjson: 是 trace，不是场景描述；请用 zk-elect table 显示，用 zk-elect explain 解释"],
     ],
     ["simulate five-server-restar", ['没有场景或文件 "five-server-restar"；是否想写 five-server-restart？']],
     ["simulate .", [".: 是目录，应为文件"]],
@@ -106,7 +106,7 @@ describe("the program, asked for simplified Chinese,", () => {
     ["schema clustre", ['未知格式 "clustre"；是否想写 cluster？']],
     ["table trace.ndjson", ["trace.ndjson:1: version: 应为 1，实际是 2"]],
     ["table cut.ndjson", ["cut.ndjson:1: 不是 JSON 或被截断，每行应为一个 JSON 对象"]],
-    ["table fields.yaml", ["fields.yaml: 不是 trace，而是集群描述；运行它：zk-elect simulate fields.yaml"]],
+    ["table fields.yaml", ["fields.yaml: 不是 trace，而是场景描述；运行它：zk-elect simulate fields.yaml"]],
     ["table nowhere", ["nowhere: 没有这个文件或目录"]],
     ["simulate observer -o nowhere/new", ["nowhere/new: 没有这个文件或目录"]],
   ])("%s", async (line, expected) => {

@@ -91,17 +91,20 @@ describe("wrong usage", () => {
     ["frobnicate", 'unknown command "frobnicate"; zk-elect help lists the commands'],
     [
       "simulate --servers 3 --weights 1,1,2",
-      'unknown option "--weights"; weight is a field of a cluster description, such as zk-elect scenarios hierarchical-groups prints',
+      'unknown option "--weights"; weight is a field of a scenario file; for an example, run: zk-elect scenarios hierarchical-groups',
     ],
-    ["quorum", 'unknown command "quorum"; the answer: zk-elect rules quorum'],
-    ["raft vs zookeeper", 'unknown command "raft vs zookeeper"; the answer: zk-elect compare raft vs zookeeper'],
+    ["quorum", 'unknown command "quorum"; for an answer, run: zk-elect rules quorum'],
+    [
+      "raft vs zookeeper",
+      'unknown command "raft vs zookeeper"; for an answer, run: zk-elect compare raft vs zookeeper',
+    ],
     [
       "why an odd number --lang en",
-      "unknown command \"why an odd number\"; the answer: zk-elect rules 'why an odd number'",
+      "unknown command \"why an odd number\"; for an answer, run: zk-elect rules 'why an odd number'",
     ],
     [
       "三台服务器依次启动，谁当选",
-      "unknown command \"三台服务器依次启动，谁当选\"; the answer: zk-elect simulate '三台服务器依次启动，谁当选'",
+      "unknown command \"三台服务器依次启动，谁当选\"; for an answer, run: zk-elect simulate '三台服务器依次启动，谁当选'",
     ],
     ["simulate 测试集群的配置", 'no scenario or file "测试集群的配置"; zk-elect scenarios lists the built-in ones'],
     ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
@@ -112,17 +115,17 @@ describe("wrong usage", () => {
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],
     ["simulate --jsno", 'unknown option "--jsno"; did you mean --json?'],
-    ["table --zxid 8", 'unknown option "--zxid"; simulate, explain, compare, quiz have it'],
-    ["simulate --why-not 4", 'unknown option "--why-not"; explain has it'],
-    ["--json simulate", "options stand behind the command: zk-elect simulate --json"],
-    ["--servers 5", "options stand behind the command: zk-elect simulate --servers 5"],
+    ["table --zxid 8", 'unknown option "--zxid"; it belongs to simulate, explain, compare, quiz'],
+    ["simulate --why-not 4", 'unknown option "--why-not"; it belongs to explain'],
+    ["--json simulate", "put options after the command: zk-elect simulate --json"],
+    ["--servers 5", "put options after the command: zk-elect simulate --servers 5"],
     ["simulate --json=yes", 'option "--json" takes no value, found "yes"'],
     ["simulate --file x", 'unknown option "--file"'],
     ["simulate --SERVERS 3", 'unknown option "--SERVERS"; did you mean --servers?'],
-    ["late-joiner", 'unknown command "late-joiner"; to read what is called so: zk-elect simulate late-joiner'],
+    ["late-joiner", 'unknown command "late-joiner"; to use it as input, run: zk-elect simulate late-joiner'],
     [
       "simulate -o json",
-      "--output: json is a format, not a file; say --format json, or ./json for a file of that name",
+      "--output: json is a format, not a file; use --format json, or ./json for a file of that name",
     ],
     ["scenarios -o yaml", '--output: unknown format "yaml"; known: text, json, document, html'],
     ["scenarios nowhere", 'no built-in scenario "nowhere"; zk-elect scenarios lists them'],
@@ -134,34 +137,31 @@ describe("wrong usage", () => {
     ["explain --step 9", "--step: no step 9; the last one is 1"],
     [
       "simulate http://localhost/a.yaml",
-      "http://localhost/a.yaml: is an address, and only files are read; save what it says first: curl -O http://localhost/a.yaml",
+      "http://localhost/a.yaml: is a network address, but only files can be read; save its content to a file first: curl -O http://localhost/a.yaml",
     ],
     [
       "diagnose localhost:2181",
-      "localhost:2181: is an address, and only files are read; save what it says first: echo srvr | nc localhost 2181 > srvr.txt",
+      "localhost:2181: is a network address, but only files can be read; save its content to a file first: echo srvr | nc localhost 2181 > srvr.txt",
     ],
     ["simulate -x", 'unknown option "-x"'],
     ["simulate --it's", `unknown option "--it's"`],
-    ["simulate --zxid", 'option "--zxid <zxids>" argument missing'],
-    ["simulate -o", 'option "-o, --output <file>" argument missing'],
+    ["simulate --zxid", 'option "--zxid <zxids>" needs a value'],
+    ["simulate -o", 'option "-o, --output <file>" needs a value'],
     ["simulate --output=", '--output: expected a file name, found ""'],
     ["simulate 5", 'no scenario or file "5"; did you mean --servers 5?'],
     ["simulate 9,8,8", 'no scenario or file "9,8,8"; did you mean --zxid 9,8,8?'],
     [
       "simulate --servers 3 --title Demo",
-      'unknown option "--title"; title is a field of a cluster description, such as zk-elect scenarios late-joiner prints',
+      'unknown option "--title"; title is a field of a scenario file; for an example, run: zk-elect scenarios late-joiner',
     ],
     [
       "simulate late-joiner -f png",
-      "--format: no png is written; take .svg, which is a picture, too, or .html, whose page has a button that saves a PNG",
+      '--format: cannot write png images; use .svg, or use .html and click "Save as PNG" on the page',
     ],
-    ["simulate --servers 5 --fail 3 5", "several values of an option are joined without blanks: --fail 3,5"],
-    ["simulate late-joiner --zxid 8, 8, 0x7", "several values of an option are joined without blanks: --zxid 8,8,0x7"],
-    ["simulate --partition 1,2 4,5", "several values of an option are joined without blanks: --partition 1,2/4,5"],
-    [
-      "compare --protocols raft, curator",
-      "several values of an option are joined without blanks: --protocols raft,curator",
-    ],
+    ["simulate --servers 5 --fail 3 5", "join the values of an option without spaces: --fail 3,5"],
+    ["simulate late-joiner --zxid 8, 8, 0x7", "join the values of an option without spaces: --zxid 8,8,0x7"],
+    ["simulate --partition 1,2 4,5", "join the values of an option without spaces: --partition 1,2/4,5"],
+    ["compare --protocols raft, curator", "join the values of an option without spaces: --protocols raft,curator"],
     ["simulate --set leader=3", '--set: unknown field "leader"; did you mean --leader 3?'],
     ["simulate --set network.latency=5", '--set: unknown field "network.latency"; did you mean --latency 5?'],
     ["simulate --nodes 5", 'unknown option "--nodes"; did you mean --servers?'],
@@ -169,11 +169,11 @@ describe("wrong usage", () => {
     ["run", 'unknown command "run"; did you mean simulate?'],
     [
       "simulate -o a.png",
-      "--output: no png is written; take .svg, which is a picture, too, or .html, whose page has a button that saves a PNG",
+      '--output: cannot write png images; use .svg, or use .html and click "Save as PNG" on the page',
     ],
     [
       "simulate -o=json",
-      "--output: json is a format, not a file; say --format json, or ./json for a file of that name",
+      "--output: json is a format, not a file; use --format json, or ./json for a file of that name",
     ],
     ["simulate --release 3.9.3", 'unknown option "--release"; did you mean --set release=3.9.3?'],
     [
@@ -188,7 +188,7 @@ describe("wrong usage", () => {
     ["table one two", 'too many arguments for "table"; expected 1 argument but got 2'],
     ["scenarios one two", 'too many arguments for "scenarios"; expected 1 argument but got 2'],
     ["schema cluster trace", 'too many arguments for "schema"; expected 1 argument but got 2'],
-    ["diagnose", "no log named; expected files, directories or patterns, or logs on standard input"],
+    ["diagnose", "no logs given; expected files, directories or patterns, or logs on standard input"],
     ["schema clustre", 'unknown format "clustre"; did you mean cluster?'],
     ["scenarios late-joine", 'no built-in scenario "late-joine"; did you mean late-joiner?'],
     [
@@ -196,17 +196,23 @@ describe("wrong usage", () => {
       '--format: unknown format "xml"; known: table, markdown, csv, ndjson, json, svg, mermaid, html',
     ],
     ["table -f markdwon", '--format: unknown format "markdwon"; did you mean markdown?'],
-    ["simulate --rounds x", '--rounds: expected a round from 1 up, or a range such as 1-2, found "x"'],
-    ["simulate --rounds 0", '--rounds: expected a round from 1 up, or a range such as 1-2, found "0"'],
-    ["simulate --rounds 3-2", '--rounds: expected a round from 1 up, or a range such as 1-2, found "3-2"'],
+    ["simulate --rounds x", '--rounds: expected a round number from 1, or a range such as 1-2, found "x"'],
+    ["simulate --rounds 0", '--rounds: expected a round number from 1, or a range such as 1-2, found "0"'],
+    ["simulate --rounds 3-2", '--rounds: expected a round number from 1, or a range such as 1-2, found "3-2"'],
     ["simulate --server x", '--server: expected server ids such as 1,4, found "x"'],
     ["simulate --server 1,,2", '--server: expected server ids such as 1,4, found "1,,2"'],
     ["simulate --server 9007199254740992", '--server: expected server ids such as 1,4, found "9007199254740992"'],
     ["simulate --server 2,6", "--server: no server 6; servers are 1 to 5"],
     ["simulate -f csv --server 6", "--server: no server 6; servers are 1 to 5"],
-    ["simulate --json --rounds 1", "--rounds and --server narrow tables; a trace is always whole (--format ndjson)"],
-    ["simulate -f json --server 1", "--rounds and --server narrow tables; a trace is always whole (--format json)"],
-    ["simulate --zxid 8", "no servers; give --servers, a file, or the name of a built-in scenario"],
+    [
+      "simulate --json --rounds 1",
+      "--rounds and --server apply only to tables; a trace cannot be filtered (--format ndjson)",
+    ],
+    [
+      "simulate -f json --server 1",
+      "--rounds and --server apply only to tables; a trace cannot be filtered (--format json)",
+    ],
+    ["simulate --zxid 8", "no servers given; pass --servers, a file, or the name of a built-in scenario"],
     ["simulate --servers 2001", "--servers: expected a number of servers from 1 to 2000, found 2001"],
     ["simulate --servers 3 --zxid -1", '--zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1'],
     ["simulate --latency x", '--latency: expected milliseconds such as 1, or a range such as 1-20, found "x"'],
@@ -226,14 +232,14 @@ test("a file that stands behind an option, or in place of a command, is named wi
   const files = { "my.yaml": "servers: 3\n", "zk.log": "" };
   for (const option of ["-f", "--format", "--file", "-i", "--config"]) {
     expect(await problems(["simulate", option, "my.yaml"], { files })).toEqual([
-      "a file stands without an option before it: zk-elect simulate my.yaml",
+      "pass the file as an argument, without an option: zk-elect simulate my.yaml",
     ]);
   }
   expect(await problems(["my.yaml"], { files })).toEqual([
-    'unknown command "my.yaml"; to read what is called so: zk-elect simulate my.yaml',
+    'unknown command "my.yaml"; to use it as input, run: zk-elect simulate my.yaml',
   ]);
   expect(await problems(["zk.log"], { files })).toEqual([
-    'unknown command "zk.log"; to read what is called so: zk-elect diagnose zk.log',
+    'unknown command "zk.log"; to use it as input, run: zk-elect diagnose zk.log',
   ]);
   for (const name of ["@my.yaml", "my", "my.yml", "my.yaml ", "'my.yaml'", ".\\my.yaml"]) {
     const { err, code } = await run(["simulate", name], { files: { ...files, "./my.yaml": "" } });

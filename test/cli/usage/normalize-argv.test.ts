@@ -72,7 +72,7 @@ test("--quiet leaves out notes, and no error", async () => {
 
 test("--server alone shows a server of an example, and a note says so", async () => {
   expect((await run(["simulate", "--server", "5"])).err).toBe(
-    "zk-elect: note: --server 5 shows S5 of an example; an ensemble of your own begins with --servers\n",
+    "zk-elect: note: --server 5 shows S5 in the default example; to define your own ensemble, use --servers\n",
   );
   expect((await run(["simulate", "five-server-restart", "--server", "5"])).err).toBe("");
 });

@@ -79,7 +79,7 @@ test.each([
   const bytes = new Map([[name, text]]);
   const { code, out, err } = await runWith(bytes, ["diagnose", name], { files: { [name]: text } });
   expect({ code, out }).toEqual({ code: 2, out: "" });
-  expect(err).toContain(`${name}: is a ${kind} of ZooKeeper, which holds data`);
+  expect(err).toContain(`${name}: is a ZooKeeper ${kind}, which holds only data`);
 });
 
 test("a file of which the beginning is enough is closed", async () => {

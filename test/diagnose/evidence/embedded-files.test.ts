@@ -102,7 +102,7 @@ test("a table of servers is no log, though states stand in it", async () => {
   const { code, err } = await run(["diagnose", "zk.md"], { files: { "zk.md": table } });
   expect({ code, err }).toEqual({
     code: 2,
-    err: "zk-elect: zk.md: describes a cluster, and is no log; zk-elect explain tells which server it elects\n",
+    err: "zk-elect: zk.md: is a scenario, not a log; use zk-elect explain to see which server it elects\n",
   });
 });
 

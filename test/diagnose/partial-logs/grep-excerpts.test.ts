@@ -78,5 +78,5 @@ test("a log and its copy, one after the other, are one log", async () => {
   const files = changed("leader-crash", (lines) => [...lines, ...lines]);
   expect(await told(files)).toEqual({ code: 0, kinds: [], why: undefined });
   const { err } = await run(["trace", "--list", ...Object.keys(files)], { files });
-  expect(err).toContain("the log begins again here");
+  expect(err).toContain("the log repeats itself from here");
 });

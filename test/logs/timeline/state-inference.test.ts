@@ -38,5 +38,5 @@ test("no reason is reported that the lines do not show", async () => {
   const told = (await elections("rejoin-established", /Notification: /)).map(({ looking }) => looking[0]?.reason);
   expect(told).toEqual(["start", "start", "start", "left", "restart"]);
   const own = `2026-12-24 09:57:48,120 [myid:1] - INFO  [X:Y@1] - Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:1, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x100000002, message format version:0x2, n.config version:0x0\n`;
-  expect((await run(["trace", "-", "--list"], { stdin: own })).out).toMatch(/,120 {2}S1 +still going on/);
+  expect((await run(["trace", "-", "--list"], { stdin: own })).out).toMatch(/,120 {2}S1 +in progress/);
 });

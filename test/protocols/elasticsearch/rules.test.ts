@@ -216,7 +216,7 @@ describe("a description", () => {
     const text =
       "protocol: elasticsearch\nservers: 3\nleader: 1\nelasticsearch: { minimumMasterNodes: 4 }\nsteps: [{ fail: [1] }]\n";
     expect((await problemsOf(text, "a.yaml")).join("\n")).toContain(
-      "elasticsearch.minimumMasterNodes: a master at the start needs 4 master-eligible nodes; there are 3",
+      "elasticsearch.minimumMasterNodes: an initial master needs 4 master-eligible nodes, but the cluster has 3",
     );
   });
 });

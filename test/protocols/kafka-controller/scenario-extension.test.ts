@@ -43,7 +43,7 @@ test("two partitions of one name, and more replicas than servers", () => {
     'kafka-controller.partitions[1].name: the name "a" is taken by partitions[0]',
   );
   expect(() => kafkaControllerExtension.options({ partitions: 1, replicationFactor: 4 }, cluster)).toThrow(
-    "kafka-controller.replicationFactor: 4 replicas of each partition need as many servers; there are 3",
+    "kafka-controller.replicationFactor: 4 replicas of each partition need as many servers, but the cluster has 3",
   );
 });
 

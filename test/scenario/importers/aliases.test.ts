@@ -95,7 +95,7 @@ test("letters have the numbers that they have in the alphabet, and a note says s
   const files = { "a.csv": "node,zxid\nA,8\nB,8\nC,8\n", "b.yaml": "servers: [A, B, C]\nleader: B\n" };
   for (const words of [["a.csv"], ["b.yaml"], ["--servers", "A,B,C", "--leader", "B", "--fail", "A"]]) {
     expect((await run(["simulate", ...words], { files })).err).toBe(
-      "zk-elect: note: A, B and C are S1, S2 and S3 here; of equal votes the larger number wins\n",
+      "zk-elect: note: A, B and C are S1, S2 and S3 here; on a tie, the highest number wins\n",
     );
   }
 });
@@ -146,9 +146,7 @@ test("a counter beside a zxid, and whom a server follows, are no fields of it", 
 
 test("names of hosts beside the ids are not read, and a note says so", async () => {
   const files = { "a.yaml": "servers: [{ host: a, sid: 1 }, { host: b, sid: 2, comment: new }]" };
-  expect((await run(["simulate", "a.yaml"], { files })).err).toBe(
-    'zk-elect: note: "host" and "comment" are not read\n',
-  );
+  expect((await run(["simulate", "a.yaml"], { files })).err).toBe('zk-elect: note: "host" and "comment" are ignored\n');
   expect(await problemsOf("servers: [{ sid: 1, id: 2 }]", "f")).toEqual([
     'f:1:21: servers[0]: unknown field "id"; did you mean sid?',
   ]);
@@ -182,7 +180,7 @@ test("a version stands for the first that does as it", async () => {
 test("who starts all servers in one step may have meant one after another: a note says what it is", async () => {
   const files = { "a.yaml": "servers: 3\nsteps:\n- start: [1, 2, 3]\n", "b.yaml": "servers: 3\nstart: [S1, S2, S3]\n" };
   const note =
-    "zk-elect: note: one start step starts them together; one after another is a step for each, or --start 1,2,3\n";
+    "zk-elect: note: a single start step starts the servers together; to start them in turn, use one step per server or --start 1,2,3\n";
   expect((await run(["simulate", "a.yaml"], { files })).err).toBe(note);
   expect((await run(["simulate", "b.yaml"], { files })).err).toBe(note);
   for (const words of [["repeated-failures"], ["--servers", "3", "--start", "1+2+3"], ["a.yaml", "--start", "1,2,3"]]) {
@@ -194,13 +192,13 @@ test("one step may stand without a list; starts in a row have no form for a step
   const alone = "servers: 5\nleader: 3\nsteps:\n  fail: [3]\n";
   expect(await read(alone)).toEqual(await read("servers: 5\nleader: 3\nsteps: [{ fail: [3] }]"));
   expect(await problemsOf("servers: 3\nsteps: [{ start: '1,2' }]", "f")).toEqual([
-    'f:2:18: steps[0].start: "1,2" may mean together or one after another; together: start: [1, 2]; one after another: a start step for each',
+    'f:2:18: steps[0].start: "1,2" is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn',
   ]);
 });
 
 test("problems stand where they were written", async () => {
   expect(await problemsOf('{"sid":1}\n{"sid":2,"zxid":9007199254740993}\n{"sid":"x"}\n', "f")).toEqual([
-    'f:2:17: [1].zxid: 9007199254740993 is not exact as a number; write it as a string, "0x20000000000001"',
+    'f:2:17: [1].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"',
     'f:3:8: [2].sid: expected a server id, an integer from 0 to 9007199254740991, found "x"',
   ]);
   expect(await problemsOf("servers: { 1: 8, zk2: x }\n", "f")).toEqual([

@@ -71,37 +71,37 @@ test.each([
   [
     "an id that two have",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }, { ZOO_MY_ID: 2 }),
-    "f:4: zoo2 and zoo3 have the same id, 2: give each its own ZOO_MY_ID",
+    "f:4: zoo2 and zoo3 have the same id, 2; give each its own ZOO_MY_ID",
   ],
   [
     "none, or one for another image, which is 1 for all",
     compose({ image: "bitnami/zookeeper", ZOO_MY_ID: 1 }, { image: "bitnami/zookeeper", ZOO_MY_ID: 2 }),
-    "f:3: zoo1 and zoo2 have the same id, 1, as without ZOO_SERVER_ID: give each its own ZOO_SERVER_ID",
+    "f:3: zoo1 and zoo2 have the same id, 1 (the default if ZOO_SERVER_ID is not set); give each its own ZOO_SERVER_ID",
   ],
   [
     "an id that is not in the list",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 4 }),
-    "f:3: zoo2 has the id 4, and its list of servers has only 1, 2 and 3: correct one of them",
+    "f:3: zoo2 has the id 4, but its server list has only 1, 2 and 3; correct the id or the list",
   ],
   [
     "lists that differ",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2, ZOO_SERVERS: hosts.replace(/ server.3.*/, "") }),
-    "f:3: zoo1 and zoo2 have different lists of servers, which differ in S3: make them equal",
+    "f:3: zoo1 and zoo2 have server lists that differ for S3; use the same list everywhere",
   ],
   [
     "a set whose pods all have one id",
     json(set({ image: "zookeeper", env })),
-    "f:16: zk (×3) have the same id, 1, as without ZOO_MY_ID: give each its own ZOO_MY_ID",
+    "f:16: zk (×3) have the same id, 1 (the default if ZOO_MY_ID is not set); give each its own ZOO_MY_ID",
   ],
   [
     "Deployments with one id",
     json(deployment("a", "1"), deployment("b", "1")),
-    "f:49: a and b have the same id, 1: give each its own ZOO_MY_ID",
+    "f:49: a and b have the same id, 1; give each its own ZOO_MY_ID",
   ],
   [
     "more pods than are listed",
     json(set({ image: "zookeeper", command, env }, 5)),
-    "f:12: replicas is 5, and the list of servers has 3 of these pods: make them equal",
+    "f:12: replicas is 5, but the server list names 3 of these pods; make the two numbers match",
   ],
 ])("containers are no ensemble with %s", async (_, text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([problem]);
@@ -112,7 +112,7 @@ test.each([
     "may be elsewhere",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
     "S1, S2 and S3 start: S3 becomes the leader.",
-    "note: no container of the file is S3, taken to run elsewhere; if not: --start 1+2",
+    "note: the file has no container for S3, so it is assumed to run elsewhere; if not, use --start 1+2",
   ],
   [
     "is a pod that its set does not have",
@@ -195,10 +195,10 @@ test("what an operator makes of its own kinds of objects", async () => {
 
 test("what has no ensemble in it says so in one line", async () => {
   expect(await problemsOf("services:\n  a:\n    image: zookeeper\n", "f")).toEqual([
-    "f: no server.N line; a server that stands alone holds no election",
+    "f: no server.N line; a standalone server holds no election",
   ]);
   expect(await problemsOf("apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n", "f")).toEqual([
-    'f:1:1: expected a cluster description, an object with the field servers, found an object with "apiVersion", "kind", "metadata"',
+    'f:1:1: expected a scenario, an object with the field servers, found an object with "apiVersion", "kind", "metadata"',
   ]);
   expect(await problemsOf(json(set({ image: "zookeeper" }, 0)), "f")).toEqual([
     "f:12:1: servers: expected a number of servers from 1 to 2000, found 0",

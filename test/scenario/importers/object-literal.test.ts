@@ -29,18 +29,18 @@ test("None of Python is null", async () => {
 
 describe("one line says what is wrong with", () => {
   test("TOML and properties", async () => {
-    const problem = 'f.properties:1:9: "=" behind servers; expected YAML, "servers: "';
+    const problem = 'f.properties:1:9: "=" after servers; expected YAML syntax, "servers: "';
     expect(await problemsOf("servers = 3\nleader = 2\n", "f.properties")).toEqual([problem]);
     expect(await problemsOf("leader = 3\n[[servers]]\nsid = 1\n", "f")).toEqual([
-      'f:1:8: "=" behind leader; expected YAML, "leader: "',
+      'f:1:8: "=" after leader; expected YAML syntax, "leader: "',
     ]);
   });
 
   test("a zoo.cfg with what a server would pass over, or take for a value", async () => {
     const config = "tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2 # the second\nleader=2\n#server.3=c:1:2\n";
     expect(await problemsOf(config, "zoo.cfg")).toEqual([
-      "zoo.cfg:3:1: server.2: a comment behind a value is part of the value; put it on a line of its own",
-      "zoo.cfg:4:1: leader: is no setting of a zoo.cfg; a flag can say it, or a cluster description",
+      "zoo.cfg:3:1: server.2: a comment after a value becomes part of the value; move it to its own line",
+      "zoo.cfg:4:1: leader: is not a zoo.cfg setting; use a flag or a scenario file instead",
     ]);
   });
 });

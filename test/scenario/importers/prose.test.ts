@@ -193,7 +193,7 @@ test.each([
 
 test("a text that says more than is read is refused where that begins", async () => {
   const story = Array.from({ length: 101 }, () => "S3 fails.\nS3 restarts.").join("\n");
-  const problem = "say more than 200 things of the servers";
+  const problem = "has more than 200 statements about the servers";
   expect(await problemsOf(`${table}S3 is the leader.\n${story}`, "f")).toEqual([expect.stringContaining(problem)]);
   expect(await problemsOf(`5 servers, leader 3.\n${story}`, "f")).toEqual([expect.stringContaining(problem)]);
 });

@@ -35,7 +35,7 @@ test.each([
 
 test("of numbers in brackets it must be clear which is which", async () => {
   expect(await problemsOf("S1: (7, 8, 1)\nS2: (7, 8, 1)\n", "f")).toEqual([
-    'f:1:1: expected the names of the columns first, such as (epoch, zxid, sid), found "S1: (7, 8, 1)"',
+    'f:1:1: expected a header row, such as (epoch, zxid, sid), found "S1: (7, 8, 1)"',
   ]);
   expect(await problemsOf("S1: (2, 8)\nS2: (2, 8)\n", "f")).toHaveLength(1);
 });

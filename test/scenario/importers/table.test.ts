@@ -84,7 +84,7 @@ test("columns of something else are named, and do no harm", async () => {
   const files = { "a.csv": "sid,host,zxid,Remarks\n1,a,8,old\n2,b,7,\n3,c,7,\n", "b.csv": "sid,zxid\n1,8\n2,7\n3,7\n" };
   const { out, err } = await run(["simulate", "a.csv"], { files });
   expect(out).toBe((await run(["simulate", "b.csv"], { files })).out);
-  expect(err).toBe('zk-elect: note: "host" and "Remarks" are not read\n');
+  expect(err).toBe('zk-elect: note: "host" and "Remarks" are ignored\n');
 });
 
 test("who leads in the table is the leader", async () => {
@@ -112,7 +112,7 @@ test("cells of which the value is not known, or that are empty where others have
     "f:3:1: epoch: expected an integer from 0 to 4294967295, found nothing",
   ]);
   // Cells that came one below another.
-  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" stands for/);
+  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" means the highest/);
 });
 
 test("who is down in the table has failed under a leader, and has not started without one", async () => {
@@ -151,7 +151,7 @@ test("problems stand in their cells", async () => {
     'f:4:1: expected a row with a cell for each column, found "quorum: 1"',
   ]);
   expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
-    "f:5:2: a second table; expected one in a file",
+    "f:5:2: a second table; expected only one per file",
   ]);
   expect(await problemsOf(",S1,S2\nzxid,8,x\n", "f")).toEqual([
     'f:2:8: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
@@ -161,9 +161,7 @@ test("problems stand in their cells", async () => {
   ]);
   expect(await problemsOf(",sid,zxid\n0,1,8\n1,2,8\n", "f")).toEqual([]);
   expect(await problemsOf("sid,zxid,zxid\n1,8,9\n", "f")).toEqual(['f:1:10: field "zxid" is given twice']);
-  expect(await problemsOf("1,8\n2,8\n", "f")).toEqual([
-    'f:1:1: expected the names of the columns first, such as sid,zxid, found "1,8"',
-  ]);
+  expect(await problemsOf("1,8\n2,8\n", "f")).toEqual(['f:1:1: expected a header row, such as sid,zxid, found "1,8"']);
 });
 
 const server = fc.record({
@@ -263,5 +261,5 @@ test("a state may have several words, and another one is told what there is", as
 test("names that say another number than the column of ids are told", async () => {
   const files = { "a.md": "| 服务器 | myid | zxid |\n|--|--|--|\n| A | 3 | 5 |\n| B | 1 | 5 |\n| zk2 | 2 | 7 |\n" };
   const { err } = await run(["simulate", "a.md"], { files });
-  expect(err).toBe("zk-elect: note: A and B are S3 and S1 here; of equal votes the larger number wins\n");
+  expect(err).toBe("zk-elect: note: A and B are S3 and S1 here; on a tie, the highest number wins\n");
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { problemsOf } from "../helpers.ts";
 
-const expected = "1:1: expected a cluster description, an object with the field servers, found";
+const expected = "1:1: expected a scenario, an object with the field servers, found";
 const inWords = (line: string) =>
-  `1:1: expected a cluster description (YAML, JSON, a table or zoo.cfg), found "${line}"; a question in words is asked with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
+  `1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "${line}"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
 
 const kraft = (servers: string) =>
-  `is of a Kafka without ZooKeeper (KRaft), whose controllers elect by Raft; to see how: zk-elect simulate --servers ${servers} --protocol raft`;
+  `configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
 
 /** Texts that are no cluster description, and the one line that is said of each. */
 const others: { [what: string]: readonly [text: string, problem: string] } = {
@@ -19,12 +19,12 @@ const others: { [what: string]: readonly [text: string, problem: string] } = {
   "many settings": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
   "a web page": [
     "<!DOCTYPE html>\n<html><pre>servers: 5</pre></html>\n",
-    "is a web page or XML, not a cluster description; save its text alone",
+    "is a web page or XML, not a scenario; save it as plain text",
   ],
-  XML: ["<cluster><server/></cluster>", "is a web page or XML, not a cluster description; save its text alone"],
+  XML: ["<cluster><server/></cluster>", "is a web page or XML, not a scenario; save it as plain text"],
   "an answer to srvr": [
     "Zookeeper version: 3.8.4, built on 2024-02-12 22:16 UTC\nLatency min/avg/max: 0/0.0/0\nZxid: 0x1\nMode: follower\n",
-    "is what a server says of itself, not a cluster description; zk-elect diagnose tells what is wrong with it",
+    "is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
   "Kafka without ZooKeeper, by its server.properties": [
     "process.roles=broker,controller\ncontroller.quorum.voters=4@a:9093,5@b:9093,6@c:9093\n",
@@ -41,7 +41,7 @@ const others: { [what: string]: readonly [text: string, problem: string] } = {
   "the same for a chart": ["kraft:\n  enabled: true\n", kraft("3")],
   "an answer to mntr": [
     "zk_version\t3.8.4\nzk_server_state\tleader\n",
-    "is what a server says of itself, not a cluster description; zk-elect diagnose tells what is wrong with it",
+    "is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
 };
 
@@ -50,7 +50,7 @@ test.each(Object.entries(others))("%s is told in one line", async (_, [text, pro
 });
 
 test("a program is no text", async () => {
-  expect(await problemsOf("\x7fELF\x02\0\0\0\ufffd", "f")).toEqual(["f: is no text"]);
+  expect(await problemsOf("\x7fELF\x02\0\0\0\ufffd", "f")).toEqual(["f: is not a text file"]);
 });
 
 describe("one line for one mistake", () => {

@@ -64,7 +64,7 @@ test.each([
 
 test("a column of numbers that may be zxids is not passed over where there are no others", async () => {
   expect(await problemsOf("sid,data\n1,8\n2,7\n", "f")).toEqual([
-    'f:1:5: are these numbers zxids? Then call the column zxid; else leave "data" out',
+    'f:1:5: are these numbers zxids? If so, rename the column to zxid; otherwise remove "data"',
   ]);
   expect(await problemsOf("sid,data,zxid\n1,8,8\n2,7,7\n", "f")).toEqual([]);
   expect(await problemsOf("sid,client port\n1,2181\n2,2181\n", "f")).toEqual([]);

@@ -75,13 +75,13 @@ syncLimit=0
       'zoo.cfg:5:1: server.2: expected host:port:port[:participant|observer][;[address:]clientPort], found "c:2888"',
       "zoo.cfg:6:1: group.1: no server 9; servers are 1, 2",
       "zoo.cfg:6:1: group.1: server 1 is in this group twice",
-      "zoo.cfg:7:1: group.2: server 1 is in group 1 already",
+      "zoo.cfg:7:1: group.2: server 1 is already in group 1",
       'zoo.cfg:7:1: group.2: expected a server id, found "y"',
-      "zoo.cfg:8:1: group.2: group 2 is already there",
+      "zoo.cfg:8:1: group.2: group 2 is already defined",
       'zoo.cfg:9:1: group.z: expected a group number from 0 to 9007199254740991 after "group."',
       "zoo.cfg:10:1: weight.7: no server 7; servers are 1, 2",
       'zoo.cfg:11:1: weight.1: expected an integer from 0 to 2147483647, found "x"',
-      "zoo.cfg:12:1: weight.1: server 1 has a weight already",
+      "zoo.cfg:12:1: weight.1: server 1 already has a weight",
       "zoo.cfg:13:1: syncLimit: expected ticks, an integer from 1 to 1000000, found 0",
     ]);
   });
@@ -89,11 +89,11 @@ syncLimit=0
   test.each([
     [
       "server.1=a:1:2\nserver.2=b:1:2\nweight.2=3\n",
-      "zoo.cfg:3:1: weight.2: a weight counts only with groups; give every participant a group",
+      "zoo.cfg:3:1: weight.2: weights apply only with groups; give every participant a group",
     ],
     [
       "server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1\n",
-      "zoo.cfg:2:1: server.2: server 2 has no group; when one server names a group, every participant must",
+      "zoo.cfg:2:1: server.2: server 2 has no group; if one server has a group, every participant needs one",
     ],
     [
       "group.1=1:2\nserver.1=a:1:2\nserver.2=b:1:2:observer\n",
@@ -103,10 +103,10 @@ syncLimit=0
       "server.1=a:1:2:observer\n",
       "zoo.cfg:1:1: server.1: every server is an observer; expected at least one participant",
     ],
-    ["clientPort=2181\n", "zoo.cfg: no server.N line; a server that stands alone holds no election"],
+    ["clientPort=2181\n", "zoo.cfg: no server.N line; a standalone server holds no election"],
     [
       "tickTime=2000\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n",
-      'zoo.cfg:2:1: dynamicConfigFile: the servers are in another file, "/conf/zoo.cfg.dynamic"; give that one',
+      'zoo.cfg:2:1: dynamicConfigFile: the servers are listed in another file, "/conf/zoo.cfg.dynamic"; pass that file instead',
     ],
   ])("%s", async (text, problem) => {
     expect(await problemsOf(text, "zoo.cfg")).toEqual([problem]);

@@ -25,13 +25,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '- { sid: 6, log: [0, 1, "1:0", "1:1"] }',
     ].join("\n"),
     problems: [
-      "2:26: servers[0].log[1]: 1:7 stands after 1:8; expected the zxids of a log in ascending order, each once",
-      "3:26: servers[1].log[1]: 1:7 stands after 1:7; expected the zxids of a log in ascending order, each once",
+      "2:26: servers[0].log[1]: 1:7 comes after 1:8; expected the log's zxids in ascending order, without duplicates",
+      "3:26: servers[1].log[1]: 1:7 comes after 1:7; expected the log's zxids in ascending order, without duplicates",
       "4:26: servers[2].log[1]: expected 1:8 after 1:7, found 1:9",
       "5:26: servers[3].log[1]: expected 2:1 as the first transaction of epoch 2, found 2:2",
-      "6:26: servers[4].log[1]: 1:2 stands after 2:1; expected the zxids of a log in ascending order, each once",
-      "7:19: servers[5].log[0]: 0 is no transaction; the first one of an epoch has counter 1",
-      "7:25: servers[5].log[2]: 1:0 is no transaction; the first one of an epoch has counter 1",
+      "6:26: servers[4].log[1]: 1:2 comes after 2:1; expected the log's zxids in ascending order, without duplicates",
+      "7:19: servers[5].log[0]: 0 is not a transaction; the first transaction of an epoch has counter 1",
+      "7:25: servers[5].log[2]: 1:0 is not a transaction; the first transaction of an epoch has counter 1",
     ],
   },
   "logs that are none": {
@@ -39,18 +39,18 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     problems: [
       '2:18: servers[0].log: expected a list of zxids such as ["1:7", "1:8"], found 8',
       '3:19: servers[1].log[0]: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1',
-      "3:23: servers[1].log[1]: 18446744073709551616 does not fit 64 bits (0x0 to 0xffffffffffffffff)",
+      "3:23: servers[1].log[1]: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",
       '3:45: servers[1].log[2]: expected a zxid (an integer, "0x…" or "epoch:counter"), found "8"',
       '3:50: servers[1].log[3]: expected a zxid (an integer, "0x…" or "epoch:counter"), found a list',
     ],
   },
   "a zxid that is not the last of the log": {
     text: 'servers: [{ sid: 1, zxid: 8, log: ["1:7", "1:8"] }]',
-    problems: ["1:27: servers[0].zxid: 8 is not where its log ends; expected 1:8, or no zxid beside the log"],
+    problems: ["1:27: servers[0].zxid: 8 is not the last zxid in the server's log; expected 1:8, or omit zxid"],
   },
   "a zxid beside an empty log that is not the snapshot's": {
     text: 'servers: [{ sid: 1, zxid: "1:6", log: [], snapshot: "1:5" }]',
-    problems: ["1:27: servers[0].zxid: 1:6 is not where its log ends; expected 1:5, or no zxid beside the log"],
+    problems: ["1:27: servers[0].zxid: 1:6 is not the last zxid in the server's log; expected 1:5, or omit zxid"],
   },
   "snapshots of what the server does not have": {
     text: 'servers:\n- { sid: 1, zxid: "1:8", snapshot: "1:9" }\n- { sid: 2, log: ["1:8"], snapshot: "2:0" }',
@@ -82,7 +82,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '- { sid: 4, zxid: "1:8", role: observer }',
       'committed: "1:8"',
     ].join("\n"),
-    problems: ["6:12: committed: 1:8 is committed, but only on 1 of 3 participants; 2 are a quorum"],
+    problems: ["6:12: committed: 1:8 is committed, but only on 1 of 3 participants; a quorum is 2"],
   },
   "a committed proposal that the leader in office does not have": {
     text: 'servers: [{ sid: 1, zxid: "1:8" }, { sid: 2, zxid: "1:8" }, { sid: 3, zxid: "1:7" }]\nleader: 3\ncommitted: "1:8"',
@@ -125,9 +125,9 @@ test("in JSON a large zxid is text, wherever it stands", async () => {
   const [large, hex] = ["9007199254740993", '"0x20000000000001"'];
   const text = `{"servers":[{"sid":1,"log":[${large}],\n"snapshot":${large}}],\n"committed":${large}}`;
   expect(await problemsOf(text, "c.json")).toEqual([
-    `c.json:1:29: servers[0].log[0]: ${large} is not exact as a number; write it as a string, ${hex}`,
-    `c.json:2:12: servers[0].snapshot: ${large} is not exact as a number; write it as a string, ${hex}`,
-    `c.json:3:13: committed: ${large} is not exact as a number; write it as a string, ${hex}`,
+    `c.json:1:29: servers[0].log[0]: ${large} loses precision as a number; write it as a string, ${hex}`,
+    `c.json:2:12: servers[0].snapshot: ${large} loses precision as a number; write it as a string, ${hex}`,
+    `c.json:3:13: committed: ${large} loses precision as a number; write it as a string, ${hex}`,
   ]);
 });
 

@@ -20,14 +20,14 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     problems: [
       "4:20: network.slow[0].to: no server 7; servers are 1 to 3",
       "5:5: network.slow[1]: a link from a server to itself; expected two servers",
-      "6:5: network.slow[2]: no end of the link is named; expected from, to, or both",
-      "7:5: network.slow[3]: says nothing of the link; expected latency, loss, or both",
+      "6:5: network.slow[2]: the link names no server; expected from, to, or both",
+      "7:5: network.slow[3]: the link has no settings; expected latency, loss, or both",
       "8:25: network.slow[4].latency: expected [min, max] with min at most max, found [9, 5]",
-      "9:9: network.cut[0]: no end of the link is named; expected from, to, or both",
+      "9:9: network.cut[0]: the link names no server; expected from, to, or both",
       "9:13: network.cut[1]: a link from a server to itself; expected two servers",
       "9:49: network.cut[2].between[1]: no server 8; servers are 1 to 3",
       "11:15: steps[0].cut[0].to: no server 9; servers are 1 to 3",
-      "11:20: steps[0].cut[1]: no end of the link is named; expected from, to, or both",
+      "11:20: steps[0].cut[1]: the link names no server; expected from, to, or both",
     ],
   },
   "fields of the wrong shape": {

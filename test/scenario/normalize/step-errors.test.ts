@@ -19,9 +19,9 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     problems: [
       '3:3: steps[0]: unknown step "explode"; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command',
       '4:3: steps[1]: unknown step "strat"; did you mean start?',
-      "5:3: steps[2]: no action; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command",
-      "6:3: steps[3]: no action; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command",
-      "7:3: steps[4]: fail and heal in one step; write a step for each",
+      "5:3: steps[2]: the step has no action; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command",
+      "6:3: steps[3]: the step has no action; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command",
+      "7:3: steps[4]: fail and heal in one step; use one step per action",
       '8:3: steps[5]: expected a step such as { fail: [3] }, found "fail"',
       '9:16: steps[6]: unknown field "fro"; did you mean for?',
       '10:3: steps[7]: unknown step "crash"; did you mean fail?',
@@ -86,7 +86,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "writes that reach an observer": {
     text: "servers: [{ sid: 1 }, { sid: 2 }, { sid: 4, role: observer }]\nsteps:\n- write: { n: 1, reach: [2, 4] }",
     problems: [
-      "3:29: steps[0].write.reach[1]: server 4 is an observer and gets no proposals; they go to participants: 1, 2",
+      "3:29: steps[0].write.reach[1]: server 4 is an observer and gets no proposals; only participants do: 1, 2",
     ],
   },
   "steps that cannot happen": {
@@ -109,13 +109,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     problems: [
       "4:10: steps[0].fail[0]: no server 9; servers are 1 to 3",
       "4:16: steps[0].fail[2]: server 1 is in this list twice",
-      "5:10: steps[1].fail[0]: server 1 is down already",
+      "5:10: steps[1].fail[0]: server 1 is already down",
       "6:11: steps[2].pause[0]: server 1 is down",
       "7:13: steps[3].restart[0]: server 3 has not crashed; it is up",
       "8:12: steps[4].resume[0]: server 3 is not paused",
       "9:19: steps[5].partition[0][1]: no server 7; servers are 1 to 3",
       "9:27: steps[5].partition[1][1]: server 2 is in this list twice",
-      "11:11: steps[7].pause[0]: server 3 is paused already",
+      "11:11: steps[7].pause[0]: server 3 is already paused",
       "12:13: steps[8].restart[0]: server 3 has not crashed; use resume",
       "14:12: steps[10].resume[0]: server 3 is down; use restart",
     ],
@@ -137,12 +137,12 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     ].join("\n"),
     problems: [
       "3:13: steps[0].restart[0]: server 1 has not crashed; use start",
-      "4:11: steps[1].start[0]: server 1 is up already",
+      "4:11: steps[1].start[0]: server 1 is already up",
       "5:11: steps[2].pause[0]: server 2 has not started",
       "6:12: steps[3].resume[0]: server 3 has not started",
-      "7:11: steps[4].start[0]: server 1 is up already",
+      "7:11: steps[4].start[0]: server 1 is already up",
       "9:11: steps[6].start[0]: server 1 has crashed; use restart",
-      "10:11: steps[7].start[0]: server 2 is up already",
+      "10:11: steps[7].start[0]: server 2 is already up",
       "12:19: expect.leader: server 3 is down after the last step and cannot lead",
     ],
   },

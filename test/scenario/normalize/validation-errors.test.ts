@@ -6,20 +6,20 @@ import { knownFields } from "../known-fields.ts";
 const cases: { [what: string]: { text: string; problems: string[] } } = {
   "no content": {
     text: "\n# only a comment\n",
-    problems: [" is empty; expected a cluster description (JSON, YAML or zoo.cfg)"],
+    problems: [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
   },
   "a null document": {
     text: "---\n",
-    problems: ["1:4: expected a cluster description, an object with the field servers, found nothing"],
+    problems: ["1:4: expected a scenario, an object with the field servers, found nothing"],
   },
   "a list": {
     text: "- 1",
-    problems: ["1:1: expected a cluster description, an object with the field servers, found a list"],
+    problems: ["1:1: expected a scenario, an object with the field servers, found a list"],
   },
   "a sentence": {
     text: "some servers",
     problems: [
-      '1:1: expected a cluster description (YAML, JSON, a table or zoo.cfg), found "some servers"; a question in words is asked with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
+      '1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "some servers"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
     ],
   },
   "no servers": {
@@ -74,11 +74,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "- { sid: 7, zxid: }",
     ].join("\n"),
     problems: [
-      '2:19: servers[0].zxid: "0x1ffffffffffffffff" does not fit 64 bits (0x0 to 0xffffffffffffffff)',
+      '2:19: servers[0].zxid: "0x1ffffffffffffffff" does not fit in 64 bits (0x0 to 0xffffffffffffffff)',
       '3:19: servers[1].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1',
       '4:19: servers[2].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "8a"',
       '5:19: servers[3].zxid: "5000000000:1": epoch and counter are 32 bits each (0 to 4294967295)',
-      "6:19: servers[4].zxid: 18446744073709551616 does not fit 64 bits (0x0 to 0xffffffffffffffff)",
+      "6:19: servers[4].zxid: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",
       '7:19: servers[5].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found 1.5',
       '8:19: servers[6].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found nothing',
     ],
@@ -112,13 +112,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "a weight without groups, an observer's group": {
     text: "servers:\n- { sid: 2, weight: 3 }\n- { sid: 3, role: observer, group: 1 }",
     problems: [
-      "2:21: servers[0].weight: a weight counts only with groups; give every participant a group",
+      "2:21: servers[0].weight: weights apply only with groups; give every participant a group",
       "3:36: servers[1].group: server 3 is an observer; only participants have a group",
     ],
   },
   "participants without a group": {
     text: "servers:\n- { sid: 1, group: 1 }\n- { sid: 2 }\n- { sid: 3 }\n- { sid: 4, role: observer }",
-    problems: ["3:3: servers[1]: servers 2, 3 have no group; when one server names a group, every participant must"],
+    problems: ["3:3: servers[1]: servers 2, 3 have no group; if one server has a group, every participant needs one"],
   },
   "only observers": {
     text: "servers:\n- { sid: 4, role: observer }\nleader: 4\nexpect: { leader: 4 }",
@@ -138,7 +138,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "a leader in office that starts": {
     text: "servers: 3\nleader: 2\nsteps:\n- start: [2]",
     problems: [
-      "2:9: leader: server 2 leads before the first step, yet steps[0] starts it; leave out steps[0], or the leader",
+      "2:9: leader: server 2 is the initial leader, so it is already up, but steps[0] starts it; remove steps[0] or the leader",
     ],
   },
   "bad network and timing": {
@@ -200,7 +200,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "two documents": {
     text: "servers: 3\n---\nservers: 4\n",
-    problems: ["2:1: a second YAML document; expected one cluster description in a file"],
+    problems: ["2:1: a second YAML document; expected only one scenario per file"],
   },
   "broken YAML": {
     text: "servers:\n\t- sid: 1\n",
@@ -208,17 +208,17 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "an alias of nothing": {
     text: "servers: *all",
-    problems: ["1:10: a text that begins with * needs quotation marks"],
+    problems: ["1:10: a value that begins with * must be quoted"],
   },
   "an alias inside itself": {
     text: "servers: &all [*all]",
-    problems: ["1:1: not valid YAML: an alias stands inside its own anchor"],
+    problems: ["1:1: not valid YAML: an alias refers to the node that contains it"],
   },
   "aliases for aliases": {
     text: [..."abcdefgh"]
       .map((name, index, all) => `${name}: &${name} [${Array(9).fill(index ? `*${all[index - 1]}` : "1")}]`)
       .join("\n"),
-    problems: ["1:1: not valid YAML: aliases stand for aliases too often"],
+    problems: ["1:1: not valid YAML: too many nested aliases"],
   },
   "brackets without end": { text: `servers: ${"[".repeat(5000)}`, problems: ["1:74: more than 64 levels deep"] },
   "dashes without end": { text: "- ".repeat(5000), problems: ["1:1: more than 64 levels deep"] },

@@ -154,7 +154,7 @@ test("pasted notifications are read as a log, of the server whose vote comes fir
   const log = heard(3, "LOOKING", 3, 5) + heard(1, "FOLLOWING", 2, 3) + heard(2, "LEADING", 2, 3);
   const { code, out, err } = await run(["explain", "pasted.txt"], { files: { "pasted.txt": log } });
   expect(code).toBe(0);
-  expect(err).toContain("taken for the log of S3");
+  expect(err).toContain("assumed to be the log of S3");
   expect(out).toContain("S2 leads");
   expect(out).toContain("S3  still looking when the trace ends");
 });

@@ -39,7 +39,7 @@ test("a livelock is reported after a few cycles, and the expectation decides the
     ["simulate", "--messages"],
   ]) {
     const { out } = await run([...argv, "c.yaml"], { files });
-    expect(out.replace(/\s+/g, " ")).toContain("the same comes again every 604 ms");
+    expect(out.replace(/\s+/g, " ")).toContain("this repeats forever, once every 604 ms");
   }
 });
 

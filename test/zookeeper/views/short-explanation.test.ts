@@ -99,7 +99,7 @@ test("a trace that is cut short says so", async () => {
   const lines = linesOf(await readScenario("servers: 5", "test"));
   const text = await explained(lines.slice(0, 40));
   expect(text).toMatch(/^Nobody leads where the trace breaks off\./);
-  expect(text).toContain("The trace is cut after line 40; this is the story up to there.");
+  expect(text).toContain("The trace is cut after line 40; this explanation covers only that part.");
   expect(text).not.toContain("Why");
 });
 
