@@ -158,7 +158,7 @@ async function runsAgain(browser) {
   check((await leaders(page)).join() === "S1", `with zxid 9 the page shows ${await leaders(page)}, not S1`);
   await page.selectOption(".trial select", "S2");
   check(!(await page.$(".trial [role=alert]")), "a link that is cut is refused");
-  await page.click(".trial button:has-text('Mend')");
+  await page.click(".trial button:has-text('Restore')");
   await page.close();
 }
 
