@@ -1,11 +1,9 @@
-/**
- * zk-elect as a library: what the commands do, for programs.
- */
+/** The public API of the zk-elect library, which offers the main commands as functions. */
 
 import { setErrorFormatter } from "./errors/default-messages.ts";
 import { formatErrorCode } from "./locales/format-error.ts";
 
-// What is wrong is found without words; the messages of this library's errors are English.
+// The core reports errors as language-independent codes. The library formats them in English.
 setErrorFormatter(formatErrorCode);
 
 export type { RunEvent } from "./app/protocols/run-event.ts";

@@ -1,6 +1,6 @@
 /**
- * What `--json` prints, by the names that `zk-elect schema` has for it. The build makes the JSON Schemas from these types
- * (`src/build/schema-maker.mjs`): the comments here, and in the files that they come from, are what users read there.
+ * The types of the JSON documents, keyed by their names in `zk-elect schema`. The build generates the JSON Schemas from
+ * these types (`src/build/schema-maker.mjs`), so their comments become user documentation.
  */
 
 import type { DiagnosisDocument } from "../diagnose/report/format.ts";
@@ -20,12 +20,12 @@ import type { LessonDocument, LessonsDocument } from "./teaching/lessons.ts";
 import type { QuizDocument } from "./teaching/quiz-format.ts";
 import type { RulesDocument } from "./teaching/rules.ts";
 
-/** As `--json` has what was released without them. */
+/** A document without `type` and `version`, as `--json` prints it for compatibility with release 0.1. */
 type Untyped<T> = Omit<T, "type" | "version">;
 type Told<F extends Fact> = ProtocolExplanationDocument<F> | ProtocolExplanationJson<F>;
 
 export interface Documents {
-  /** explain: why an election ended as it did */
+  /** The output of explain: why an election ended as it did */
   readonly explanation:
     | ExplanationDocument
     | Told<RaftFact>
@@ -33,22 +33,22 @@ export interface Documents {
     | Told<CuratorFact>
     | Told<RaceFact>
     | Told<KafkaFact>;
-  /** diagnose: what is wrong with an ensemble */
+  /** The output of diagnose: the problems found in an ensemble */
   readonly diagnosis: DiagnosisDocument;
-  /** compare: the same failure under several protocols */
+  /** The output of compare: the same failure under several protocols */
   readonly comparison: ComparisonDocument;
-  /** trace --list: the elections in logs; with --json the list alone */
+  /** The output of trace --list: the elections in the logs. With --json, only the array is printed */
   readonly elections: ElectionsDocument | ElectionsDocument["elections"];
-  /** trace --replay: whether servers did what the protocol would have them do */
+  /** The output of trace --replay: whether the logged votes match the election algorithm */
   readonly replay: ReplayDocument | Untyped<ReplayDocument>;
-  /** quiz: questions about an election */
+  /** The output of quiz: questions about an election */
   readonly quiz: QuizDocument;
-  /** learn: all lessons */
+  /** The output of learn: the list of lessons */
   readonly lessons: LessonsDocument;
-  /** learn N: one of them */
+  /** The output of learn N: one lesson */
   readonly lesson: LessonDocument;
-  /** rules: the rules of the election, a term, or what is often said and wrong */
+  /** The output of rules: the election rules, a term, or common misunderstandings */
   readonly rules: RulesDocument | Untyped<RulesDocument>;
-  /** scenarios: the built-in scenarios; with --json the list alone */
+  /** The output of scenarios: the built-in scenarios. With --json, only the array is printed */
   readonly scenarios: ScenariosDocument | ScenariosDocument["scenarios"];
 }

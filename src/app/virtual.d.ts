@@ -1,5 +1,5 @@
 declare module "virtual:document-schemas" {
-  /** JSON Schemas, by the names that `Documents` has. */
+  /** The generated JSON Schemas, keyed by the property names of `Documents`. */
   const schemas: Readonly<Record<string, object>>;
   export default schemas;
 }

@@ -40,8 +40,7 @@ function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)
 const nowhere: Sink = { write: () => {}, isTTY: false, columns: undefined };
 
 /**
- * The whole program: reads its arguments, does what they ask through `io`, and returns the exit code (0 done,
- * 1 done with a negative verdict, 2 wrong usage or bad input, 3 a bug).
+ * Runs the program and returns its exit code (see `exitCode`). All input and output goes through the given platform.
  *
  * @param words the arguments, without the interpreter and the script
  */

@@ -19,16 +19,16 @@ const formats = ["text", "markdown", "csv", "json"] as const;
 /** The options of `zk-elect compare`, under the same names. */
 export interface CompareOptions extends TextOptions, Pick<ScenarioOptions, "set"> {
   readonly format?: (typeof formats)[number];
-  /** Default: all that have a use for the scenario. */
+  /** The protocols to compare. Default: every protocol that can run the scenario. */
   readonly protocols?: string | readonly string[];
-  /** Run each so often, with one seed after another. */
+  /** The number of runs per protocol, with consecutive seeds. */
   readonly runs?: number;
 }
 
 /**
- * The same cluster and the same failure under several protocols, as `zk-elect compare` prints it.
+ * Runs the same cluster and failure under several protocols, and returns the output of `zk-elect compare`.
  *
- * @throws InputError for what is wrong with the scenario or the options, and for a protocol that was asked for and cannot run it
+ * @throws InputError for an invalid scenario or option, or if a protocol named in the options cannot run the scenario
  */
 export async function compare(scenario: Scenario, options: CompareOptions = {}): Promise<string> {
   const { protocols, runs } = options;
@@ -49,7 +49,7 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
   return formatComparison(comparison, systems, format === "text" ? "table" : format, () => style);
 }
 
-/** A list, or its names with commas between them, as the command line has them. */
+/** Parses and validates protocol names, given as an array or as a comma-separated string. */
 function protocolsNamed(protocols: string | readonly string[]): readonly string[] {
   const names = [protocols].flat().flatMap((name) => String(name).split(","));
   const unknown = names.filter((name) => !comparableProtocolNames.includes(name));

@@ -34,13 +34,13 @@ export interface ExplainOptions extends TextOptions, ScenarioOptions {
   readonly source?: boolean;
 }
 
-/** A scenario, or a run: of one, or of real servers. */
+/** The input of `table` and `explain`: a scenario, or a trace of a simulation or of real logs. */
 export type Subject = Scenario | Run;
 
 /**
- * The board of an election, as `zk-elect simulate` and `zk-elect table` print it.
+ * Renders the board of an election, as `zk-elect simulate` and `zk-elect table` print it.
  *
- * @throws InputError for what is wrong with the scenario or the options
+ * @throws InputError for an invalid scenario or option
  */
 export async function table(subject: Subject, options: TableOptions = {}): Promise<string> {
   const format = validateFormat(options.format ?? "text", tableFormats);
@@ -61,10 +61,10 @@ export async function table(subject: Subject, options: TableOptions = {}): Promi
 }
 
 /**
- * Why an election ended as it did, as `zk-elect explain` prints it.
+ * Explains why an election ended as it did, like `zk-elect explain`.
  *
- * @returns with `format: "json"` the facts, as text
- * @throws InputError for what is wrong with the scenario or the options
+ * @returns the explanation, or a JSON string of the facts with `format: "json"`
+ * @throws InputError for an invalid scenario or option
  */
 export async function explain(subject: Subject, options: ExplainOptions = {}): Promise<string> {
   const format = validateFormat(options.format ?? "text", explainFormats);
@@ -101,7 +101,7 @@ function isRun(subject: Subject): subject is Run {
   return typeof subject === "object" && subject !== null && "events" in subject && "header" in subject;
 }
 
-/** An option of the command line that says only whether. */
+/** Converts a boolean to the form of a command-line flag: true or undefined. */
 function flag(wanted: boolean | undefined): true | undefined {
   return wanted ? true : undefined;
 }

@@ -11,18 +11,18 @@ import { createStyle } from "./style.ts";
 
 /** The options of `zk-elect trace`. */
 export interface TraceLogsOptions {
-  /** Everything in the logs, not just the last elections. */
+  /** Include every election in the logs, not only the last ones. */
   readonly all?: boolean;
-  /** Only this one; the first is 1. */
+  /** Include only the election with this number, starting at 1. */
   readonly election?: number;
-  /** Of times that do not say theirs: minutes are `60_000`, or an IANA name. Default UTC. */
+  /** The time zone of timestamps that have none: an IANA name, or an offset from UTC in ms. Default: UTC. */
   readonly zone?: Zone;
 }
 
 /**
- * The elections in logs of real servers as a trace, which can be explained and drawn like a simulated one.
+ * Converts the elections in server logs to a trace, which `explain` and `table` accept like a simulated one.
  *
- * @throws InputError when there is no server's log among the files, and no such election in them
+ * @throws InputError if no file is a server log, or if the requested election does not exist
  */
 export async function traceLogs(files: Files, { all, election, zone = 0 }: TraceLogsOptions = {}): Promise<Run> {
   checkFiles(files);
@@ -54,9 +54,9 @@ export interface DiagnoseOptions extends TextOptions {
 }
 
 /**
- * What is wrong with an ensemble, by its logs, configurations and myid files, as `zk-elect diagnose` prints it.
+ * Diagnoses an ensemble from its logs, configurations and myid files, and returns the output of `zk-elect diagnose`.
  *
- * @throws InputError when none of the files is one of these
+ * @throws InputError if no file has anything to diagnose
  */
 export async function diagnose(files: Files, options: DiagnoseOptions = {}): Promise<string> {
   const { zone = 0 } = options;
@@ -76,7 +76,7 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
   return formatDiagnosis(diagnosis, format, () => style);
 }
 
-/** @throws InputError when there is none */
+/** @throws InputError if no files were given */
 function checkFiles(files: Files): void {
   if (Object.keys(files ?? {}).length === 0) throw new InputError([{ path: "files", fault: ["emptyFile"] }]);
 }

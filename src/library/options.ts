@@ -1,33 +1,43 @@
-/** Options of programs, which types cannot hold to what they say: checked as the command line checks its own. */
+/**
+ * Options that the library functions share. They are validated at run time, because JavaScript callers can pass
+ * anything.
+ */
 
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../locales/languages.ts";
 import { isMapping } from "../parsers/plain-data.ts";
 
-/** How text is to look. */
+/** Options for text output. */
 export interface TextOptions {
-  /** Default English. */
+  /** The output language. Default: English. */
   readonly language?: Language;
-  /** Columns; default 80. */
+  /** The line width in columns. Default: 80. */
   readonly width?: number;
-  /** Nothing but ASCII, apart from what the scenario's own texts hold. */
+  /** Use only ASCII symbols. Text from the scenario itself is not converted. */
   readonly ascii?: boolean;
 }
 
-/** @throws InputError for a format that is none of these */
+/**
+ * Returns the format unchanged.
+ *
+ * @throws InputError if it is not one of the known formats
+ */
 export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
   if (known.includes(format)) return format;
   throw new InputError([{ path: "format", fault: unknownNameErrorCode("format", String(format), known) }]);
 }
 
-/** As `--set`, one or several; or as an object, `{ "raft.preVote": true }` or `{ raft: { preVote: true } }`. */
+/**
+ * Settings as for `--set`: a `name=value` string, an array of them, or an object such as `{ "raft.preVote": true }` or
+ * `{ raft: { preVote: true } }`.
+ */
 export type Settings = string | readonly string[] | { readonly [name: string]: unknown };
 
 /**
- * The same as `--set` has it.
+ * Converts settings to a list of `name=value` strings.
  *
- * @throws InputError for what is neither
+ * @throws InputError if the value is not a string, an array or an object
  */
 export function normalizeSettings(set: Settings): readonly string[] {
   if (typeof set === "string") return [set];

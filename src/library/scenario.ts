@@ -1,4 +1,4 @@
-/** What a program can name a cluster by. */
+/** The ways in which a library caller can specify a scenario. */
 import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
 import { InputError } from "../errors/input-error.ts";
 import { pathToLocation } from "../errors/path.ts";
@@ -11,10 +11,10 @@ import { serializeCluster } from "../scenario/normalize/serialize.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { normalizeSettings, type Settings } from "./options.ts";
 
-/** A zxid: 64 bits as one number, or `"0x100000008"`, or `"1:8"` for epoch and counter. */
+/** A zxid: a 64-bit number, a hexadecimal string such as `"0x100000008"`, or `"1:8"` for epoch and counter. */
 export type ZxidText = number | bigint | string;
 
-/** A server of a description; everything but `sid` may be left out. */
+/** A server in a scenario. Only `sid` is required. */
 export interface ServerDescription {
   readonly sid: number;
   readonly zxid?: ZxidText;
@@ -28,19 +28,22 @@ export interface ServerDescription {
   readonly group?: number;
 }
 
-/** One direction of a link, or of those of all servers, or both directions of one. */
+/**
+ * A network link. `from` and `to` give one direction, and an omitted end means all servers. `between` gives both
+ * directions.
+ */
 export interface LinkDescription {
   readonly from?: number;
   readonly to?: number;
   readonly between?: readonly [number, number];
 }
 
-/** A step of a description, such as `{ fail: [3] }`. */
+/** A scenario step, such as `{ fail: [3] }`. */
 export type StepDescription = Readonly<Record<string, unknown>>;
 
-/** A cluster description as a plain object, with the fields that JSON and YAML descriptions have. */
+/** A scenario as a plain object, with the same fields as a JSON or YAML scenario file. */
 export interface ClusterDescription {
-  /** A count, for sids from 1, or the servers one by one, each as its sid or with what it has. */
+  /** The number of servers (their sids start at 1), or a list of sids or server objects. */
   readonly servers: number | readonly (number | ServerDescription)[];
   readonly title?: LocalizedText;
   readonly source?: string;
@@ -64,23 +67,25 @@ export interface ClusterDescription {
   };
   readonly timing?: Partial<Timing>;
   readonly expect?: { readonly leader: number | null };
-  /** What it says to a single protocol, in a field of the protocol's name. */
+  /** Protocol-specific options, in a field named after the protocol. */
   readonly [protocol: string]: unknown;
 }
 
-/** The name of a built-in scenario, a description, or a cluster that was read before. */
+/** The name of a built-in scenario, a scenario object, or a cluster from `readScenario` or `builtin`. */
 export type Scenario = string | ClusterDescription | Cluster;
 
-/** As `--protocol` and `--set`. */
+/** Options that correspond to `--protocol` and `--set`. */
 export interface ScenarioOptions {
-  /** Run it under this protocol, whichever it was meant for. */
+  /** The protocol to run, overriding the one in the scenario. */
   readonly protocol?: string;
-  /** Options of protocols, and the timing: `["raft.preVote=true", "timing.tickTime=1000"]`, or as an object. */
+  /**
+   * Protocol and timing settings, such as `["raft.preVote=true", "timing.tickTime=1000"]`, or the same as an object.
+   */
   readonly set?: Settings;
 }
 
 /**
- * The cluster that a scenario means.
+ * Resolves a scenario to a validated cluster, with the options applied.
  *
  * @throws InputError with every problem and its path
  */
@@ -104,10 +109,10 @@ function plain(scenario: ClusterDescription | Cluster): Description {
   return canonicalize({ data: defined(scenario, mostNested), faults: [], place: pathToLocation });
 }
 
-/** Descriptions are not nested so deeply. */
+/** Maximum depth at which undefined fields are removed. Valid scenarios are shallower. */
 const mostNested = 10;
 
-/** The same without fields that are undefined: programs write such for what they leave out. */
+/** Returns a deep copy without the fields whose value is undefined, which callers use for omitted fields. */
 function defined(value: unknown, levels: number): unknown {
   if (typeof value !== "object" || value === null || levels === 0) return value;
   if (Array.isArray(value)) return value.map((item) => defined(item, levels - 1));
@@ -115,7 +120,7 @@ function defined(value: unknown, levels: number): unknown {
   return Object.fromEntries(given.map(([name, field]) => [name, defined(field, levels - 1)]));
 }
 
-/** Whether it has been read, and every default is filled in. */
+/** Returns whether a scenario is an already validated cluster, with all defaults filled in. */
 function isCluster(scenario: Scenario): scenario is Cluster {
   if (!isMapping(scenario) || !Array.isArray(scenario.servers) || !Array.isArray(scenario.steps)) return false;
   const [server] = scenario.servers as readonly Partial<Server>[];

@@ -9,15 +9,14 @@ import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /**
- * Runs a scenario's steps under ZooKeeper's election.
+ * Simulates a scenario under ZooKeeper's election.
  *
- * The same scenario gives the same events and the same result, on any machine: time is virtual, and chance comes from
- * the scenario's seed.
+ * The result is deterministic on every machine: time is virtual, and all randomness comes from the scenario's seed.
  *
- * @param emit given each event as it happens; without it the run is faster by what telling costs
- * @returns the last line of a trace: who leads, and what every server came to
- * @throws InputError for what is wrong with the scenario, and when it does not settle within the limit on events
- * @throws RangeError for a scenario of another protocol, which must be loaded first: `run` does
+ * @param emit called with each event as it happens; omitting it makes the run faster
+ * @returns the last line of the trace: the leader and the final state of every server
+ * @throws InputError if the scenario is invalid or does not settle within the event limit
+ * @throws RangeError for a scenario of another protocol; use `run` for those
  */
 export function simulate(scenario: Scenario, emit?: (event: TraceEvent) => void): ResultEvent {
   const cluster = resolveCluster(scenario);
@@ -27,7 +26,7 @@ export function simulate(scenario: Scenario, emit?: (event: TraceEvent) => void)
   return simulateZooKeeper(cluster, emit);
 }
 
-/** A whole trace: what happened, and what it came to. */
+/** A complete trace: its header, its events and its result. */
 export interface Run<Event = AnyEvent, Result = AnyResult> {
   readonly header: Header;
   readonly events: readonly Event[];
@@ -35,9 +34,9 @@ export interface Run<Event = AnyEvent, Result = AnyResult> {
 }
 
 /**
- * Runs a scenario under its protocol, whichever that is.
+ * Simulates a scenario under its protocol and returns the complete trace.
  *
- * @throws InputError for what is wrong with the scenario or the options
+ * @throws InputError for an invalid scenario or option
  */
 export async function run(scenario: Scenario, options: ScenarioOptions = {}): Promise<Run<RunEvent>> {
   const cluster = resolveCluster(scenario, options);
@@ -48,13 +47,13 @@ export async function run(scenario: Scenario, options: ScenarioOptions = {}): Pr
 }
 
 /**
- * Runs a cluster's steps under another protocol than it may be meant for.
+ * Simulates a cluster under the named protocol, overriding the cluster's own.
  *
- * @param name of the protocol, such as `raft`
- * @param emit given each event as it happens
- * @returns the last line of a trace
- * @throws InputError when the protocol has no use for this cluster
- * @throws RangeError when there is no such protocol
+ * @param name the protocol, such as `raft`
+ * @param emit called with each event as it happens
+ * @returns the last line of the trace
+ * @throws InputError if the protocol cannot run this cluster
+ * @throws RangeError if there is no such protocol
  */
 export async function simulateProtocol(
   name: string,

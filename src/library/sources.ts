@@ -8,7 +8,7 @@ import { withMinFirstChunk } from "../text/encoding.ts";
 
 type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 
-/** Files by their names, which say what is a myid file, and which server a log is of. */
+/** File contents, keyed by file name. The names help to identify myid files and the server that wrote each log. */
 export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
 /** Opens one of the files. Reading it throws an InputError if there is no such file, or if it is not text or gzipped text. */

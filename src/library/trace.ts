@@ -5,13 +5,12 @@ import type { AnyLine } from "../trace/format/protocol-events.ts";
 import type { Run } from "./simulate.ts";
 
 /**
- * Reads a trace of any protocol, NDJSON or a JSON array, as it comes in. Lines of unknown type are skipped.
+ * Streams the lines of a trace of any protocol, from NDJSON or a JSON array. Lines of unknown type are skipped.
  *
- * @template Line what its lines are; for ZooKeeper's own, nothing need be said
- * @param chunks the text in pieces of any size
- * @returns the header, the events and, last, the result
- * @throws TraceError at the first line that is no part of a trace, and at the end of one that is cut short; all lines
- *   before it have been handed out then
+ * @template Line the type of the lines; the default fits ZooKeeper's own election
+ * @param chunks the text in chunks of any size
+ * @returns the header, the events and finally the result
+ * @throws TraceError at the first invalid line, or at the end of a truncated trace, after yielding all earlier lines
  */
 export async function* readTrace<Line extends AnyLine = Header | TraceEvent | ResultEvent>(
   chunks: AsyncIterable<string> | Iterable<string>,
@@ -23,7 +22,7 @@ export async function* readTrace<Line extends AnyLine = Header | TraceEvent | Re
   }
 }
 
-/** A whole trace as NDJSON, as `simulate --json` writes it. */
+/** Serializes a complete trace as NDJSON, as `simulate --json` writes it. */
 export function traceText({ header, events, result }: Run): string {
   return [header, ...events, result].map(encodeLine).join("");
 }

@@ -2,7 +2,7 @@ import type { ErrorCode } from "../errors/error-codes.ts";
 import { en } from "./en/errors.ts";
 import { type ErrorMessages, formatByCode } from "./shared/error-catalog.ts";
 
-/** What is wrong as one sentence; in English for those who do not ask for a language. */
+/** Formats an error code as a message, in English unless another catalogue is given. */
 export function formatErrorCode(fault: ErrorCode, problems: ErrorMessages = en): string {
   return formatByCode(problems, fault);
 }

@@ -1,4 +1,4 @@
-/** The texts of a language by what they are about. */
+/** Accessors for each group of shared messages in a given language. */
 import type { TableCatalog } from "./en/tables.ts";
 import { type Language, sharedMessagesOf } from "./languages.ts";
 
@@ -14,7 +14,7 @@ export const protocolBoardMessagesOf = (language: Language) => sharedMessagesOf(
 export const protocolMessagesOf = (language: Language) => sharedMessagesOf(language).protocol;
 export const helpTopicsOf = (language: Language) => sharedMessagesOf(language).topics;
 
-/** The texts of the tables, and which language they are in. */
+/** The table messages of one language, together with that language's code. */
 export interface TableMessages extends TableCatalog {
   readonly language: Language;
 }

@@ -1,20 +1,20 @@
 /**
- * The languages there are, a line each. To add one, add its folder and its line here; nothing else names languages.
- * Where a protocol has no words in a language, it speaks what that falls back to.
+ * The registry of languages. To add a language, add its folder and an entry here. A protocol that has no messages in a
+ * language uses that language's fallback.
  */
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** A module with the texts of a language; one of simplified Chinese has them in traditional characters, too. */
+/** A module that exports one language's messages. A simplified Chinese module also exports the traditional version. */
 interface Spoken<Texts> {
   readonly texts: Texts;
   readonly traditional?: Texts;
 }
 
 interface Line<Code> {
-  /** What `--lang` and POSIX locales call it, these without what follows a dot or an @. The last line that fits counts. */
+  /** Matches the language's names in `--lang` and POSIX locales, without a charset or modifier. The last match wins. */
   readonly called: RegExp;
-  /** Absent: its texts are those that it falls back to, in its script. */
+  /** The language's messages. If absent, the fallback's messages are used, converted to `script`. */
   readonly texts?: Spoken<en.SharedMessages>;
   readonly fallback?: Code;
   readonly script?: "traditional";
@@ -26,7 +26,7 @@ const languageLines = lines({
   "zh-TW": { called: /^zh([-_]Hant([-_]\w+)?|[-_](TW|HK|MO))$/i, fallback: "zh-CN", script: "traditional" },
 });
 
-/** The languages there are, by their BCP 47 names. */
+/** A supported language, as a BCP 47 tag. */
 export type Language = keyof typeof languageLines;
 
 export const languages = Object.keys(languageLines) as readonly Language[];
@@ -35,27 +35,27 @@ function lines<Code extends string>(all: Readonly<Record<Code, Line<NoInfer<Code
   return all;
 }
 
-/** The language that is called so: `zh` and `zh_CN` are zh-CN. */
+/** Returns the language that a name refers to, or undefined. For example, `zh` and `zh_CN` both give zh-CN. */
 export function parseLanguageName(name: string): Language | undefined {
   return languages.findLast((language) => languageLines[language].called.test(name));
 }
 
-/** The language of a POSIX locale, such as `zh_TW.UTF-8`; English for one that is not known. */
+/** Returns the language of a POSIX locale such as `zh_TW.UTF-8`, or English if it is not supported. */
 export function languageOfLocale(locale: string): Language {
   const [name = ""] = locale.split(/[.@]/);
   const [withoutRegion = ""] = name.split(/[-_]/);
   return parseLanguageName(name) ?? parseLanguageName(withoutRegion) ?? "en";
 }
 
-/** The texts that all protocols share. */
+/** Returns the messages that all protocols share, in the given language. */
 export function sharedMessagesOf(language: Language): en.SharedMessages {
   return speak(language, (code) => languageLines[code].texts, en);
 }
 
 /**
- * The words of one protocol.
+ * Creates a function that returns a protocol's messages in a language, following fallbacks if needed.
  *
- * @param words by language: a module each, and English at least
+ * @param words one module per language; English is required
  */
 export function createMessageLookup<Texts>(
   words: { readonly en: Spoken<Texts> } & { readonly [Code in Language]?: Spoken<Texts> },

@@ -1,8 +1,8 @@
-/** What a reader does to the cluster: each change is a step more, or another last write. */
+/** A change that the user makes on the page: an additional step, or a different zxid for a server. */
 export type Change =
   | { readonly kind: "fail" | "restart" | "pause" | "resume"; readonly sid: number }
   | { readonly kind: "zxid"; readonly sid: number; readonly zxid: string }
-  /** The two no longer reach each other; all others do. */
+  /** Cuts the link between two servers in both directions. */
   | { readonly kind: "cut"; readonly sid: number; readonly to: number }
   | { readonly kind: "heal" };
 
@@ -12,7 +12,9 @@ interface Described {
   readonly leader?: number | null;
 }
 
-/** The description with these changes, in their order. What it expected no longer holds. */
+/**
+ * Returns a scenario with the changes applied in order. Its `expect` field is dropped, because it may no longer hold.
+ */
 export function applyPageChanges(description: unknown, changes: readonly Change[]): unknown {
   if (changes.length === 0) return description;
   const { expect: _, ...cluster } = description as Described & { readonly expect?: unknown };
@@ -29,7 +31,8 @@ export function applyPageChanges(description: unknown, changes: readonly Change[
     if (change.kind !== "cut") return [{ [change.kind]: [change.sid] }];
     return [{ cut: [{ between: [change.sid, change.to] }] }];
   });
-  // Without steps and without a leader everybody starts; a step more would take that away.
+  // A scenario without steps or a leader starts all servers implicitly. Adding a step disables that, so start them
+  // explicitly.
   const start = cluster.steps || cluster.leader != null ? [] : [{ start: servers.map(({ sid }) => sid) }];
   return {
     ...cluster,

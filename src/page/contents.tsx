@@ -2,13 +2,13 @@ import type { PageMessages } from "../render/film/page-data.ts";
 
 interface Props {
   readonly title: string;
-  /** Where each begins: the scene's number, from 0. */
+  /** The label of each step and the zero-based index of its first scene. */
   readonly steps: readonly { readonly label: string; readonly number: number }[];
   readonly words: PageMessages;
   readonly onOpen: (scene: number) => void;
 }
 
-/** A long story opens at the list of what happened. */
+/** The table of contents that is shown first if an animation has many steps. */
 export function Contents({ title, steps, words, onOpen }: Props) {
   return (
     <div class="page contents">

@@ -1,4 +1,4 @@
-/** ZooKeeper's election for the page: the program's own simulation and film, without what a page does not need. */
+/** The in-browser simulator: a small bundle of ZooKeeper's election and the animation builder. */
 
 import { setErrorFormatter } from "../errors/default-messages.ts";
 import { pathToLocation } from "../errors/path.ts";

@@ -11,7 +11,7 @@ export interface Films {
   readonly error: string | undefined;
 }
 
-/** The films that came with the page; of a changed cluster, or another one, those of a new run. */
+/** Supplies the page's animations: the embedded ones, or new ones simulated for a changed or different scenario. */
 export class FilmProvider {
   readonly #data: PageData;
   #last: PageData["films"];
@@ -21,12 +21,14 @@ export class FilmProvider {
     this.#last = data.films;
   }
 
-  /** What is shown, for the program's other commands. */
+  /** Returns the NDJSON trace of the changed scenario, for the user to download. */
   traceOf(description: unknown, changes: readonly Change[]): string {
     return globalThis.zkElectEngine?.trace(applyPageChanges(description, changes)) ?? "";
   }
 
-  /** Where no election can be run, the films of before, and why. */
+  /**
+   * Returns the animations of the changed scenario. If the simulation fails, returns the previous ones and the error.
+   */
   filmsOf(description: unknown, changes: readonly Change[]): Films {
     const engine = globalThis.zkElectEngine;
     if (!engine || (changes.length === 0 && !this.#data.scenarios))

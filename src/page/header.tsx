@@ -1,4 +1,4 @@
-/** What is shown, and in which language. */
+/** The page header: the title, and the selectors for the scenario, the step and the language. */
 import type { PageData, PageMessages } from "../render/film/page-data.ts";
 
 interface Props {
@@ -6,9 +6,9 @@ interface Props {
   readonly language: string;
   readonly words: PageMessages;
   readonly title: string;
-  /** A scenario's name, or the number of a lesson, from 1. */
+  /** The name of the current scenario, or the number of the current lesson, starting at 1. */
   readonly shown: string | number | undefined;
-  /** Where steps of the film begin, from scene 0, and which of them is shown. */
+  /** The label of each step and the zero-based index of its first scene. */
   readonly steps: readonly { readonly label: string; readonly number: number }[];
   readonly scene: number;
   readonly onShow: (what: string | number) => void;

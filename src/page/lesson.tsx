@@ -1,4 +1,4 @@
-/** What a lesson says before its election plays, and what it asks afterwards. */
+/** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/film/page-data.ts";
 
@@ -21,13 +21,13 @@ export function LessonText({ lesson: { heading, lines }, words, onNext }: Props 
   );
 }
 
-/** One after another: the next one comes when one is answered. */
+/** Shows a lesson's questions, revealing each one after the previous one is answered. */
 export function Questions({
   lesson: { heading, questions },
   words,
   onNext,
 }: Props & { readonly onNext: (() => void) | undefined }) {
-  /** What was chosen, by question. */
+  /** The index of the chosen answer for each answered question. */
   const [given, setGiven] = useState<readonly number[]>([]);
   const shown = questions.slice(0, given.length + 1);
   const right = given.filter((choice, at) => questions[at]?.choices[choice]?.isRight).length;

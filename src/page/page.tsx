@@ -14,20 +14,23 @@ import { ServerDetails } from "./server-details.tsx";
 import { useSize } from "./size.ts";
 import { WhatIfPanel } from "./what-if-panel.tsx";
 
-/** How long a scene stays when it plays by itself: as long as its caption takes to read, in ms. */
+/** Returns how long autoplay shows a scene, in ms, based on the length of its caption. */
 function readingMs({ caption }: Film["scenes"][number]): number {
   return 1400 + caption.length * 45;
 }
 
-/** The address carries the moment, so that a link is one: `#show=partition&scene=5&server=4&lang=zh-CN`. */
+/**
+ * Parses the URL fragment, which stores the current view so that it can be linked:
+ * `#show=partition&scene=5&server=4&lang=zh-CN`.
+ */
 function fromAddress(): URLSearchParams {
   return new URLSearchParams(location.hash.slice(1));
 }
 
-/** More steps than this are listed first, unless the address names a scene. */
+/** An animation with more steps than this opens at a table of contents, unless the URL names a scene. */
 const mostSteps = 12;
 
-/** An election that plays: one thought a scene, at the reader's pace. */
+/** The root component: plays an election scene by scene, with lessons and what-if controls. */
 export function Page({ data }: { readonly data: PageData }) {
   const [language, setLanguage] = useState(fromAddress().get("lang") ?? data.language);
   const [at, setAt] = useState(Math.max(0, Number(fromAddress().get("scene") ?? 1) - 1));
@@ -35,9 +38,9 @@ export function Page({ data }: { readonly data: PageData }) {
   const [isListed, setListed] = useState(!fromAddress().has("scene"));
   const [isPlaying, setPlaying] = useState(false);
   const [isAsking, setAsking] = useState(false);
-  /** The scene behind which the reader is being asked. */
+  /** The index of the scene at which a quiz question is open, or -1. */
   const [askedAt, setAskedAt] = useState(-1);
-  /** Of the question that led to this scene. */
+  /** The feedback on the last answer, and the index of the scene that shows it. */
   const [verdict, setVerdict] = useState<{ readonly at: number; readonly text: string | undefined } | undefined>(
     undefined,
   );
@@ -61,14 +64,17 @@ export function Page({ data }: { readonly data: PageData }) {
   const setChosen = (to: number | undefined) =>
     setServer(to === undefined ? undefined : shortName(film?.columns[to] ?? ""));
   const go = (to: number) => setAt(Math.max(0, Math.min(last, to)));
-  // From where it then is: keys may come faster than scenes are drawn.
+  // Use the latest state, because key presses can arrive faster than scenes are rendered.
   const move = (by: number) => setAt((now) => Math.max(0, Math.min(last, Math.min(now, last) + by)));
 
   const next =
     isAsking && film && scene && words ? createSceneQuestion(film, scene, film.scenes[index + 1], words) : undefined;
   const question = askedAt === index ? next : undefined;
   const isRead = lesson !== undefined && part === "text";
-  /** First asks, then shows; a lesson has questions behind its last scene. */
+  /**
+   * Advances the page. In quiz mode, it asks the question first. After a lesson's last scene, it opens the lesson's
+   * questions.
+   */
   const forward = () => {
     if (isRead) setPart("film");
     else if (next && !question) setAskedAt(index);
@@ -100,7 +106,7 @@ export function Page({ data }: { readonly data: PageData }) {
     };
     history.replaceState(null, "", `#${new URLSearchParams(moment)}`);
   }, [index, language, server, hasContents, shown, isRead]);
-  // As soon as a scene is drawn, a key goes on from there.
+  // A layout effect installs the handler synchronously, so a key press never sees a stale scene.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement) return;
@@ -251,7 +257,7 @@ export function Page({ data }: { readonly data: PageData }) {
   );
 }
 
-/** What the address names, else what the page opens with. */
+/** Returns the scenario or lesson to open: the one in the URL, or else the page's default. */
 function firstShown({ scenarios, lessons, lesson }: PageData): string | number | undefined {
   const named = fromAddress().get("show") ?? "";
   if (scenarios?.some(({ name }) => name === named)) return named;
@@ -259,7 +265,7 @@ function firstShown({ scenarios, lessons, lesson }: PageData): string | number |
   return all[Number(named) - 1] ? Number(named) : (lesson ?? scenarios?.[0]?.name);
 }
 
-/** As the address has a server: S4 is 4. */
+/** Converts a server name to its form in the URL: "S4" becomes "4". */
 function shortName(name: string): string {
   return name.replace(/^S(?=\d+$)/, "");
 }

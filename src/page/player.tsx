@@ -1,9 +1,9 @@
-/** Begins the page with the data that stands in it. */
+/** The entry point of the page: reads the embedded data and renders the root component. */
 import { render } from "preact";
 import type { PageData } from "../render/film/page-data.ts";
 import { Page } from "./page.tsx";
 
-/** Long films are packed: gzip, as base64. */
+/** Parses the embedded page data. Large data is stored as base64-encoded gzip. */
 async function dataOf(script: HTMLElement): Promise<PageData> {
   const text = script.textContent ?? "";
   if (script.dataset["packed"] === undefined) return JSON.parse(text);

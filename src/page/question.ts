@@ -1,17 +1,17 @@
 import type { Film, Scene } from "../render/film/film.ts";
 import type { PageMessages } from "../render/film/page-data.ts";
 
-/** What a reader is asked before a scene is shown; the scene itself has the answer, and says why. */
+/** A question that the user answers before the next scene reveals and explains the answer. */
 export interface Question {
   readonly text: string;
   readonly choices: readonly string[];
   readonly answer: string;
 }
 
-/** More are a list, and no question. */
+/** Maximum number of choices in a question. */
 const mostChoices = 5;
 
-/** Undefined where the next scene answers nothing that can be guessed. */
+/** Creates a question about the next scene, or returns undefined if that scene has nothing to predict. */
 export function createSceneQuestion(
   film: Film,
   scene: Scene,

@@ -1,4 +1,4 @@
-/** The scene that is shown as a PNG, twice as large as on the page, with its caption above. */
+/** Downloads the current scene as a PNG at twice its size, with the caption above it. */
 import { colours } from "../render/picture/colours.ts";
 import { saveAs, toSafeFileName } from "./save.ts";
 
@@ -10,7 +10,7 @@ export function savePng(title: string, caption: string): void {
   const [width, height] = [picture.width.baseVal.value, picture.height.baseVal.value];
   const copy = picture.cloneNode(true) as SVGSVGElement;
   copy.setAttribute("xmlns", "http://www.w3.org/2000/svg");
-  // A picture alone sees no style of the page.
+  // A standalone SVG image cannot use the page's CSS, so embed the styles.
   const style = document.createElementNS("http://www.w3.org/2000/svg", "style");
   style.textContent = `text{font-family:system-ui,sans-serif}${isDark ? darkRules() : ""}`;
   copy.prepend(style);

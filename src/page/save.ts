@@ -1,4 +1,4 @@
-/** Puts a file into the reader's downloads. */
+/** Makes the browser download a URL under the given file name. */
 export function saveAs(name: string, address: string): void {
   const link = document.createElement("a");
   link.download = name;
@@ -12,7 +12,7 @@ export function saveText(name: string, text: string): void {
   URL.revokeObjectURL(address);
 }
 
-/** A title without what file systems do not take. */
+/** Converts a title to a file name by replacing everything except letters and digits with hyphens. */
 export function toSafeFileName(title: string): string {
   return title.replace(/[^\p{L}\p{N}]+/gu, "-");
 }

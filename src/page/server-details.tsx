@@ -1,4 +1,7 @@
-/** What the scene is about, or the server that the reader has chosen: two votes compared, field by field. */
+/**
+ * The side panel for the selected server, or else the scene's receiver: its vote comparison and the votes that it
+ * knows.
+ */
 import type { Film, Scene } from "../render/film/film.ts";
 import type { PageMessages } from "../render/film/page-data.ts";
 

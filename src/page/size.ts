@@ -5,7 +5,7 @@ function sizeOfPage(): { readonly width: number; readonly height: number } {
   return { width, height };
 }
 
-/** The size of the page in px, also after it has changed. */
+/** Returns the viewport size in px, and re-renders the component when it changes. */
 export function useSize(): ReturnType<typeof sizeOfPage> {
   const [size, setSize] = useState(sizeOfPage);
   const frame = useRef(0);

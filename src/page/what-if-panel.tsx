@@ -1,12 +1,12 @@
-/** The buttons with which a reader changes the cluster; the election then runs again. */
+/** The controls with which the user changes the cluster. Each change runs the election again. */
 import type { PageMessages } from "../render/film/page-data.ts";
 import type { Change } from "./changes.ts";
 
 interface Props {
   readonly words: PageMessages;
-  /** The chosen server, as the film names it. */
+  /** The name of the selected server, such as "S4". */
   readonly name: string | undefined;
-  /** All servers, as the film names them. */
+  /** The names of all servers. */
   readonly names: readonly string[];
   readonly changes: readonly Change[];
   readonly error: string | undefined;

@@ -23,26 +23,28 @@ import { openEnsembles } from "../logs/open-logs.ts";
 
 export { formatDiagnosis } from "../../diagnose/report/format.ts";
 
-/** A diagnosis, and the files that had nothing to do with it. */
+/** A diagnosis, and the errors for the files that did not contribute to it. */
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
   /** Files that are neither logs nor configurations. */
   readonly others: readonly LocatedError[];
-  /** What could not be read. */
+  /** Errors for the files that could not be read. */
   readonly faults: readonly LocatedError[];
 }
 
-/** What of the logs is to be told. */
+/** Options that limit what a diagnosis reports, and facts about its input files. */
 export interface DiagnosisFilter {
-  /** Kinds of findings that are not told, and do not count. */
+  /** Kinds of findings to omit. They do not affect the verdict. */
   readonly ignored?: ReadonlySet<string> | undefined;
-  /** What was over by then is not told either. */
+  /** Findings that ended before this time are omitted. */
   readonly since?: TimeArgument | undefined;
-  /** As if the logs ended there. */
+  /** Log lines after this time are ignored. */
   readonly until?: TimeArgument | undefined;
-  /** Files that nobody named, and that may be of no use: such are passed over beside others. */
+  /**
+   * Files that were found in a directory and may be irrelevant. They are skipped silently if other files are usable.
+   */
   readonly guessed?: ReadonlySet<string> | undefined;
-  /** Whether some that should be there were lost, as with the end of an archive. */
+  /** Whether input files may be missing, for example because an archive was truncated. */
   readonly isCut?: boolean | undefined;
   /** Problems with paths that the caller could not turn into files. */
   readonly absent?: readonly LocatedError[] | undefined;
@@ -50,18 +52,18 @@ export interface DiagnosisFilter {
   readonly hasStream?: boolean | undefined;
 }
 
-/** What reading has to say before the diagnosis is there. */
+/** Receives warnings while the files are being read. */
 export interface DiagnosisListener {
   warn(warning: LogWarning): void;
-  /** By how many ms a server's clock is ahead of the first one's. */
+  /** Reports that the clock of server `sid` is `ms` ahead of the clock of server `first`. */
   skew(sid: number, ms: number, first: number): void;
 }
 
 /**
- * Reads logs, configurations and myid files, told apart by what is in them, and says what is wrong.
+ * Reads logs, configurations and myid files, and diagnoses the ensemble. File types are detected from the content.
  *
- * @param open opens each file in turn; what is damaged in it is told to `warn`
- * @param zone of times that do not say theirs
+ * @param open opens a file, and reports any damage in it to `warn`
+ * @param zone the time zone of timestamps that have none
  * @returns a result in which secrets are masked
  * @throws InputError if no file has anything to diagnose
  */
@@ -165,7 +167,8 @@ async function diagnoseFiles(
   chosen.check();
   const groups = hasStream ? undefined : groupsIn(diagnoses, files);
   if (groups) {
-    // That they are of several ensembles the first records did not show: each is read again by itself.
+    // The files turned out to belong to several ensembles, which their first records did not show. Diagnose each group
+    // again.
     const silent = { warn: () => {}, skew: () => {} };
     const again = groups.map((group) =>
       diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
@@ -183,7 +186,7 @@ async function diagnoseFiles(
       others: [...others, ...dataFileErrors],
       faults,
     };
-  // What stood beside a log that is not there is no use after all.
+  // If nothing could be diagnosed, also report the auxiliary files, which are useless without a log.
   const idle =
     others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
@@ -203,7 +206,10 @@ async function readScenario(text: string, file: string): Promise<unknown> {
   return (await import("../protocols/scenarios.ts")).readScenario(text, file);
 }
 
-/** Configurations alone are judged by themselves; where more was given, and not understood, that may say otherwise. */
+/**
+ * Changes a healthy verdict to undecided if it rests on neither logs nor status output, and some files were not
+ * understood.
+ */
 function withUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
   const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
@@ -211,19 +217,22 @@ function withUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diag
   return { ...diagnosis, verdict: { kind: "undecided", doubt: { why: "unread", files } } };
 }
 
-/** Whether nothing was found that could be judged. */
+/** Returns whether the input had no log, configuration, myid file, status output or data file. */
 function hasNoDiagnosableInput({
   looked: { logs, configs, myids, answers, dataFiles },
 }: Pick<Diagnosis, "looked">): boolean {
   return logs + configs + myids + answers + dataFiles === 0;
 }
 
-/** Whether there is nothing but so many snapshots and transaction logs: epochs beside them would be a whole folder. */
+/** Returns whether the input consists only of `count` snapshots and transaction logs, without even the epoch files. */
 function isDataAlone({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
-/** The files of each ensemble, where a diagnosis was not decided because they are of several; standard input is read once. */
+/**
+ * Returns the files grouped by ensemble if the verdict is undecided because they mix several ensembles. Returns
+ * undefined otherwise, and for standard input, which cannot be read again.
+ */
 function groupsIn([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
   const { verdict } = first;
@@ -234,7 +243,7 @@ function groupsIn([first, ...more]: readonly Diagnosis[], files: readonly string
   );
 }
 
-/** The time that was asked for, and that of the logs. */
+/** Checks that the logs overlap the period selected by `--since` and `--until`. */
 class Chosen {
   readonly #isIn: (ms: number) => boolean;
   #isAny = false;
@@ -251,25 +260,25 @@ class Chosen {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /** Takes when the last line was written, whatever it says; no number where nothing was taken of the logs. */
+  /** Records the time of the last log line of any kind. `ms` is not finite if no line was read. */
   end(ms: number): void {
     this.#isAny ||= Number.isFinite(ms) && this.#isIn(ms);
   }
 
-  /** @throws InputError where there is nothing of that time: that is no health */
+  /** @throws InputError if the logs have no line in the period, which must not be reported as healthy */
   check(): void {
     if (this.#isAny || !this.#first || !this.#last) return;
     throw new InputError([{ fault: ["noLinesThen", this.#first.at, this.#last.at] }]);
   }
 }
 
-/** The record with its time by the clock that all are put in order by. */
+/** Returns the record with its timestamp corrected for its server's clock skew. */
 function byOneClock(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
   const aheadMs = skew.get(record.sid) ?? 0;
   return aheadMs === 0 ? record : { ...record, ms: record.ms - aheadMs };
 }
 
-/** Whether a warning is about something that the diagnosis itself tells. */
+/** Returns whether a warning duplicates a finding of the diagnosis, so that it need not be printed. */
 function isFound({ kind }: LogWarning): boolean {
   return kind === "same-server";
 }

@@ -1,4 +1,4 @@
-/** Which files may be archives, and how they begin. */
+/** Finds the input files that may be archives, and detects their type. */
 
 import { archiveKindOf } from "../../archives/archive-kind.ts";
 import type { ByteSource } from "../../archives/byte-source.ts";
@@ -11,7 +11,10 @@ import { guardAgainstBinary } from "./binary-stream-guard.ts";
 import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-logs.ts";
 import type { Io } from "./io.ts";
 
-/** Files that may be archives: those that are named, whatever they are called, and those that are called so below directories. */
+/**
+ * Lists possible archives. `named` has every file given as an argument. `found` has the files in directories that are
+ * named like archives.
+ */
 export function findArchiveCandidates(names: readonly string[], io: Io) {
   const folders = names.filter((name) => existsAs("directory", name, io));
   const others = names.filter((name) => !folders.includes(name));
@@ -30,12 +33,12 @@ function candidatesFor(name: string, io: Io): string[] {
     if (io.find(path) === "file") return [path];
     return io.find(path) === "directory" ? findFilesRecursively(path, io, isArchiveName) : findMatchingFiles(path, io);
   } catch {
-    // That it cannot be looked at is told when it is read.
+    // Ignore the error here. It is reported when the file is read.
     return [];
   }
 }
 
-/** A path without the stroke that says that it is a directory. */
+/** Removes trailing slashes from a path, except from the root `/`. */
 export function stripTrailingSlash(path: string): string {
   return path.replace(/(?<=.)\/+$/, "");
 }
@@ -48,22 +51,25 @@ export function existsAs(kind: "file" | "directory", path: string, io: Io): bool
   }
 }
 
-/** The folders above a path, the nearest first. */
+/** Returns the ancestor folders of a path, nearest first. */
 export function parentFoldersOf(path: string): string[] {
   const ends = [...path.matchAll(/(?<=[^/])\/+(?=[^/])/g)].map(({ index }) => index);
   return ends.reverse().map((end) => path.slice(0, end));
 }
 
-/** The archive of which a file is a part, `logs.zip` beside `logs.z01`, too; undefined for any other file. */
+/** Returns the split archive that a file is part of, or undefined. `logs.zip` counts as a part if `logs.z01` exists. */
 export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseSplitArchiveName> {
   const first = file.replace(/\.zip$/i, ".z01");
   return parseSplitArchiveName(first !== file && existsAs("file", first, io) ? first : file);
 }
 
-/** As much as tells what a file is. */
+/** Number of bytes that are read to detect a file's type. */
 const fewBytes = 1 << 13;
 
-/** What kind of archive a file is, if any, with its bytes; of what can be read once alone `io` gives them again. */
+/**
+ * Detects a file's archive type from its first bytes. If the input is a pipe and not an archive, the returned `io`
+ * replays the bytes that were consumed.
+ */
 export async function sniffArchive(
   file: string,
   io: Io,
@@ -97,7 +103,10 @@ export async function sniffArchive(
   return { kind, raw, io: { ...io, ...again } };
 }
 
-/** The first bytes of a pipe, and all of them. Of a text no more is waited for than its first line. */
+/**
+ * Peeks at the start of a pipe, and returns it with a stream of all the bytes. For text, it waits only for the first
+ * line.
+ */
 async function headOf(pieces: AsyncIterable<Uint8Array>) {
   const rest = pieces[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];

@@ -1,4 +1,6 @@
-/** What lies beside an archive that nobody named, and is in it, too: who packs logs or saves a configuration leaves them where they are. */
+/**
+ * Detects files in an archive that also exist outside it, as happens when logs are packed and the originals are kept.
+ */
 
 import type { Archive } from "../../archives/archive.ts";
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
@@ -7,7 +9,7 @@ import { sidFromName } from "../../logs/identity/id-from-name.ts";
 import { findFilesRecursively, isLog, isSampleName } from "./find-logs.ts";
 import type { Io } from "./io.ts";
 
-/** What tells a log from most others, in UTF-16 units: a time, and what it says first. */
+/** Length of the prefix that identifies a log, in UTF-16 code units: enough for a timestamp and the first message. */
 const fewUnits = 200;
 
 interface Log {
@@ -15,15 +17,15 @@ interface Log {
   readonly begin: string;
 }
 
-/** The files that are not in archives. */
+/** Indexes the logs and configurations outside archives, to find their duplicates inside archives. */
 export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
-  /** Texts of configurations, by the server that their names tell, if any. */
+  /** The contents of the configurations, keyed by the sid in their path, or by undefined if it has none. */
   readonly #configs = new Map<number | undefined, string[]>();
 
-  /** @param names files and directories; patterns stand for themselves */
+  /** @param names files and directories; glob patterns are not expanded */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
     for (const path of names.flatMap((name) => filesOf(name, io))) {
@@ -40,9 +42,11 @@ export class ArchiveDuplicateFinder {
   }
 
   /**
-   * What an archive repeats: logs that lie outside, as long or longer by now; and configurations of servers whose own lie outside.
+   * Finds the archive members that are redundant. A log is redundant if a file outside starts the same and is at least
+   * as long. A configuration is redundant if the same server has one outside, unless the archive has logs of other
+   * servers.
    *
-   * @returns of configurations in `older` those that say something else
+   * @returns the duplicates in `copies`, and the redundant configurations with different content in `older`
    */
   repeatedIn(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];
@@ -77,7 +81,7 @@ function filesOf(name: string, io: Io): string[] {
   try {
     return name === "-" ? [] : io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
   } catch {
-    // That it cannot be looked at is told when it is read.
+    // Ignore the error here. It is reported when the file is read.
     return [];
   }
 }
@@ -86,7 +90,7 @@ function isConfig(path: string, beginning: () => string): boolean {
   return isConfigName(path) && !isSampleName(path) && looksLikeConfig(beginning());
 }
 
-/** Which server a log says that it is of. */
+/** Returns the myid that appears in the beginning of a log. */
 function serverOf(begin: string): string | undefined {
   return /\bmyid[:=] ?(\d+)/.exec(begin)?.[1];
 }

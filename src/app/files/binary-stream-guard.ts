@@ -1,13 +1,16 @@
 import { looksLikeText } from "../../text/encoding.ts";
 import { NotTextError } from "./io.ts";
 
-/** So much is read before something is given up that may never end, in bytes: a log can begin with zeros where its file was cut. */
+/**
+ * Number of bytes to read from a stream before giving up on finding text. It is large because a truncated log can start
+ * with zeros.
+ */
 export const patience = 64 << 20;
 
 /**
- * The same bytes of what may have no end, such as a device or a pipe.
+ * Passes through the bytes of a stream that may never end, such as a device or a pipe.
  *
- * @throws {NoText} where no text comes
+ * @throws {NotTextError} if no text appears within the limit
  */
 export async function* guardAgainstBinary(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let read = 0;

@@ -25,7 +25,7 @@ export function systemErrorReason(error: unknown): MessagePart | undefined {
   if (!(error instanceof Error && "syscall" in error && "code" in error)) return undefined;
   const code = String(error.code);
   if (isNamed(code)) return [code];
-  // "ETXTBSY: text file is busy, open '…'"
+  // Extract the description from a message such as "ETXTBSY: text file is busy, open '…'".
   return ["system", /^\w+: ([^,]+),/.exec(error.message)?.[1] ?? error.message];
 }
 

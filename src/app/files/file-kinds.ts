@@ -1,34 +1,39 @@
-/** Files whose names tell nothing, as `kubectl logs zk-0 > zk-0` makes them: what they are is told by how they begin. */
+/** Detects a file's kind from its content when its name gives no hint, as after `kubectl logs zk-0 > zk-0`. */
 
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { looksLikeStatusOutput } from "../../diagnose/evidence/status/four-letter-words.ts";
 
-/** Programs, documents, pictures, packed and other files, which may speak of servers and are no log of one. */
+/** Matches the extensions of known file types other than logs: source code, documents, images, archives and so on. */
 const endings =
   /\.(?:[ch](?:c|pp|xx)?|java|class|jar|war|kt|scala|groovy|gradle|[cm]?[jt]sx?|map|py[co]?|rb|go|rs|php|pl|lua|sh|bash|bat|cmd|ps1|sql|p?html?|css|xml|xsd|ya?ml|json[5l]?|csv|tsv|txt|md|markdown|rst|adoc|tex|properties|cfg|conf|ini|toml|env|lock|tmpl|tpl|j2|service|svg|png|jpe?g|gif|webp|pdf|docx?|xlsx?|pptx?|odt|zip|t?gz|bz2|xz|zst|7z|rar|tar|so|dll|exe|bin|db|dynamic(?:\.[\da-f]+)?)$/i;
 
-/** Whether a text may be what somebody copied from a terminal, and not what comes with a program. */
+/** Returns whether a file may be saved terminal output: a .txt file that is not a README, a licence or similar. */
 export function mayBeTerminalOutput(name: string): boolean {
   return /(?:^|\/)(?!readme|license|notice|copying|changes|changelog|requirements|robots|cmakelists)[^/]*\.txt$/i.test(
     name,
   );
 }
 
-/** Whether a name leaves open what a file is: `zk-0`, `10.0.0.1`, `zk1.example.com`, `zk1.stderr`, `zookeeper.log.old`. */
+/**
+ * Returns whether a name gives no hint of the file's type: `zk-0`, `10.0.0.1`, `zk1.example.com`, `zookeeper.log.old`.
+ */
 function tellsNothing(name: string): boolean {
   return !endings.test(name) && !/^(?:license|notice|readme|changelog|changes|dockerfile|makefile)\b|[~#]$/i.test(name);
 }
 
-/** A text that begins with a log is one; another may only quote it, further below. */
+/** Number of characters inspected in a .txt or .eml file. Log lines further down may be only a quotation. */
 const firstLines = 1000;
-/** What Loki or Kibana save has much beside each message. */
+/**
+ * Matches the extensions of exports from tools such as Loki or Kibana. Their records are long, so more text is
+ * inspected.
+ */
 const exported = /\.(?:jsonl?|ndjson|[ct]sv)$/i;
 const firstRecords = 4000;
 
 /**
- * Whether a file is a server's log, though it is not called so.
+ * Returns whether a file that is not named like a log contains a server log.
  *
- * @param beginning how it begins; asked for only where the name does not tell
+ * @param beginning returns the start of the file; called only if the name does not rule out a log
  */
 export function isLogByContent(name: string, beginning: () => string): boolean {
   if (tellsNothing(name)) return beginsLog(beginning());
@@ -40,16 +45,19 @@ function beginsLog(text: string): boolean {
   return /\b(?:TRACE|DEBUG|INFO|WARN|ERROR)\b/.test(text) && isServerLog(text);
 }
 
-/** A command typed at a prompt, by which people look at servers, containers and machines. */
+/** Matches a shell prompt followed by a common command for inspecting servers, containers or hosts. */
 const typed =
   /^(?:[^\s@]{1,80}@[^$#>%\n]{1,200}|\[[^\]\n]{1,200}\]|\([^)\n]{1,80}\) ?[^\s$#>%]{0,80}|(?:PS )?[A-Z]:[^>\n]{0,200}|[\w.-]{0,40})?[$#>%❯] ?(?:sudo )?(?:kubectl|oc|helm|docker|podman|crictl|systemctl|service|journalctl|dmesg|ps|jps|top|free|df|du|ls|cat|head|tail|grep|ss|netstat|lsof|nc|ncat|telnet|ping|nslookup|dig|getent|host|hostname|ip|ifconfig|iptables|nft|ufw|firewall-cmd|ulimit|date|timedatectl|chronyc|ntpq|java|keytool|openssl|echo|for|[\w./-]{0,100}zk(?:Server|Cli)\.sh)\b/m;
-/** How systemd or Supervisor start a server. */
+/** Matches the line that starts ZooKeeper in a systemd unit or a Supervisor configuration. */
 const unit = /^[ \t]*(?:ExecStart|command)[ \t]*=.*(?:zoo|zk|QuorumPeerMain)/im;
-/** What such commands print above their columns. */
+/** Matches the column headings printed by tools such as kubectl, docker, ss, ps and df. */
 const columns =
   /^(?:NAME(?:SPACE)? +(?:NAME +)?(?:READY|STATUS|DESIRED|TYPE|CAPACITY)|CONTAINER ID +IMAGE|(?:Netid +)?State +Recv-Q|Proto +Recv-Q|Active Internet|COMMAND +PID|Chain [\w-]+ \(|Filesystem +|文件系统 +|USER +PID|UID +PID|PID +|LAST SEEN +|Events:$|total \d+$| *[●×] \S+\.service)/m;
 
-/** Whether it stands beside logs: answers of servers, what a terminal showed, or how their containers are set up. */
+/**
+ * Returns whether a file's content is useful besides the logs: status output, terminal output, a service unit or a
+ * manifest.
+ */
 export function isCompanionByContent(name: string, beginning: () => string): boolean {
   if (tellsNothing(name)) return looksLikeStatusOutput(beginning());
   if (mayBeTerminalOutput(name))

@@ -1,4 +1,4 @@
-/** The logs that a command line names. */
+/** Expands command-line arguments to log files, and opens them. */
 
 import { BrokenArchiveError } from "../../archives/byte-source.ts";
 import { unpackCommandForName } from "../../archives/file-names.ts";
@@ -14,15 +14,14 @@ import { type Io, NotTextError } from "./io.ts";
 import { isLogName } from "./recognize-logs.ts";
 import { urlErrorCode } from "./reject-url.ts";
 
-/** Which files below a directory are taken beside logs, by their names or by how they begin. */
+/** Decides from a file's name or first bytes whether to include it from a directory although it is not a log. */
 export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
 
 /**
- * The files behind the arguments, in their order: a file by its name, the logs below a directory, the files that fit a
- * pattern which the shell left as it was (`*`, `?` and, for any number of directories, `**`), `-`. A file that is
- * named twice comes once. Hidden files are only taken when they are named.
+ * Expands arguments to a list of files, in order and without duplicates. An argument can be a file, a directory to
+ * search for logs, a glob pattern (`*`, `?`, `**`) or `-`. Hidden files are included only if they are named explicitly.
  *
- * @throws InputError where there is nothing of that name
+ * @throws InputError if an argument is a URL, a directory without logs, or a likely typo
  */
 export function findLogs(args: readonly string[], io: Io, isBeside: CompanionFileFilter = () => false): string[] {
   const files = new Map<string, string>();
@@ -39,7 +38,7 @@ export function findLogs(args: readonly string[], io: Io, isBeside: CompanionFil
   return [...files.values()];
 }
 
-/** The same of those arguments that name something; the others are problems, and do not keep these from being read. */
+/** Like `findLogs`, but returns the errors for bad arguments together with the files of the good ones. */
 export function findLogsCollectingErrors(
   args: readonly string[],
   io: Io,
@@ -59,27 +58,29 @@ export function findLogsCollectingErrors(
   return { files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isBeside), faults };
 }
 
-/** Whether a file is a server's log, by its name or by how it begins. */
+/** Returns whether a file is a server log, judging by its name or its first bytes. */
 export function isLog(path: string, beginning: () => string): boolean {
   const name = path.replace(/^.*\//s, "");
   return isLogName(name) || isLogByContent(name, beginning);
 }
 
-/** zk1.json, export.csv, issue.md, messages, syslog.1: what may be a log, or have some in it. */
+/**
+ * Returns whether a name is that of a text file that may contain log lines: zk1.json, export.csv, issue.md, syslog.1.
+ */
 function isTextName(name: string): boolean {
   return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
     name,
   );
 }
 
-/** zoo_sample.cfg, zoo.example.cfg: what comes with a program, for somebody to begin with. */
+/** Returns whether a file is a sample configuration, such as zoo_sample.cfg or zoo.example.cfg. */
 export function isSampleName(path: string): boolean {
   return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/][^/]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
 }
 
 /**
- * A log that can be read; of one whose packed data are damaged what can be unpacked, and a warning. Reading throws an
- * InputError where that is refused, and where it is packed in another way than gzip.
+ * Opens a log for reading. A damaged gzip file yields its intact part and a warning. Reading throws an InputError if
+ * the file is unreadable or uses a compression other than gzip.
  */
 export function openLog(file: string, io: Io, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: chunksOf(file, io, warn) };
@@ -96,12 +97,15 @@ async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => vo
   }
 }
 
-/** A path as it is found: Windows writes it with other strokes. */
+/** Converts Windows backslashes to slashes, unless the path exists as written. */
 export function toForwardSlashes(path: string, io: Io): string {
   return path.includes("\\") && io.find(path) === undefined ? path.replace(/\\/g, "/") : path;
 }
 
-/** Logs of another server maybe, in an archive that is not read: it is named, with how to unpack it. */
+/**
+ * Returns whether a name suggests logs in an unsupported archive format. Such a file is reported with a command to
+ * unpack it.
+ */
 function isPackedLogs(name: string): boolean {
   return (
     unpackCommandForName(name) !== undefined &&
@@ -125,7 +129,7 @@ function filesOf(named: string, io: Io, isBeside: CompanionFileFilter): string[]
     const inUse = all.filter((file) => !isSampleName(file));
     const taken = inUse.length > 0 ? inUse : all;
     if (hasLog) return taken;
-    // Texts and exports are what somebody put there, beside a configuration maybe, or archives of a kind that is not read.
+    // No log was found, so also include text files, exports and unsupported archives, which may contain one.
     const known = new Set(taken);
     return findFilesRecursively(
       arg,
@@ -144,24 +148,24 @@ function filesOf(named: string, io: Io, isBeside: CompanionFileFilter): string[]
   return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isBeside) : [file]));
 }
 
-/** The files whose paths fit a pattern. */
+/** Returns the files that match a glob pattern. */
 export function findMatchingFiles(pattern: string, io: Io): string[] {
   return fitting(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
 }
 
-/** What lies beside a file that is not there, under a name that may be meant. */
+/** Suggests a similar name from the same folder for a file that does not exist. */
 function nameNear(file: string, io: Io): string | undefined {
   const [, folder = "", name = ""] = /^(.*\/)?([^/]+)\/?$/.exec(file) ?? [];
   const beside = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
   if (io.find(beside) !== "directory") return undefined;
-  // That of another server is not meant.
+  // Do not suggest a name that differs only in digits, because it belongs to another server.
   const alike = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
   const names = entries(beside, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
   const near = findClosestWord(name, names);
   return near === undefined ? undefined : quote(`${folder}${near}`);
 }
 
-/** The wanted files below a directory, in the order of their names. */
+/** Returns the files below a directory that pass the filter, sorted by name. */
 export function findFilesRecursively(
   directory: string,
   io: Io,
@@ -174,7 +178,7 @@ export function findFilesRecursively(
   });
 }
 
-/** The files below a directory ("" for the current one) whose paths fit the segments of a pattern. */
+/** Returns the files below a directory ("" for the current one) that match the remaining segments of a glob pattern. */
 function fitting(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
   if (!/[*?]/.test(segment)) {
     const path = inside(directory, segment);

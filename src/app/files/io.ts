@@ -1,91 +1,96 @@
 import type { ByteSource } from "../../archives/byte-source.ts";
 
-/** Where the program writes; a write that fails throws. */
+/** An output stream. A failed write throws. */
 export interface Sink {
   write(text: string): void;
   readonly isTTY: boolean;
-  /** Width of the terminal; undefined where there is none. */
+  /** The terminal's width, or undefined if the stream is not a terminal. */
   readonly columns: number | undefined;
 }
 
-/** A terminal: what does not fit it can be shown page by page. */
+/** An output stream that can page long text if it is a terminal. */
 export interface Terminal extends Sink {
-  /** Height of the terminal; undefined where there is none. */
+  /** The terminal's height, or undefined if the stream is not a terminal. */
   readonly rows?: number | undefined;
-  /** Hands a whole text to the user's pager, and waits until it is left; false where there is none. */
+  /** Shows text in the user's pager and waits for it to exit. Returns false if no pager is available. */
   page?(text: string): Promise<boolean>;
 }
 
-/** A file that is being written: nothing stands under its name until `commit`. */
+/** An output file that appears under its name only after `commit`. */
 export interface OutputFile {
   write(text: string): void;
-  /** Puts it in place; when that throws, nothing is left behind. */
+  /** Moves the file into place. If this throws, no temporary file remains. */
   commit(): void;
-  /** Leaves nothing behind. */
+  /** Deletes the data written so far. */
   discard(): void;
 }
 
-/** What the commands are given. */
+/** The I/O interface that commands use: the platform, plus a stream for notes and access to archives. */
 export interface Io extends Platform {
-  /** For what is worth knowing and no error: standard error, or nowhere where nobody wants to read it. */
+  /** The stream for notes and progress: standard error, or a null sink with `--quiet`. */
   readonly notes: Sink;
   /**
-   * Whether an archive stands under a name: an open one is a directory for `find` and `list`, of a closed one it is told why when it is
-   * read. Absent until archives are sought.
+   * Returns whether a path is an archive. `find` and `list` treat an open archive as a directory. Reading a closed one
+   * throws the reason why it could not be opened. This method is absent until archives are mounted.
    */
   archive?(file: string): "open" | "closed" | undefined;
 }
 
-/** Everything outside the program that it touches; tests bring their own. */
+/** All of the program's access to streams, files and the environment. Tests supply their own implementation. */
 export interface Platform {
   readonly stdout: Terminal;
-  /** Writing here never throws: there is nobody left to tell. */
+  /** Standard error. Writes never throw, because the failure could not be reported. */
   readonly stderr: Sink;
-  /** Whether standard input is a pipe or a file, from which something may come without anybody typing it. */
+  /** Whether standard input is a pipe or a file, rather than a terminal or /dev/null. */
   readonly stdinIsPiped: boolean;
   /**
-   * What comes first on standard input: a text, or its end. Where no other program is seen to write there it waits no longer than
-   * so many ms, since who starts this one may leave a pipe open and write nothing.
+   * Waits for data or the end of standard input. Returns "silent" after `ms` if no other process is known to write to
+   * it, because a parent process may leave an unused pipe open.
    */
   stdinBegins(ms: number): Promise<"text" | "end" | "silent">;
-  /** Since the program began, in ms; only what is said of progress may depend on it. */
+  /** Returns the time since the program started, in ms. Only progress output may depend on it. */
   elapsedMs(): number;
-  /** What was remembered when the program ran before; undefined where there is nothing, or it cannot be read. */
+  /** Returns the state that an earlier run saved with `remember`, or undefined if there is none or it is unreadable. */
   recall(): string | undefined;
-  /** Keeps a text for later runs, in place of the one before. Returns whether it could. */
+  /** Saves state for later runs, replacing the previous state. Returns whether that succeeded. */
   remember(text: string): boolean;
-  /** A number that nobody has chosen, 0 to 2^32-1: another one each time, for what is to be new each time. */
+  /** Returns a new random seed from 0 to 2^32-1, for random quizzes. */
   seed(): number;
-  /** How the program is called: by its name, or `node bin/zk-elect.cjs` in a clone. */
+  /** The command that runs this program: `zk-elect`, or `node bin/zk-elect.cjs` in a clone. */
   readonly program: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Text of standard input, in pieces as they come. */
+  /** Yields the text of standard input in chunks, as it arrives. */
   stdin(): AsyncIterable<string>;
-  /** Text of a file, in pieces; an error as node:fs gives it when it cannot be read. */
+  /** Yields the text of a file in chunks. Throws node:fs errors. */
   read(file: string): AsyncIterable<string>;
-  /** Bytes of standard input, as `readBytes` gives those of a file; an empty piece wherever nothing comes for a while. */
+  /** Like `readBytes`, for standard input. Yields an empty chunk whenever the input is idle. */
   stdinBytes(): AsyncIterable<Uint8Array>;
   /**
-   * Bytes of a file, unpacked where it is gzip by its content, up to the length that it has when it is opened. Each
-   * piece is good only until the next is asked for. Throws BrokenArchive after what could be unpacked, and errors as
-   * node:fs gives them.
+   * Yields a file's bytes, decompressed if the content is gzip, up to the size it had when opened. Each chunk is valid
+   * only until the next is requested. Throws node:fs errors, or BrokenArchiveError after the intact part of a damaged
+   * file.
    */
   readBytes(file: string): AsyncIterable<Uint8Array>;
-  /** A file, or standard input for `-`; reading it throws errors as node:fs gives them. */
+  /** Returns the raw bytes of a file, or of standard input for `-`. Reading throws node:fs errors. */
   raw(file: string): ByteSource;
-  /** How a file begins, as text, 64 KiB at most; empty where it cannot be read. */
+  /** Returns up to the first 64 KiB of a file as text, or "" if it cannot be read. */
   beginning(file: string): string;
-  /** What is in a directory, links to files as files and links to directories left out; an error as node:fs gives it. */
+  /**
+   * Lists a directory. Symbolic links to files count as files, and links to directories are omitted. Throws node:fs
+   * errors.
+   */
   list(directory: string): readonly { readonly name: string; readonly kind: "file" | "directory" }[];
-  /** The one path of a file that may have several; an error as node:fs gives it. */
+  /** Returns the canonical path of a file. Throws node:fs errors. */
   realPath(file: string): string;
-  /** What stands under a name, whether or not it can be read; an error as node:fs gives it when that is unknown. */
+  /**
+   * Returns whether a path is a file or a directory, or undefined if it does not exist. Throws other node:fs errors.
+   */
   find(file: string): "file" | "directory" | undefined;
   create(file: string): OutputFile;
 }
 
-/** Whoever read the output has gone: nothing more to do, and nothing wrong. */
+/** Thrown when the reader of the output has exited, as with `| head`. The program then stops without an error. */
 export class ClosedPipeError extends Error {}
 
-/** What may never end has no text in it. */
+/** Thrown when a stream that may never end contains no text. */
 export class NotTextError extends Error {}

@@ -1,4 +1,4 @@
-/** Archives as directories: what lies in them is found and read as files below a directory are. */
+/** Mounts archives as virtual directories, so that their members can be listed and read like ordinary files. */
 
 import type { Archive } from "../../archives/archive.ts";
 import { archiveKindOf } from "../../archives/archive-kind.ts";
@@ -22,14 +22,14 @@ import type { Io } from "./io.ts";
 
 type Warn = (warning: LogWarning) => void;
 
-/** By their names: what is in them, why they cannot be opened, or that they are only called so. */
+/** Maps a path to its open archive, to the error from opening it, or to "file" if it is only named like an archive. */
 type Archives = Map<string, Archive | InputError | "file">;
 
 /**
- * The same files, with what is in the archives among those that are named, and below the directories that are named. They are opened
- * now, once; their files are unpacked where they are read.
+ * Returns an `Io` in which archives appear as directories. It mounts the named archives and those inside the named
+ * directories. Each archive is opened once here, and its members are unpacked when they are read.
  *
- * @param warn is told of archives that are damaged: what can be unpacked of them is there
+ * @param warn called for a damaged archive, whose intact part is still mounted
  */
 export async function mountArchives(names: readonly string[], given: Io, warn: Warn): Promise<Io> {
   const archives: Archives = new Map();
@@ -65,7 +65,10 @@ export async function mountArchives(names: readonly string[], given: Io, warn: W
   return archives.size === 0 ? io : { ...io, ...filesWith(archives, io) };
 }
 
-/** Opens the archives in an archive: somebody may have collected one from each server. What is deeper is left, and told when it is read. */
+/**
+ * Mounts the archives inside an archive, such as one per server. Deeper nesting is reported as an error when it is
+ * read.
+ */
 async function openWithin(
   outer: string,
   outside: Archive,
@@ -91,11 +94,13 @@ async function openWithin(
 
 function tellBroken(file: string, contents: Archive, warn: Warn): void {
   warn({ file, kind: "broken-archive", args: [] });
-  // Half a configuration says what nobody wrote.
+  // Keep truncated logs, but drop other truncated files, because half a configuration is misleading.
   contents.remove(contents.cut.filter((path) => !isLog(path, () => contents.beginning(path))));
 }
 
-/** Whether it is a program as it is published, ZooKeeper's own maybe, and nothing of a server that runs. */
+/**
+ * Returns whether an archive is a software distribution, such as ZooKeeper's own, with no zoo.cfg, myid or log in it.
+ */
 function isProgram(contents: Archive): boolean {
   const { paths } = contents;
   if (!paths.some((path) => /\.jar$|(?:^|\/)zoo_sample\.cfg$/.test(path))) return false;
@@ -104,9 +109,9 @@ function isProgram(contents: Archive): boolean {
   });
 }
 
-/** What looks at files and reads them, in archives, too. */
+/** Returns replacements for the file methods of `Io` that also work inside the archives. */
 function filesWith(archives: Archives, io: Io): Partial<Io> {
-  /** The archive in which a path leads, or which it is, and the path in it. */
+  /** Splits a path into the archive that contains it and the path inside that archive. */
   const placeOf = (path: string) => {
     const plain = stripTrailingSlash(path);
     const file = [plain, ...parentFoldersOf(plain)].find((folder) => archives.has(folder));

@@ -1,15 +1,15 @@
 /** Cheap checks for logs. They import no log reader, so every command can use them without a slower start. */
 
 /**
- * zookeeper.log, zookeeper.log.1, zookeeper.log.2026-11-22, zookeeper-1.out, and each of them packed in any way; zk-0-log.txt and
- * zookeeper-1.txt, as logs are called that somebody sent.
+ * Returns whether a name is that of a log, possibly rotated or compressed: zookeeper.log, zookeeper.log.1.gz,
+ * zookeeper.log.2026-11-22, zookeeper-1.out, zk-0-log.txt.
  */
 export function isLogName(name: string): boolean {
   if (/(?:log|zookeeper|zoo|zk|node|server)s?[-_.]?\d*\.txt$/i.test(name)) return !isStatusResponseName(name);
   return /\.(?:log|out)(?:[.-][\d._-]*\d)?(?:\.(?:gz|xz|bz2|zst|lz4|zip|7z|Z))?$/i.test(name);
 }
 
-/** srvr.txt, zk1-monitor.json: names under which answers of servers are saved. */
+/** Returns whether a name suggests saved status output of a server, such as srvr.txt or zk1-monitor.json. */
 export function isStatusResponseName(name: string): boolean {
   return /(?:^|[-_.])(?:srvr|mntr|stats?|status|ruok|monitor|leader)(?![a-z]).*\.(?:txt|json)$/i.test(name);
 }

@@ -1,8 +1,8 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 
 /**
- * What is wrong with a name that is no file but an address: the program asks no server and loads no page. Undefined for any
- * other name.
+ * Returns an error for a URL or `host:port`, because the program never uses the network. Returns undefined for other
+ * names.
  */
 export function urlErrorCode(name: string): ErrorCode | undefined {
   if (/^(?:https?|ftp):\/\/\S+$/i.test(name)) return ["isAddress", `curl -O ${name}`];

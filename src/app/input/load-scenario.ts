@@ -119,8 +119,10 @@ async function readInlineScenario(name: string): Promise<Description | undefined
 }
 
 /**
- * The built-in scenario that a name stands for, or the servers that it lists; undefined for a file and for `-`. A file goes before a
- * scenario.
+ * Resolves an argument to a built-in or inline scenario. Returns undefined for `-` and for an existing file, which
+ * takes precedence.
+ *
+ * @throws InputError with a suggestion if the argument is none of these
  */
 export async function resolveBuiltin(name: string, io: Io): Promise<Description | undefined> {
   const found = name === "-" ? "file" : find(name, io);

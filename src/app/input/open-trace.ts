@@ -4,21 +4,21 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts
 import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/missing-lines.ts";
 
-/** As much of a text as tells a trace from a cluster description, in UTF-16 units. */
+/** Length of the prefix that is inspected to distinguish a trace from a scenario, in UTF-16 code units. */
 const headLength = 4096;
 /**
- * A top-level object whose fields up to `type` hold nothing nested, or one that begins with `cluster`, as sorted fields do: no
- * description has either field.
+ * Matches JSON whose first object has a `type` field before any nested value, or starts with `cluster` (a header with
+ * sorted keys). A scenario has neither field.
  */
 const looksLikeTrace =
   /^\s*(?:\[\s*)?\{\s*(?:"cluster"\s*:|(?:"[^"]*"\s*:\s*(?:"[^"]*"|[^"{}[\],]*)\s*,\s*)*"type"\s*:)/;
 
-/** Whether a text begins as a trace does. */
+/** Returns whether a string starts like a trace. */
 export function startsLikeTrace(head: string): boolean {
   return looksLikeTrace.test(extractJsonLines(stripPasteArtifacts(head.replace(/^\uFEFF/, ""))));
 }
 
-/** A text that comes in pieces, after a look at its beginning: is it a trace, or else a description? */
+/** Peeks at a text stream to detect whether it is a trace. Returns the result and the complete stream. */
 export async function detectTrace(
   chunks: AsyncIterator<string>,
 ): Promise<{ readonly isTrace: boolean; readonly text: AsyncIterable<string> }> {
@@ -35,12 +35,12 @@ export async function detectTrace(
 }
 
 /**
- * Reads as much of a trace as says what protocol it is of.
+ * Reads a trace up to its header, to learn its protocol, and returns it as a source.
  *
- * @param name for messages
- * @param brief whether single notifications do not matter
- * @param onGap is told, behind the last line, that lines are missing between others
- * @throws InputError when it is no trace
+ * @param name the file name for error messages
+ * @param brief whether to skip `send` and `receive` events
+ * @param onGap called after the last line if lines are missing from the middle
+ * @throws InputError if the input is not a trace
  */
 export async function openTrace(
   name: string,
@@ -48,7 +48,7 @@ export async function openTrace(
   brief: boolean,
   onGap: (gap: Gap) => void,
 ): Promise<Source> {
-  // Loaded only here: what validates a trace takes its time to set up.
+  // Loaded on demand, because the trace schemas are slow to set up.
   const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),
@@ -73,7 +73,7 @@ async function* joined<T>(head: T, rest: AsyncIterator<T>): AsyncGenerator<T> {
     yield head;
     for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
   } finally {
-    // Who reads no further lets go of the file.
+    // Close the file if the caller stops reading early.
     await rest.return?.();
   }
 }

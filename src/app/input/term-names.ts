@@ -5,10 +5,10 @@ import { terms } from "../../zookeeper/teaching/content/terms.ts";
 import { isOtherSystem } from "../../zookeeper/teaching/faq/other-systems.ts";
 import { findTermsByName } from "../../zookeeper/teaching/glossary/terms.ts";
 
-/** The names by which `rules` has its entries. */
+/** The names of the terms that `zk-elect rules` explains. */
 export const termNames: readonly string[] = ["epoch", ...Object.keys(terms)];
 
-/** Whether `rules` knows what the word means, in any language. */
+/** Returns whether `zk-elect rules` has an entry for the word, in any language. */
 export function isTerm(name: string): boolean {
   const isCalled = findTermsByName(name, languages.map(glossaryMessagesOf)).length > 0;
   return isCalled || findTourStop(name) !== undefined || isOtherSystem(name);

@@ -1,4 +1,4 @@
-/** The elections in logs that are open: as a trace, and as a list. */
+/** Extracts the elections from open logs, as a trace or as a list. */
 
 import { InputError } from "../../errors/input-error.ts";
 import { logMessagesOf, tableMessagesOf } from "../../locales/index.ts";
@@ -26,7 +26,7 @@ import type { OpenLogs } from "./open-logs.ts";
 
 export type { ElectionFilter, ReplayTally };
 
-/** Reads logs to their end, and tells a listener what elections there are. */
+/** Reads logs to the end and reports their elections to a listener. */
 export async function readElections(
   { timeline, known, waits, logged }: OpenLogs,
   listener: ElectionListener,
@@ -37,9 +37,9 @@ export async function readElections(
   const elections = new ElectionFinder(known, writing, waits, listener);
   const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) each(timed);
-    // A server that does not know its id has no part in elections.
+    // A server whose id is unknown takes no part in elections.
     const named = records.filter(({ record }) => record.sid >= 0);
-    // In a log that is still being written one may say its first line at any time.
+    // In a live log, a new server can appear at any time.
     for (const { record } of named) writing.add(record.sid);
     elections.add(named);
   };
@@ -53,23 +53,23 @@ export async function readElections(
   elections.finish();
 }
 
-/** What was made of the elections in logs. */
+/** Counts from converting logs to a trace. */
 export interface TracedElections {
-  /** How many there are, and how many of them the trace has. */
+  /** The number of elections in the logs. `shown` is the number included in the trace. */
   readonly elections: number;
   readonly shown: number;
-  /** How often a server did something else than the protocol would have it do. */
+  /** The number of server actions that disagree with the election algorithm. */
   readonly divergences: number;
 }
 
 /**
- * Tells elections as one trace.
+ * Converts the selected elections to a single trace.
  *
- * @param wanted which; null for the last ones, `all` for everything in the logs, told as it comes
- * @param line given the header, each event and the result
- * @param check told what was found before the first line is given; may throw
- * @param paused called where the logs are still being written, and nothing more comes for now; with it the last elections are
- * told then, and what follows as it comes
+ * @param wanted a filter, null for the last elections, or `all` to stream every election
+ * @param line called with the header, each event and the result
+ * @param check called with the counts before the first line is emitted; may throw
+ * @param paused called when a live log is idle. If given, the last elections are emitted then, and later ones are
+ * streamed.
  */
 export async function traceElections(
   logs: OpenLogs,
@@ -103,9 +103,9 @@ export async function traceElections(
 }
 
 /**
- * What there is to say of the elections that are wanted, and how they agree with the protocol.
+ * Summarizes the selected elections and checks them against the election algorithm.
  *
- * @param told given each of them as soon as it is over, where the logs are still being written
+ * @param told called with each election as soon as it ends, for live logs
  */
 export async function tallyElections(
   logs: OpenLogs,
@@ -118,9 +118,9 @@ export async function tallyElections(
 }
 
 /**
- * One of them, as soon as it is over; the first below the names of the columns.
+ * Formats one election as a row of the list, preceded by the column headings if it is the first.
  *
- * @param width of the terminal, if it goes to one
+ * @param width the terminal's width, if the output is a terminal
  */
 export function formatElectionRow(
   election: ElectionSummary,
@@ -132,10 +132,10 @@ export function formatElectionRow(
 }
 
 /**
- * Those elections, a line each.
+ * Formats the list of elections.
  *
- * @param format `json` is the list alone; undefined: in words
- * @param width of the terminal, if they go to one
+ * @param format `json` for a bare array, undefined for a text table
+ * @param width the terminal's width, if the output is a terminal
  */
 export function formatElections(
   { elections }: ReplayTally,
@@ -148,7 +148,7 @@ export function formatElections(
   return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
 }
 
-/** Where servers did something else than the protocol would have them do. */
+/** Formats the result of `trace --replay`: the places where the logs disagree with the election algorithm. */
 export function formatDivergences(
   tally: ReplayTally,
   language: Language,

@@ -22,10 +22,10 @@ interface Ensemble extends KnownEnsemble {
 }
 
 /**
- * What is known of the ensemble beside its logs: from the configuration that is named, or else from those that stand among the
- * logs, or lie beside them, where they agree.
+ * Finds the ensemble's configuration. It uses `--config` if given. Otherwise it uses the configurations among the
+ * arguments or in the log folders, provided that they agree.
  *
- * @param args as the user named logs: of folders, the configurations in them are read
+ * @param args the log arguments as the user typed them
  */
 export async function findEnsembleConfig(
   args: readonly string[],
@@ -59,8 +59,8 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // Where only earlier versions of a dynamic configuration differ, members have changed: the logs are of all of them, and the
-    // latest says who is left.
+    // If only older versions of a dynamic configuration differ, the membership has changed. The logs then cover all
+    // members, and the latest version lists the current ones.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };

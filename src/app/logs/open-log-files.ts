@@ -1,4 +1,4 @@
-/** The logs that a command line names, opened as those of one ensemble. */
+/** Opens the logs that the command line names, as the logs of a single ensemble. */
 
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize.ts";

@@ -1,4 +1,4 @@
-/** Opens logs of real servers, and tells apart whose they are. */
+/** Opens server logs and works out which server and ensemble each belongs to. */
 
 import { groupRecordsByEnsemble } from "../../diagnose/facts/ensemble-groups.ts";
 import type { EnsembleRecords } from "../../diagnose/input/configs-by-ensemble.ts";
@@ -24,37 +24,37 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { ElectionTimeouts } from "../../zookeeper/replay/server/context.ts";
 import type { EnsembleInfo } from "../../zookeeper/replay/snapshot.ts";
 
-/** What is known of an ensemble beside its logs. */
+/** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {
-  /** From a configuration; empty without one. */
+  /** The configured members. Empty if there is no configuration. */
   readonly members: readonly ConfiguredMember[];
-  /** Where there are several versions of it: those of the last. */
+  /** The members in the newest version of a dynamic configuration, if there are several versions. */
   readonly latest?: readonly ConfiguredMember[];
   readonly timing: EnsembleInfo["timing"];
-  /** Of times that do not say theirs. */
+  /** The time zone of timestamps that have none. */
   readonly zone: Zone;
 }
 
-/** Logs that are open: the first of their records are read, and with them who is who. */
+/** The open logs of one ensemble. Their first records have been read to identify the servers. */
 export interface OpenLogs {
   readonly timeline: Timeline;
   readonly known: EnsembleInfo;
   readonly waits: ElectionTimeouts;
-  /** Sids of the servers whose own logs are among them. */
+  /** The sids of the servers whose logs were given. */
   readonly logged: ReadonlySet<number>;
-  /** Where servers say that they run stand-alone, if none of them takes part in an election. */
+  /** The records in which servers report standalone mode. Empty if any server takes part in an election. */
   readonly alone: readonly LogRecord[];
 }
 
 type Reading = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
-  /** Whether records matter of which nothing tells whose they are. */
+  /** Whether to keep records whose server is unknown. */
   readonly keepsUnnamed: boolean;
 };
 
 /**
- * Opens logs of one ensemble.
+ * Opens the logs of one ensemble.
  *
- * @throws InputError where they are of several
+ * @throws InputError if the logs belong to several ensembles
  */
 export async function openLogs(
   sources: readonly LogSource[],
@@ -80,11 +80,12 @@ export async function openLogs(
 }
 
 /**
- * Opens logs that may be of several ensembles, each by itself.
+ * Opens logs and groups them by ensemble.
  *
- * @param zone of times that do not say theirs
- * @param knownOf what is known beside its logs of one of them, given its place among the files of all, and their first
- *   records where there are several
+ * @param zone the time zone of timestamps that have none
+ * @param knownOf returns the configuration of an ensemble, given its index, the files of every ensemble and, if there
+ * are
+ * several ensembles, their first records
  */
 export async function openEnsembles(
   sources: readonly LogSource[],
@@ -117,7 +118,7 @@ export async function openEnsembles(
   });
   const timeline = new Timeline(logs, reading.warn);
   const records = await timeline.open();
-  // One file with the lines of all is read as one.
+  // A single file is always treated as one ensemble.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
   if (!groups) return [opened(timeline, records, files, knownOf(0, [files], undefined))];
   const placeOf = (file: string) => {
@@ -154,7 +155,7 @@ function opened(
   return { timeline, known, waits: waitsOf(records), logged: members.logged, alone };
 }
 
-/** Records of known servers; of others only those that tell why they have no part in elections. */
+/** Drops the records whose server is unknown, and warns about them. Records about standalone mode are kept. */
 async function* withNames(
   batches: AsyncGenerator<LogRecord[]>,
   file: string,
@@ -173,7 +174,7 @@ function isAlone(entry: LogRecord["entry"]): boolean {
   return entry.kind === "failure" && entry.signature === "stand-alone";
 }
 
-/** Waits as the servers say they are set, or else ZooKeeper's own. */
+/** Returns the election timeouts that the servers logged, or else ZooKeeper's defaults. */
 function waitsOf(records: readonly LogRecord[]): ElectionTimeouts {
   const { minNotificationInterval, maxNotificationInterval, finalizeWait } = defaultTiming;
   const waits = { minNotificationInterval, maxNotificationInterval, finalizeWait };

@@ -3,9 +3,9 @@ import { zookeeper } from "../../zookeeper/index.ts";
 import { protocols } from "./registry.ts";
 
 /**
- * The protocol of a name, as a cluster or the header of a trace has it; without one, ZooKeeper's own.
+ * Loads a protocol by the name used in scenarios and trace headers. The default is ZooKeeper's own election.
  *
- * @throws RangeError when there is no such protocol
+ * @throws RangeError if there is no such protocol
  */
 export async function loadProtocol(name: string = zookeeper.name): Promise<ProtocolService> {
   if (name === zookeeper.name) return zookeeper;

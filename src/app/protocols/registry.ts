@@ -1,6 +1,6 @@
 /**
- * The protocols there are. To add one, add its folder and a line here: `part` is what a cluster description may say to
- * it (a field of the protocol's name), `load` fetches everything else when it is asked for.
+ * The protocol registry. To add a protocol, add its folder and an entry here. `part` defines the protocol's field in a
+ * scenario. `load` imports the rest on demand.
  */
 
 import type { ProtocolModule } from "../../protocols/api/protocol-module.ts";
@@ -16,7 +16,7 @@ interface Registered {
   readonly load: () => Promise<ProtocolModule>;
 }
 
-/** All but ZooKeeper's own, which is always there. */
+/** Every protocol except ZooKeeper's own election, which is built in. */
 export const protocols: Readonly<Record<string, Registered>> = {
   raft: { part: raftExtension, load: async () => (await import("../../protocols/raft/index.ts")).raft },
   elasticsearch: {
@@ -34,7 +34,7 @@ export const protocols: Readonly<Record<string, Registered>> = {
   },
 };
 
-/** What a cluster description may say to each of them. */
+/** The scenario extension of each registered protocol, keyed by protocol name. */
 export const protocolExtensions: ProtocolExtensions = Object.fromEntries(
   Object.entries(protocols).map(([name, { part }]) => [name, part]),
 );

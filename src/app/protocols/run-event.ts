@@ -8,5 +8,5 @@ import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
 
 type OwnEvent = RaftEvent | ZenEvent | CuratorEvent | RaceEvent | KafkaEvent;
 
-/** An event of any of the protocols; its `type` tells which it is, and what it has. */
+/** An event of any protocol. Its `type` field determines its other fields. */
 export type RunEvent = TraceEvent | ProtocolEvent<OwnEvent & { readonly t: number }>;

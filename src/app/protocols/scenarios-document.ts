@@ -6,7 +6,7 @@ interface Entry {
   readonly title: string | undefined;
 }
 
-/** Built-in scenarios as one document. */
+/** The list of built-in scenarios. */
 export interface ScenariosDocument {
   readonly type: "scenarios";
   readonly version: 1;

@@ -1,4 +1,4 @@
-/** Cluster descriptions as this program reads them: they may speak to every protocol of the registry. */
+/** Reads and looks up scenarios, with support for every protocol in the registry. */
 
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
@@ -16,23 +16,23 @@ import * as changes from "../../scenario/what-if/apply-changes.ts";
 import { protocolExtensions } from "./registry.ts";
 
 /**
- * Reads a cluster description: JSON, YAML or zoo.cfg, told apart by what is in it.
+ * Parses and validates a scenario. The format (JSON, YAML or zoo.cfg) is detected from the content.
  *
- * @param text the whole file; CRLF and a byte order mark do no harm
- * @param file its name for messages, `-` for standard input
+ * @param text the whole file; CRLF and a byte order mark are accepted
+ * @param file the name to use in error messages, or `-` for standard input
  * @throws {InputError} with every problem and its line and column
  */
 export async function readScenario(text: string, file: string): Promise<Cluster> {
   return normalize(await readDescription(text, file));
 }
 
-/** The built-in scenario of this name, ready to run. */
+/** Returns the built-in scenario with this name, ready to run, or undefined if there is none. */
 export function builtin(name: string): Cluster | undefined {
   const description = builtinDescription(name);
   return description && normalize(description);
 }
 
-/** The built-in scenarios that have these words in their name: the one of that name alone, where there is one. */
+/** Returns the names of the built-in scenarios that contain the given words. An exact match is returned on its own. */
 export function findMatchingScenarios(words: string): readonly string[] {
   const names = builtinScenarios().map(({ name }) => name);
   if (names.includes(words)) return [words];
@@ -43,13 +43,13 @@ export function findMatchingScenarios(words: string): readonly string[] {
   return names.filter((name) => `-${name}-`.includes(`-${typed}-`));
 }
 
-/** The built-in scenario of that name, in other letters or with other signs between its words. */
+/** Returns the built-in scenario name that matches the words, ignoring case and the separators between words. */
 export function findScenarioName(words: string): string | undefined {
   const [name, ...more] = findMatchingScenarios(words);
   return more.length === 0 && name?.length === words.trim().length ? name : undefined;
 }
 
-/** What is wrong with a name that stands for no built-in scenario, or for several. */
+/** Returns the error for an unknown or ambiguous scenario name, with suggestions if there are any. */
 export function unknownScenarioErrorCode(name: string): ErrorCode {
   if (/^[\d,]+$/.test(name))
     return ["noScenarioNumber", quote(name), `--${name.includes(",") ? "zxid" : "servers"} ${name}`];
@@ -62,7 +62,7 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
   return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
 }
 
-/** The function of `scenario/` with the parts of all protocols as its last argument. */
+/** Binds the last parameter of a function from `scenario/` to the extensions of all registered protocols. */
 function known<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {

@@ -6,7 +6,7 @@ import type {
   TableOptions,
 } from "../../protocols/api/protocol-service.ts";
 
-/** What options ask of a protocol beyond what every one can tell. */
+/** Returns the given options that only some protocols support, such as `--why-not`. */
 export function findRequestedFeatures(
   options: { readonly [Option in keyof ExplainOptions | keyof TableOptions]?: unknown },
 ): ProtocolQueryOption[] {
@@ -22,7 +22,7 @@ export function findRequestedFeatures(
   return asked.flatMap(([question, value]) => (value === undefined ? [] : [question]));
 }
 
-/** @throws InputError naming each that the protocol has no answer to */
+/** @throws InputError for each requested option that the protocol does not support */
 export function checkSupportedOptions(
   { name, questions }: ProtocolService,
   asked: readonly ProtocolQueryOption[],

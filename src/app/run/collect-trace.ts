@@ -6,7 +6,7 @@ import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain.ts";
 import { simulateTrace } from "./simulate.ts";
 
-/** All lines of a trace, or of that of a cluster, which is simulated for it. */
+/** Returns all lines of a source's trace. If the source is a cluster, it is simulated first. */
 export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
   const placed: NumberedTraceLine<AnyLine>[] = [];
   if (source.kind === "trace") {
@@ -19,7 +19,7 @@ export async function collectTrace(source: Source): Promise<readonly NumberedTra
   return placed;
 }
 
-/** @param placed with its header */
+/** Splits trace lines into the header, the events and the result. The lines must include the header. */
 export function toWholeTrace(placed: readonly NumberedTraceLine<AnyLine>[]): WholeTrace {
   const lines = placed.map(({ line }) => line);
   const events = lines.filter((line): line is AnyEvent => !isHeader(line) && !isResult(line));

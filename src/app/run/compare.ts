@@ -1,4 +1,4 @@
-/** The same cluster, and the same failure, under several protocols. */
+/** Runs the same cluster and failure under several protocols. */
 
 import type { Comparison } from "../../compare/comparison.ts";
 import { findDifferences } from "../../compare/find-differences.ts";
@@ -21,22 +21,22 @@ import { traceHeader } from "../../simulation/header.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { checkProtocolSupport } from "../protocols/scenarios.ts";
 
-/** More runs than that take minutes, and tell nothing more. */
+/** Upper limit of `--runs`. More runs would take minutes without improving the statistics. */
 export const maxRuns = 100_000;
 
-/** A protocol, and its runs of the cluster. */
+/** A protocol in a comparison, with a function that runs the cluster under it. */
 export interface ComparedProtocol extends MeasuredRuns {
   readonly name: string;
   readonly decides: ProtocolService["decides"];
 }
 
 /**
- * Those of these protocols that can run the cluster.
+ * Loads the named protocols that can run the cluster.
  *
- * @param description where the cluster comes from
- * @param asked those of which it is an error that they cannot
- * @param leftOut told of each other one that cannot, and why
- * @throws InputError for what is wrong in what the description says to a protocol
+ * @param description the input that the cluster was built from
+ * @param asked the protocols that must be able to run it
+ * @param leftOut called with the reasons for each other protocol that cannot run it
+ * @throws InputError if a protocol's settings are invalid, or a protocol in `asked` cannot run the cluster
  */
 export async function loadComparedProtocols(
   names: readonly string[],
@@ -60,7 +60,7 @@ export async function loadComparedProtocols(
   return systems;
 }
 
-/** What a protocol cannot run. Every other fault is a mistake in what is written for it. */
+/** Error codes which mean that a protocol cannot run the cluster. Any other code is a mistake in the input. */
 const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies ErrorCode[0][];
 
 function isMistake({ fault }: LocatedError): boolean {
@@ -68,10 +68,10 @@ function isMistake({ fault }: LocatedError): boolean {
 }
 
 /**
- * Runs them all.
+ * Runs the cluster under each protocol and compares the results.
  *
- * @param runs how often, each time with the next seed; undefined: once, and no statistics
- * @param progress told after each run how many a system has made
+ * @param runs the number of runs with consecutive seeds, or undefined for a single run without statistics
+ * @param progress called with the number of runs that a protocol has finished
  */
 export function compareProtocols(
   systems: readonly ComparedProtocol[],
@@ -87,7 +87,7 @@ export function compareProtocols(
   return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds };
 }
 
-/** Behind the last seed comes the first. */
+/** Adds an offset to a seed, wrapping around after the largest seed. */
 function seedAfter(seed: number, many: number): number {
   return (seed + many) % (maxSeed + 1);
 }
@@ -103,7 +103,7 @@ function rowOf(
   if (count === undefined) return row;
   const gathering = new RunStatistics();
   gathering.add(first.run);
-  // What draws nothing comes to the same with every seed.
+  // A run that uses no randomness gives the same result for every seed, so it is not repeated.
   if (first.drawn) {
     for (let at = 1; at < count; at++) {
       gathering.add(run(seedAfter(seed, at), true).run);
@@ -113,7 +113,7 @@ function rowOf(
   return { ...row, runs: gathering.finish(first.drawn) };
 }
 
-/** A comparison as it is printed. */
+/** Renders a comparison in the given format. */
 export function formatComparison(
   comparison: Comparison,
   systems: readonly Pick<ComparedProtocol, "name" | "decides">[],

@@ -1,4 +1,4 @@
-/** A trace, or a cluster, as tables or as an explanation, whatever its protocol. */
+/** Renders a trace or a cluster of any protocol as tables or as an explanation. */
 import type {
   ExplainOptions,
   ExplainResult,
@@ -15,7 +15,11 @@ import { checkSupportedOptions, findRequestedFeatures } from "../protocols/suppo
 
 export type { ExplainOptions, ExplainResult, ProtocolService, Source };
 
-/** @throws InputError for options to which the protocol has no answer */
+/**
+ * Creates a printer for a protocol's tables.
+ *
+ * @throws InputError for options that the protocol does not support
+ */
 export async function createTables(
   system: ProtocolService,
   options: TableOptions,
@@ -25,7 +29,11 @@ export async function createTables(
   return system.tables(options, style);
 }
 
-/** @throws InputError for options to which the protocol has no answer, and for what the trace does not have */
+/**
+ * Explains a trace or a cluster.
+ *
+ * @throws InputError for options that the protocol does not support, or that name something missing from the trace
+ */
 export async function explain(
   source: Source,
   options: ExplainOptions,

@@ -6,10 +6,10 @@ import { darkStyle } from "../../render/picture/colours.ts";
 import { escapeXml } from "../../render/picture/svg.ts";
 
 /**
- * Makes a page that plays films, in one file that needs no network.
+ * Renders a self-contained HTML page that plays election animations.
  *
- * @param films by language
- * @param more what else the page is given; with a `description` or `scenarios` it can run elections itself
+ * @param films the animation in each language
+ * @param more additional page data; with `description` or `scenarios`, the page also includes the simulator
  */
 export type PageRenderer = (
   films: Readonly<Record<string, Film>>,
@@ -17,18 +17,18 @@ export type PageRenderer = (
   more?: Pick<PageData, "description" | "scenarios" | "why" | "lessons" | "lesson">,
 ) => string;
 
-/** What a page is made of is loaded only here. */
+/** Loads the page's scripts and styles on demand, and returns the renderer. */
 export async function loadPageRenderer(): Promise<PageRenderer> {
   const [files, { gzipSync }] = await Promise.all([import("./page-files.ts"), import("node:zlib")]);
   const pack = (text: string) => gzipSync(text).toString("base64");
   return (films, language, more = {}) => pageHtml({ ...files, pack }, films, language, more);
 }
 
-/** Data longer than this is packed, in characters. */
+/** Page data longer than this many characters is compressed. */
 const longData = 60_000;
 
 interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
-  /** @returns base64 */
+  /** Compresses a string with gzip and returns it as base64. */
   readonly pack: (text: string) => string;
 }
 
@@ -42,7 +42,7 @@ function pageHtml(
   const isLong = text.length > longData;
   const canRun = more.description !== undefined || more.scenarios !== undefined;
   const title = films[language]?.title ?? "zk-elect";
-  // What may run and load is said first: whatever a trace holds, nothing leaves the page.
+  // The content security policy blocks all network access, whatever the trace contains.
   const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:";
   return `<!doctype html>
 <html lang="${language}">
@@ -62,7 +62,7 @@ ${canRun ? `<script>${inScript(engine)}</script>\n` : ""}<script>${inScript(play
 `;
 }
 
-/** A text that ends no script element: no `<` of it is followed by what could. */
+/** Escapes a string so that it cannot close or break the `<script>` element that contains it. */
 function inScript(text: string): string {
   return text.replace(/<(?=\/|!--|script)/gi, "\\u003c");
 }

@@ -1,4 +1,4 @@
-/** Logs of real servers as `explain` takes them: by way of the trace that `zk-elect trace` makes of them. */
+/** Converts server logs to a trace, so that `explain` and `quiz` can read them. */
 
 import { readFileHead } from "../../diagnose/input/file-head.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
@@ -13,7 +13,7 @@ import type { LogContext } from "../logs/log-listener.ts";
 import { openLogFiles } from "../logs/open-log-files.ts";
 import type { Source } from "./explain.ts";
 
-/** Whether a name can be one of logs alone: a directory or a pattern. */
+/** Returns whether an argument is a directory, a mounted archive or a glob pattern, which can only refer to logs. */
 export function isDirectoryOrPattern(name: string, io: Io): boolean {
   if (name === "-") return io.archive?.(name) === "open";
   const found = io.find(name);
@@ -21,9 +21,9 @@ export function isDirectoryOrPattern(name: string, io: Io): boolean {
 }
 
 /**
- * Whether a file that is called as logs are is one: a trace or a description may have been saved under such a name.
+ * Checks that a file named like a log is not really a trace or a scenario.
  *
- * @returns with it what the file is read from now on: a pipe gives what it has only once
+ * @returns the result, and an `Io` that replays the bytes already read, because a pipe can be read only once
  */
 export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };
@@ -33,12 +33,12 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
     const readBytes: Io["readBytes"] = (file) => (file === name ? rest : io.readBytes(file));
     return { isLog: !startsLikeTrace(head) && !describesServers.test(head), io: { ...io, readBytes } };
   } catch {
-    // Why it cannot be read is told when it is.
+    // Ignore the error here. It is reported when the file is read as a log.
     return { isLog: true, io };
   }
 }
 
-/** What every description has. */
+/** Matches the `servers` field that every scenario file has. */
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 /** Logs that have no election to explain. */

@@ -14,19 +14,19 @@ import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import type { Source } from "./explain.ts";
 import type { NoElection } from "./logs-as-source.ts";
 
-/** What is to be explained, and how it was named. */
+/** The opened input of `explain` or `quiz`, and the arguments that refer to it. */
 export interface ResolvedSource {
   readonly source: Source;
-  /** The arguments that name it to `explain` again; undefined where it came through a pipe. */
+  /** The arguments that open the same input again, or undefined if it came from a pipe. */
   readonly arguments: readonly string[] | undefined;
 }
 
 /**
  * Opens the input of `explain` or `quiz`: a trace, logs, a scenario file or a built-in scenario. `-` is standard input.
  *
- * @param name without one the flags describe the cluster
- * @param others names of more logs
- * @param flags change what the name describes, unless it is a trace
+ * @param name the input, or undefined if the flags describe the cluster
+ * @param others additional log files
+ * @param flags changes to the scenario; they are rejected for a trace or logs
  */
 export async function resolveSource(
   name: string | undefined,

@@ -1,5 +1,5 @@
 declare module "virtual:page" {
-  /** Scripts and the style of the page that plays, as text. */
+  /** The bundled source of the HTML page's player. `engine` is its simulator, and `style` is its CSS. */
   export const player: string;
   export const engine: string;
   export const style: string;

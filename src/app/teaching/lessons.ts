@@ -1,4 +1,4 @@
-/** The lessons, with their elections run: a board, and questions about others. */
+/** Builds the lessons by simulating their elections to get a board and questions. */
 
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
@@ -17,32 +17,34 @@ import type { QuestionDocument } from "./quiz-format.ts";
 export { lessonIds };
 
 export interface Lesson {
-  /** From 1. */
+  /** The lesson number, starting at 1. */
   readonly number: number;
   readonly id: LessonId;
   readonly title: string;
   readonly lines: readonly string[];
-  /** The election that it shows: its name, and how it is printed. */
+  /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
   readonly board: string;
-  /** What to type to see more of it. */
+  /** A command that shows more about the topic. */
   readonly more: string;
   readonly questions: readonly QuizQuestion[];
 }
 
-/** Titles and all that a lesson says without running anything. */
+/** Returns the lessons' titles and text, without simulating anything. */
 export function loadLessonMessages(language: Language) {
   const texts = lessonMessagesOf(language);
   return {
     ...texts,
-    /** `Lesson 3 of 13: …` */
+    /** The heading of each lesson, such as `Lesson 3 of 13: …`. */
     headings: lessonIds.map((id, at) => texts.heading(at + 1, lessonIds.length, texts.lessons[id].title)),
   };
 }
 
 /**
- * @param number from 1
- * @param format of the board
+ * Builds a lesson with its board and questions.
+ *
+ * @param number the lesson number, starting at 1
+ * @param format the format of the board
  */
 export async function buildLesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
   const id = lessonIds[number - 1];
@@ -55,7 +57,7 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   return { number, id, title, lines, shows, board, more, questions: questions.flat() };
 }
 
-/** What is said before the board. */
+/** Returns the heading and text that precede a lesson's board. */
 export function buildLessonBlocks({ number, lines }: Lesson, language: Language): Block[] {
   return [
     { kind: "title", text: loadLessonMessages(language).headings[number - 1] ?? "" },
@@ -75,7 +77,7 @@ async function questionsFor(ask: LessonQuiz, { messages, ascii }: Style): Promis
     .questions;
 }
 
-/** As `simulate` prints it. */
+/** Renders the board of a built-in scenario, as `simulate` prints it. */
 async function boardOf(name: string, format: "table" | "markdown", style: Style): Promise<string> {
   const cluster = builtin(name);
   if (!cluster) throw new Error(`no scenario ${name}`);
@@ -85,18 +87,18 @@ async function boardOf(name: string, format: "table" | "markdown", style: Style)
   return tables.add(system.simulate(cluster, (event) => tables.add(event))) ?? "";
 }
 
-/** All lessons, as `--json` has them. */
+/** The list of all lessons. */
 export interface LessonsDocument {
   readonly type: "lessons";
   readonly version: 1;
   readonly language: Language;
   readonly lessons: readonly (Pick<Lesson, "id" | "title" | "lines"> & {
-    /** What `zk-elect learn` takes for it, from 1. */
+    /** The lesson number to pass to `zk-elect learn`, starting at 1. */
     readonly number: number;
   })[];
 }
 
-/** One of them. */
+/** One lesson with its questions. */
 export interface LessonDocument extends Omit<Lesson, "board" | "questions"> {
   readonly type: "lesson";
   readonly version: 1;

@@ -1,4 +1,7 @@
-/** The page that needs nothing else: all of ZooKeeper's examples, run when they are chosen, and the lessons. */
+/**
+ * Builds the playground: a self-contained HTML page with the lessons and all ZooKeeper scenarios, simulated in the
+ * browser.
+ */
 import { type Language, languages } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { dropShortOnlyRows } from "../../render/board/columns.ts";
@@ -10,7 +13,9 @@ import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lesso
 import type { QuizQuestion } from "./quiz.ts";
 import { QuizFormatter } from "./quiz-format.ts";
 
-/** @param first the lesson with which it opens, from 1; without one, it opens with the first example */
+/**
+ * Renders the playground page. It opens at lesson `first` (starting at 1) if given, otherwise at the first scenario.
+ */
 export async function renderPlayground(language: Language, first?: number): Promise<string> {
   const page = await loadPageRenderer();
   const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
@@ -38,7 +43,7 @@ function lessonsIn(language: Language): Promise<PageLesson[]> {
   function pageLesson({ lines, shows, questions }: Lesson, heading: string): PageLesson {
     return {
       heading,
-      // In the page a changed vote has a colour, and no mark.
+      // Remove the "(*)" hint, because the page marks a changed vote with colour instead.
       lines: lines.map((line) => line.replace(/ ?[(（]\*[)）]/, "")),
       shows,
       questions: questions.map((question) => pageQuestion(question, language)),

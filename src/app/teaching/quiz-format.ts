@@ -1,4 +1,4 @@
-/** What is shown of a quiz: to whoever answers, on a sheet, and to scripts. */
+/** Formats a quiz for interactive use, as a worksheet, or as JSON. */
 import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
@@ -13,19 +13,19 @@ import {
 import type { QuizQuestion } from "./quiz.ts";
 import type { WhatIfQuestion } from "./what-if-question.ts";
 
-/** The answers that were given, by question; undefined where one was left out. */
+/** The user's answer to each question, or undefined for a skipped question. */
 export type GivenAnswers = readonly (string | undefined)[];
 
-/** A question as `--json` has it. */
+/** A multiple-choice question about an election. */
 export interface QuestionDocument extends Omit<QuizQuestion, "board" | "lines" | "election" | "text"> {
-  /** From 1. */
+  /** The question number, starting at 1. */
   readonly number: number;
   readonly question: string;
-  /** Lines of the trace that prove the answer; the header is line 1. */
+  /** The numbers of the trace lines that prove the answer. The header is line 1. */
   readonly events: readonly number[];
-  /** What runs the election that it is about. */
+  /** The command that simulates the election in the question. */
   readonly command?: string;
-  /** With `--answers`: the key that was given, null where one was left out, and whether it is right. */
+  /** The key given with `--answers`, or null if the question was skipped. `right` says whether it is correct. */
   readonly given?: string | null;
   readonly right?: boolean;
 }
@@ -35,7 +35,7 @@ export interface QuizDocument {
   readonly version: 1;
   readonly language: Language;
   readonly questions: readonly QuestionDocument[];
-  /** A question that has many answers: which change makes this server the leader, and the smallest that does. */
+  /** An open question: which change makes `server` the leader? `example` is the smallest such change. */
   readonly open?: { readonly question: string; readonly server: number; readonly example: string };
 }
 
@@ -56,7 +56,10 @@ export class QuizFormatter {
     return renderQuestion(question, this.words.progress(number, of, number === 1 ? undefined : right));
   }
 
-  /** @param isMadeUp the election has no name, and can be run again only so */
+  /**
+   * Renders the feedback for an answer. For a random election (`isMadeUp`), a wrong answer also gets the command that
+   * explains it.
+   */
   feedback(question: QuizQuestion, key: string | undefined, isMadeUp: boolean): Block[] {
     const { election } = question;
     const again =
@@ -80,7 +83,7 @@ export class QuizFormatter {
     return renderMarkedAnswers(questions, given, this.#words);
   }
 
-  /** @param given absent: nobody has answered */
+  /** Formats the quiz as JSON. `given` is undefined if the user supplied no answers. */
   json(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined, given: GivenAnswers | undefined): string {
     const data: QuizDocument = {
       ...{ type: "quiz", version: 1, language: this.language },
@@ -93,7 +96,7 @@ export class QuizFormatter {
   }
 }
 
-/** @param given absent: nobody has answered */
+/** Converts questions to their JSON form, and grades them if answers are given. */
 export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: GivenAnswers): QuestionDocument[] {
   return questions.map(({ board, lines, election, text, choices, ...question }, at) => ({
     ...{ number: at + 1, ...question, question: text },

@@ -1,4 +1,4 @@
-/** Questions about an election, whose answers come from running it. */
+/** Generates quiz questions from the trace of an election. */
 
 import { InputError } from "../../errors/input-error.ts";
 import { boardMessagesOf } from "../../locales/index.ts";
@@ -19,32 +19,32 @@ import { generateRandomElection } from "./random-election.ts";
 
 export type { RenderedQuestion };
 
-/** A question, and the arguments that name its election to `simulate`; absent where it came through a pipe. */
+/** A question, with the `simulate` arguments that reproduce its election, or undefined if there are none. */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
 interface Narrowed {
-  /** Only questions of these kinds. */
+  /** Keep only questions of these kinds. */
   readonly kinds?: readonly Question["kind"][];
-  /** Only those in which somebody can make this mistake. */
+  /** Keep only questions that offer this mistake as a choice. */
   readonly mistake?: Mistake | undefined;
-  /** What was asked about other elections. */
+  /** Counts of the questions already asked about other elections, used to vary the selection. */
   readonly asked?: QuestionCounts;
 }
 
 export interface Quiz {
   readonly questions: readonly QuizQuestion[];
-  /** Who leads in the end. */
+  /** The final leader, or null if there is none. */
   readonly leader: number | null;
 }
 
 /**
- * The questions that teach most about an election, in the order in which it happens.
+ * Selects the most instructive questions about an election, in chronological order.
  *
- * @param source the cluster, or a trace, also of real logs
- * @param election the arguments that name it again
- * @throws InputError for a protocol that no questions are known of
+ * @param source a cluster, or a trace of a simulation or of real logs
+ * @param election the arguments that reproduce the election
+ * @throws InputError for any protocol other than ZooKeeper's
  */
 export async function createQuiz(
   source: Source,
@@ -66,17 +66,17 @@ export async function createQuiz(
   return { questions: told.map((question) => ({ ...question, election })), leader: view.trace.result?.leader ?? null };
 }
 
-/** More of one election repeat each other. */
+/** Maximum number of questions per random election. More would be repetitive. */
 const mostOfOne = 2;
 
-/** Questions about one election after another, each made up; it never ends, and is the same for one seed. */
+/** Yields an endless series of questions about random elections. The same seed gives the same series. */
 export async function* generateRandomQuiz(
   seed: number,
   look: { readonly language: Language; readonly ascii: boolean },
 ): AsyncGenerator<QuizQuestion> {
   const asked: QuestionCounts = new Map();
   for (let number = 0; ; number++) {
-    // Far apart, so that the elections of one seed are not those of the next one.
+    // Space the seeds far apart, so that consecutive quiz seeds do not share elections.
     const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
     const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },

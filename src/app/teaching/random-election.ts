@@ -1,12 +1,12 @@
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
 
-/** Last writes lie this near to each other, so that equal ones meet. */
+/** The number of distinct zxids to choose from. It is small so that ties are common. */
 const writesApart = 3;
 
 /**
- * An ensemble whose election is worth a question, always the same for one seed: several last writes, at times several
- * epochs, and either everybody starts, at times one late, or a leader fails.
+ * Generates a random scenario for a quiz, with varying zxids and sometimes varying epochs. Either a leader fails, or
+ * the servers start, sometimes with one of them late. The same seed gives the same scenario.
  *
  * @param seed 0 to 2^32-1
  */
@@ -20,7 +20,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // With epochs, the votes of five are too wide for a terminal.
+  // Votes that show epochs are too wide for five columns on a terminal.
   const count = hasEpochs ? among([3, 4]) : among([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + below(90);
@@ -28,7 +28,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
   const servers = String(count);
   if (!hasEpochs && next() < 0.6) {
     const leader = among(sids);
-    // Whom a majority follows has the newest write.
+    // An established leader always has the newest zxid.
     zxids[leader - 1] = lowest + writesApart - 1;
     const others = shuffled(sids.filter((sid) => sid !== leader));
     const failed = [leader, ...others.slice(0, below(count > 3 ? 2 : 1))].sort((a, b) => a - b);

@@ -11,28 +11,31 @@ import { buildRulesData, renderRulesPage, renderTermRules } from "../../zookeepe
 import { buildSourceTourData, renderSourceTour } from "../../zookeeper/teaching/glossary/source-tour.ts";
 import type { Entry } from "../../zookeeper/teaching/glossary/terms.ts";
 
-/** What is to be printed: the page of rules, one term, all misunderstandings, or the way through the source. */
+/** The subject that `zk-elect rules` prints: one term, the overview page, the misunderstandings, or the source tour. */
 export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
 
 type RulesData = ReturnType<typeof buildRulesData>;
 
-/** Rules as `--json` has them: the page; what belongs to a term, with `terms` and `myths`; `--myths`; or `--source`. */
+/**
+ * The output of `zk-elect rules`. Which fields are present depends on whether a term, `--myths` or `--source` was
+ * given.
+ */
 export interface RulesDocument extends Partial<RulesData> {
   readonly type: "rules";
   readonly version: 1;
   readonly language: Language;
-  /** What the term means. */
+  /** The definitions that match the term. */
   readonly terms?: readonly Entry[];
-  /** What is often said and wrong. */
+  /** Common misunderstandings, with their corrections. */
   readonly myths?: readonly (Omit<MythEntry, "id" | "group"> & {
     readonly id: string;
     readonly group?: MythEntry["group"];
   })[];
-  /** What follows from the numbers of servers in a question: how many are needed, and how many may fail. */
+  /** For each ensemble size in the question: how many servers are needed, and how many may fail. */
   readonly counted?: readonly Counted[];
-  /** Nothing here answers the question; the rest is what comes nearest. */
+  /** True if nothing answers the question exactly, so the other fields hold the closest matches. */
   readonly nearest?: true;
-  /** The way through ZooKeeper's source, method by method. */
+  /** A tour of ZooKeeper's source code, method by method. */
   readonly source?: ReturnType<typeof buildSourceTourData>;
 }
 
@@ -42,9 +45,9 @@ interface Told {
 }
 
 /**
- * The rules of ZooKeeper's election, and what belongs to them.
+ * Renders a subject of `zk-elect rules` in the given format.
  *
- * @throws InputError for a term that is not known
+ * @throws InputError for an unknown term
  */
 export function formatRules(
   subject: RulesSubject,
@@ -70,7 +73,7 @@ function told(subject: RulesSubject, language: Language): Told {
   return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
 }
 
-/** Those of the page of rules first. */
+/** Builds the list of all misunderstandings, starting with those on the overview page. */
 function allMyths(language: Language): Told {
   const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
   const common = buildRulesData(rules).misunderstandings;

@@ -3,30 +3,33 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { explain } from "../run/explain.ts";
 
-/** Which change makes a server the leader? Any that does is right: what is typed is run. */
+/** An open question: which change makes server `sid` the leader? The user's answer is checked by simulating it. */
 export interface WhatIfQuestion {
   readonly sid: number;
-  /** Another server, to show how changes are written. */
+  /** A different sid, used in the example that shows the syntax of a change. */
   readonly other: number;
-  /** The smallest change that does it, as `explain --what-if` takes it. */
+  /** The smallest correct change, in the syntax of `explain --what-if`. */
   readonly smallest: string;
 }
 
-/** What a change came to. */
+/** The result of simulating the user's answer. */
 export interface WhatIfAttempt {
   readonly isRight: boolean;
   readonly leader: number | null;
-  /** How many changes it was. */
+  /** The number of changes in the answer. A correct answer has exactly one. */
   readonly changes: number;
 }
 
 type Tools = Pick<ExplainTools, "style">;
 
-/** The search for one server runs its election some ten times. */
+/** Maximum number of servers to try. Each try simulates the election about ten times. */
 const mostRivals = 3;
 const mostServers = 50;
 
-/** Of those who do not lead, the one with the largest sid that a single change makes the leader. */
+/**
+ * Creates a question about the losing server with the highest sid that a single change makes the leader, if one is
+ * found.
+ */
 export async function createWhatIfQuestion(
   cluster: Cluster,
   leader: number | null,
@@ -47,7 +50,11 @@ export async function createWhatIfQuestion(
   return undefined;
 }
 
-/** @throws InputError for what is no change of this cluster */
+/**
+ * Simulates the user's answer and checks it.
+ *
+ * @throws InputError if the answer is not a valid change for this cluster
+ */
 export async function tryChange(
   cluster: Cluster,
   { sid }: WhatIfQuestion,

@@ -1,11 +1,11 @@
-/** Completion for shells: a short script each, which asks the program itself what may come next. */
+/** Shell completion. Each shell gets a short script that calls the program to list the candidates. */
 import { Argument, Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { langOption } from "../options/language.ts";
 
-/** Where nothing is known of the next word, each completes the names of files. */
+/** The completion script for each shell. Each falls back to file names if the program suggests nothing. */
 const scripts = {
   bash: `_zk_elect() {
   # COMP_WORDS is split at "=" too, so the line is split here, at spaces only.
@@ -16,7 +16,7 @@ const scripts = {
   words=("\${words[@]:1}")
   local IFS=$'\\n'
   COMPREPLY=($(zk-elect completion words -- "\${words[@]}" 2>/dev/null))
-  # A value follows at once.
+  # Add no space after "=", because a value follows.
   if [[ "\${COMPREPLY[0]}" == *= ]]; then compopt -o nospace; fi
   # Bash replaces only $2, the part after the last "=".
   local kept=\${last%"$2"}
@@ -30,7 +30,7 @@ _zk_elect() {
   found=("\${(@f)$(zk-elect completion words -- "\${(@)words[2,CURRENT]}" 2>/dev/null)}")
   if [[ -z "$found" ]]; then compset -P '--[^=]#='; _files; return; fi
   compadd -- \${found:#*=}
-  # A value follows at once.
+  # Add no space after "=", because a value follows.
   compadd -S '' -- \${(M)found:#*=}
   return 0
 }
@@ -42,7 +42,7 @@ compdef _zk_elect zk-elect
 
 const kinds = [...Object.keys(scripts), "words"] as (keyof typeof scripts | "words")[];
 
-/** `zk-elect completion <shell>`; `words -- …` is what the scripts ask. */
+/** `zk-elect completion <shell>`: prints a script. The scripts call `completion words -- …` to get the candidates. */
 export function completionCommand(program: Command, io: Io): Command {
   return new Command("completion")
     .addArgument(

@@ -37,7 +37,7 @@ export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
   run,
 };
 
-/** `--ignore slow-disk,even-ensemble`, which may be repeated. */
+/** Parses a value of `--ignore`, such as `slow-disk,even-ensemble`, and appends it to the earlier values. */
 function parseKinds(text: string, before: readonly string[] = []): string[] {
   const known: readonly string[] = findingKinds;
   const kinds = text.split(",").map((kind) => kind.trim());

@@ -110,7 +110,7 @@ async function quizOnOneElection(
   if ("standalone" in named) return named;
   const { source, arguments: words } = named;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
-  // A trace shows its election itself.
+  // Questions about a trace get no rerun command, because a trace has no scenario to simulate.
   const again = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };

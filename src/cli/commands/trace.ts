@@ -30,7 +30,7 @@ import type { CommandDefinition } from "./command.ts";
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   /** `document` is JSON with a type and a version. It applies to `--list` and `--replay`. */
   format: Format | "document";
-  /** Whether a format was asked for. */
+  /** Whether the user chose a format, as opposed to getting the default. */
   asked: boolean;
   list?: true;
   all?: true;

@@ -1,8 +1,8 @@
-/** Keeps the memory small while long logs are read: left alone, V8 takes twice as much for them, and is no faster. */
+/** Tunes V8's garbage collector while long logs are read. By default, V8 uses twice the memory and is no faster. */
 
-/** What is made of fewer bytes, of all inputs together, is no large part of the program's memory. */
+/** Total input size, in bytes, above which the tuning starts. Smaller input needs little memory anyway. */
 const manyBytes = 4 << 20;
-/** So much room for new objects is enough. */
+/** Size in bytes at which V8's young generation stops growing. */
 const youngBytes = 16_000_000;
 
 type V8 = typeof import("node:v8");
@@ -11,7 +11,7 @@ let v8: V8 | undefined;
 let read = 0;
 let isHeld = false;
 
-/** The same pieces; as more of them come, V8 is told that what is made of them is soon of no use any more. */
+/** Passes chunks through unchanged. Once enough bytes have been read, it tunes V8 for short-lived objects. */
 export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const piece of pieces) {
     if (read + piece.length > manyBytes) {
@@ -27,11 +27,11 @@ export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): Async
 
 function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--heap-growing-percent=30");
-  // The first records of a log are held for long; from that it would conclude that all are, and put them where they stay.
+  // The first records of a log live long. Pretenuring would therefore allocate all later records in the old generation.
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
-/** Lets the room for new objects grow no more, once it is large enough. */
+/** Stops V8's young generation from growing once it is large enough. */
 function holdYoung({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
   if (isHeld) return;
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");

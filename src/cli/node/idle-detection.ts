@@ -1,7 +1,9 @@
-/** So long nothing has to come before that is called a pause: what only works on its output is quicker. */
+/** Time without data after which a stream counts as idle, in ms. A producer that is merely busy is usually faster. */
 const pauseMs = 1500;
 
-/** The pieces of a stream, and an empty one wherever it pauses: who follows a log wants to know what there is so far. */
+/**
+ * Passes chunks through and adds an empty chunk whenever the stream is idle, so that readers can report on a live log.
+ */
 export async function* markIdlePeriods(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const rest = pieces[Symbol.asyncIterator]();
   try {

@@ -11,7 +11,7 @@ import { hasPipeWriter } from "./pipe-writer.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";
 import { createOutputFile, writeAll } from "./write-file.ts";
 
-/** The process's own streams and files. */
+/** Creates the `Platform` for Node.js, backed by the process's streams and the real file system. */
 export function createNodeIo(): Platform {
   return {
     stdout: terminal(),
@@ -56,7 +56,7 @@ function stdinBegins(ms: number): ReturnType<Platform["stdinBegins"]> {
   });
 }
 
-/** Line by line, as soon as each is there: a first byte is not waited for a second, by which an encoding would be told. */
+/** Yields terminal input as soon as it is typed. It skips encoding detection, which would wait for more bytes. */
 async function* typed(): AsyncGenerator<string> {
   process.stdin.setEncoding("utf8");
   for await (const text of process.stdin) yield String(text);
@@ -67,7 +67,7 @@ function calledBy(script: string): string {
   return /\.[cm]?js$/.test(name) ? `node ${path.relative("", script)}` : "zk-elect";
 }
 
-/** A descriptor that is closed or /dev/null, as services and schedulers leave it. */
+/** Returns whether a file descriptor is closed or is /dev/null, as is common under services and schedulers. */
 function isNothing(fd: number): boolean {
   try {
     return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;
@@ -80,7 +80,9 @@ function nullDevice(): number | undefined {
   return fs.statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
 }
 
-/** Only a character device can be a terminal: for pipes and files node's terminal module need not be loaded. */
+/**
+ * Returns whether a descriptor is a terminal. It rules out pipes and files first, to avoid loading Node's tty module.
+ */
 function isTerminal(fd: 0 | 1 | 2): boolean {
   try {
     const { rdev } = fs.fstatSync(fd);
@@ -121,12 +123,12 @@ function list(directory: string): { name: string; kind: "file" | "directory" }[]
   });
 }
 
-/** Pipes, which have no path of their own, keep the name they have. */
+/** Resolves symbolic links for a regular file. Other files, such as pipes, only get an absolute path. */
 function realPath(file: string): string {
   return fs.statSync(file).isFile() ? fs.realpathSync.native(file) : path.resolve(file);
 }
 
-/** Whether it is a file that ends, or nothing that can be read; a device may go on for ever. */
+/** Returns false for a pipe or device, which may produce data forever, and true for any other path. */
 function hasEnd(file: string): boolean {
   const found = fs.statSync(file, { throwIfNoEntry: false });
   return !found || found.isFile() || found.isDirectory();
@@ -136,11 +138,11 @@ function isRegular(file: string): boolean {
   return fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** In a folder, in bytes, on the usual file systems. */
+/** Maximum length of a file name on common file systems, in bytes. */
 const longestName = 255;
 
 function find(file: string): "file" | "directory" | undefined {
-  // A text in place of a name may be longer than any.
+  // An inline scenario can be longer than any file name, which would make `stat` fail.
   if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > longestName)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;
@@ -148,8 +150,8 @@ function find(file: string): "file" | "directory" | undefined {
 }
 
 /**
- * The stream is asked only for the width of a terminal: a pipe it would make non-blocking. One that `script` or a container
- * made without a size has 0 columns and rows, which says nothing.
+ * Creates a sink for standard output or standard error. It uses Node's stream only to get a terminal's width, because
+ * opening the stream makes a pipe non-blocking. A width of 0, as under `script` or in a container, counts as unknown.
  */
 function sink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);
@@ -161,7 +163,10 @@ function terminal(): Terminal {
   return out.isTTY ? { ...out, rows: process.stdout.rows || undefined, page } : out;
 }
 
-/** As git does: ZK_ELECT_PAGER, else PAGER, else less, which ends at once where a screen is enough; none where it is empty or cat. */
+/**
+ * Shows text in ZK_ELECT_PAGER, PAGER or less, in that order, like git. Returns false if paging is disabled (an empty
+ * value, `cat` or a dumb terminal) or the pager cannot be started.
+ */
 async function page(text: string): Promise<boolean> {
   const { env } = process;
   const pager = env["ZK_ELECT_PAGER"] ?? env["PAGER"] ?? "less";
@@ -171,14 +176,14 @@ async function page(text: string): Promise<boolean> {
     shell: true,
     input: text,
     stdio: ["pipe", "inherit", "inherit"],
-    // What is written is UTF-8, whatever the locale says.
+    // The output is always UTF-8, regardless of the locale.
     env: { LESS: "FRX", LV: "-c", LESSCHARSET: "utf-8", ...env },
   });
-  // 127: the shell knows no such program, 126: it may not run it.
+  // The shell exits with 127 if the pager is not found, and with 126 if it is not executable.
   return status !== 127 && status !== 126;
 }
 
-/** Where errors are told, an error has nowhere to go; the exit code still tells. */
+/** Wraps a sink so that write errors are ignored. A failure of standard error cannot be reported anywhere. */
 function deaf(to: Sink): Sink {
   const write = (text: string) => {
     try {
@@ -188,7 +193,10 @@ function deaf(to: Sink): Sink {
   return { ...to, write };
 }
 
-/** By the XDG Base Directory Specification, where a path that is not absolute counts for nothing. */
+/**
+ * Returns the path of the lesson progress file. It follows the XDG Base Directory Specification, which ignores relative
+ * paths.
+ */
 function stateFile(): string | undefined {
   const { XDG_STATE_HOME: given = "", HOME: home = "" } = process.env;
   const folder = path.isAbsolute(given) ? given : path.isAbsolute(home) ? path.join(home, ".local/state") : undefined;

@@ -1,12 +1,12 @@
-/** Who writes into a pipe, as Linux tells it. */
+/** Uses Linux's /proc to detect whether another process writes to the pipe on standard input. */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
-/** In the flags of an open file (octal): it is open for writing, or for both. */
+/** Mask for the access mode in a file's open flags: O_WRONLY or O_RDWR. */
 const writing = 0o3;
 
 /**
- * Whether another program is to write into standard input: `a | b` runs a beside b, while a pipe that nobody is going to use
- * belongs to who started the program, or to who started that one. False where the system does not tell.
+ * Returns whether a process other than an ancestor has standard input open for writing, as `a` does in `a | zk-elect`.
+ * A pipe that only an ancestor holds is probably unused. Returns false if /proc is not available.
  */
 export function hasPipeWriter(): boolean {
   const pipe = linkOf("self", "0");
@@ -28,7 +28,7 @@ function parentOf(pid: string): string | undefined {
   return /^PPid:\s*(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1];
 }
 
-// Processes end while they are looked at, and those of other users keep their files to themselves.
+// The helpers below ignore errors: a process can exit at any time, and other users' processes are not readable.
 
 function entries(folder: string): string[] {
   try {

@@ -1,18 +1,18 @@
-/** Reads files, also very large ones. */
+/** Reads files of any size in chunks. */
 import * as fs from "node:fs";
 
-/** What a file is, its first piece tells. */
+/** Size of the first chunk, in bytes. It is large because the file type is detected from it. */
 const firstBytes = 1 << 20;
-/** The others are small enough to be near the processor still when they are searched. */
+/** Size of later chunks, in bytes: small enough to stay in the CPU cache while they are searched. */
 const pieceBytes = 1 << 18;
-/** After so many of them there is time for a signal. */
+/** Number of chunks to read before yielding to the event loop, so that signals are handled. */
 const piecesInTurn = 32;
-/** Counted over all files, so that many short files leave time for a signal, too. */
+/** Chunks read so far from all files. The count is shared so that many short files also yield to the event loop. */
 let piecesRead = 0;
 
 /**
- * The bytes of a file in one buffer that is used again; of one that grows, no more than it has now. Only a pipe, which may have
- * nothing for long, is read by another thread: to hand bytes over from there takes longer than to read them.
+ * Yields a file's bytes in one reused buffer. A growing file is read only up to its size at the start. Regular files
+ * are read synchronously, which is faster. Pipes are read asynchronously, because they can block for a long time.
  */
 export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   const found = fs.statSync(file);
@@ -37,10 +37,10 @@ export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-/** Little enough that many parts can be read side by side. */
+/** Chunk size for reading a byte range. It is small because many ranges may be read concurrently. */
 const partBytes = 1 << 17;
 
-/** The bytes of an ordinary file from one place to another, in one buffer that is used again. */
+/** Yields a byte range of a regular file, in one reused buffer. `to` is exclusive. */
 export async function* readFileRange(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
   if (to <= from) return;
   const opened = await fs.promises.open(file);

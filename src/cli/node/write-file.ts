@@ -1,9 +1,9 @@
-/** Writes to streams, and to files that are there whole or not at all. */
+/** Synchronous writes to file descriptors, and atomic writes to output files. */
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { ClosedPipeError, type OutputFile } from "../../app/files/io.ts";
 
-/** Writes at once, so that a closed pipe or a full disk is known where the write stands. */
+/** Writes a whole string synchronously, so that a closed pipe or a full disk throws at the call site. */
 export function writeAll(fd: number, text: string): void {
   const bytes = Buffer.from(text);
   for (let at = 0; at < bytes.length; ) {
@@ -11,22 +11,22 @@ export function writeAll(fd: number, text: string): void {
       at += fs.writeSync(fd, bytes, at);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // A pipe that is a socket says so in the second way when its reader left something unread.
+      // If the pipe is really a socket, a reader that exits with unread data causes ECONNRESET instead of EPIPE.
       if (code === "EPIPE" || code === "ECONNRESET") throw new ClosedPipeError();
       if (code !== "EAGAIN") throw error;
-      // A pipe that another process has made non-blocking is full: wait a moment for its reader.
+      // The pipe is full, and another process made it non-blocking. Wait briefly for the reader.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
     }
   }
 }
 
 export function createOutputFile(file: string): OutputFile {
-  // A device or a pipe is written as it is; only a regular file can be put in place whole.
+  // Only a regular file can be replaced atomically. A device or pipe is written directly.
   const found = fs.statSync(file, { throwIfNoEntry: false });
   return found && !found.isFile() ? createDirect(file) : createBeside(targetOf(file), found?.mode);
 }
 
-/** What a symbolic link points to, even where nothing stands there yet: the link itself is to stay. */
+/** Follows symbolic links, even dangling ones, so that writing replaces the target and keeps the link. */
 function targetOf(file: string): string {
   const isLink = fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
   return isLink ? targetOf(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;
@@ -38,10 +38,10 @@ function createDirect(file: string): OutputFile {
 }
 
 /**
- * What is written gathers in a file without a name, so that nothing stays of a program that is stopped; it gets a name when
- * it is whole.
+ * Creates an output file that is replaced atomically on commit. Until then, the data goes to an unlinked temporary
+ * file, so a killed process leaves nothing behind.
  *
- * @param mode that of the file in whose place it is put, if there is one
+ * @param mode the permissions of the existing file, if there is one
  */
 function createBeside(target: string, mode: number | undefined): OutputFile {
   const folder = path.dirname(target);

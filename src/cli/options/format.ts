@@ -28,14 +28,14 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
   return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }
 
-/** Formats of other programs, which have them behind `-o`. */
+/** Format names that other tools, such as kubectl, accept after `-o`. They are rejected as output file names. */
 const ofOthers: readonly string[] = ["yaml", "wide"];
 
-/** Pictures and documents that other programs make of these. */
+/** Extensions of image and document formats that zk-elect cannot write. */
 const madeElsewhere =
   /\.(png|jpe?g|gif|webp|bmp|tiff?|eps|ps|pdf|docx?|pptx?|xlsx?|od[tps]|rtf|tex|tikz|dot|gv|puml|drawio)$/i;
 
-/** What is wrong with an output file that has the name of a format. */
+/** Returns an error if an output file name is really a format name, or has an unsupported extension. */
 function formatFault(name: string, known: readonly string[]): ErrorCode | undefined {
   const format = [name, ...(formatsByExtension[name] ?? [])].find((one) => known.includes(one));
   if (format !== undefined) return ["formatAsFile", name, format];
@@ -49,9 +49,9 @@ function formatFault(name: string, known: readonly string[]): ErrorCode | undefi
 }
 
 /**
- * Where no format is asked for, the name of the output file does: `-o election.svg` draws.
+ * Sets the format from the output file's extension if `--format` was not given: `-o election.svg` selects SVG.
  *
- * @throws {InputError} when the name says another format than was asked for, or one that the command does not know
+ * @throws {InputError} if the extension conflicts with `--format`, or the command does not support that format
  */
 export function inferFormatFromFileName(command: Command): void {
   const { output, format } = command.opts<{ output?: string; format?: string }>();

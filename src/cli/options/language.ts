@@ -6,19 +6,19 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { type Language, languageOfLocale, languages, parseLanguageName } from "../../locales/languages.ts";
 
-/** Countries and languages, as they are typed; a locale has none of them. */
+/** Informal language names that `--lang` accepts, in addition to locale names. */
 const otherNames: Readonly<Record<string, string>> = {
   ...{ cn: "zh-CN", chinese: "zh-CN", 中文: "zh-CN", 简体: "zh-CN", 简体中文: "zh-CN", tw: "zh-TW", hk: "zh-TW" },
   ...{ 繁體: "zh-TW", 繁體中文: "zh-TW", 正體中文: "zh-TW", english: "en", 英文: "en" },
 };
 
-/** `--lang`, for every command: each can print words, if only to say what is wrong. */
+/** Creates the `--lang` option. Every command has it, because every command can print errors. */
 export function langOption(): Option {
   return new Option("--lang <language>").choices(languages).argParser((text: string) => {
-    // Or as a locale has it: zh_CN.UTF-8.
+    // Also accept a locale name such as zh_CN.UTF-8.
     const language = parseLanguageName(withoutCharset(text));
     if (language) return language;
-    // Two letters are near to any other two: then all languages are named, not the nearest.
+    // Any two-letter code is close to every other, so list all languages instead of suggesting one.
     const isShort = text.length <= 2;
     const fault: ErrorCode = isShort
       ? ["unknownOf", "language", quote(text), languages]
@@ -27,12 +27,12 @@ export function langOption(): Option {
   });
 }
 
-/** The language that was asked for, else that of the environment, where ZK_ELECT_LANG goes before the locale. */
+/** Returns the `--lang` value if there is one, otherwise the language from ZK_ELECT_LANG or the locale. */
 export function resolveLanguage(lang: Language | undefined, env: Io["env"]): Language {
   return lang ?? languageOfLocale(env["ZK_ELECT_LANG"] || env["LC_ALL"] || env["LC_MESSAGES"] || env["LANG"] || "");
 }
 
-/** The same for arguments that may be wrong, in any way: what they say of `--lang` as far as it can be understood. */
+/** Finds the language in raw arguments, so that usage errors can be translated even if parsing fails. */
 export function languageFromArgv(argv: readonly string[], env: Io["env"]): Language {
   const end = argv.indexOf("--");
   const options = end === -1 ? argv : argv.slice(0, end);
@@ -43,7 +43,7 @@ export function languageFromArgv(argv: readonly string[], env: Io["env"]): Langu
   return resolveLanguage(parseLanguageName(withoutCharset(asked.at(-1) ?? "")), env);
 }
 
-/** As the languages are called: `zh_CN` for `zh_CN.UTF-8`, `zh-CN` for `cn`. */
+/** Strips a locale's charset and resolves informal names: `zh_CN.UTF-8` gives `zh_CN`, and `cn` gives `zh-CN`. */
 function withoutCharset(text: string): string {
   const name = text.replace(/[.@].*/s, "");
   return otherNames[name.toLowerCase()] ?? name;

@@ -16,7 +16,7 @@ import { langOption } from "./language.ts";
 export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
 export type Format = (typeof traceOutputFormats)[number];
 
-/** Options of every command that shows a story. */
+/** Options of the commands that print a trace, a board or tables. */
 export interface TraceOutputOptions {
   format: Format;
   output?: string;
@@ -26,17 +26,18 @@ export interface TraceOutputOptions {
   rounds?: { from: number; to: number };
   server?: number[];
   phases?: true;
-  /** Tables with every message, in place of the board. */
+  /** Show tables with every message instead of the board. */
   messages?: true;
-  /** Every step of a long story. */
+  /** Show every step, even in a long scenario. */
   full?: true;
   step?: number;
 }
 
 /**
- * Adds them to a command, and `--json`, short for one of the formats; of several, the last one counts.
+ * Adds the `TraceOutputOptions` to a command. If both `--json` and `--format` are given, the last one wins.
  *
- * @param formats all that the command has
+ * @param json the format that `--json` selects
+ * @param formats the formats that the command supports
  */
 export function addTraceOutputOptions(
   command: Command,
@@ -60,7 +61,7 @@ export function addTraceOutputOptions(
     .option("--no-color");
 }
 
-/** Options of every command that prints a text. */
+/** Options of the commands that print a report instead of a trace. */
 export interface TextOptions<Format extends string> {
   format: Format;
   output?: string;
@@ -70,10 +71,10 @@ export interface TextOptions<Format extends string> {
 }
 
 /**
- * Adds them to a command, and `--json`, short for one of the formats; of several, the last one counts. Every command knows
- * `document`, which is JSON with a `type` and a `version`; where it is not among the formats, `json` has these, too.
+ * Adds the `TextOptions` to a command. If both `--json` and `--format` are given, the last one wins. `--format
+ * document` (JSON with `type` and `version`) is always accepted, and means `json` if it is not in `formats`.
  *
- * @param formats the first is the default
+ * @param formats the supported formats; the first is the default
  */
 export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];
@@ -95,7 +96,7 @@ export function addTextOptions(command: Command, formats: readonly [string, ...s
     .option("--no-color");
 }
 
-/** `--output`, for every command. */
+/** Creates the `--output` option, which rejects an empty file name. */
 export function outputOption(): Option {
   return new Option("-o, --output <file>").argParser((file: string) => {
     if (file.trim() === "") throw optionValueError("output", ["fileName"], file);
@@ -103,12 +104,12 @@ export function outputOption(): Option {
   });
 }
 
-/** The error of an option's value. */
+/** Creates the error for an invalid option value. */
 export function optionValueError(option: string, expected: MessagePart, found: string): InputError {
   return new InputError([{ path: `--${option}`, fault: ["expected", expected, ["written", quote(found)]] }]);
 }
 
-/** Reads the value of `--format`, which is one of these. */
+/** Returns a parser for `--format` that accepts the given formats and their file extensions. */
 export function formatParser<T extends string>(known: readonly T[]): (text: string) => T {
   return (text) => {
     const format = resolveFormatName(text, known);
@@ -119,7 +120,7 @@ export function formatParser<T extends string>(known: readonly T[]): (text: stri
   };
 }
 
-/** Reads `2` or `1-3`, the value of that option. */
+/** Returns a parser for a round or a range of rounds, such as `2` or `1-3`. `option` is the name used in errors. */
 export function roundsParser(option: string): (text: string) => { from: number; to: number } {
   return (text) => {
     const [, from, to] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(toAsciiPunctuation(text)) ?? [];
@@ -158,7 +159,7 @@ export function resolveStyle(
   };
 }
 
-/** A terminal whose locale names another character set than UTF-8 asks for ASCII. */
+/** Returns false for a dumb terminal, or if the locale is set and does not use UTF-8. */
 function speaksUnicode(env: Io["env"]): boolean {
   const locale = env["LC_ALL"] || env["LC_CTYPE"] || env["LANG"];
   return env["TERM"] !== "dumb" && (!locale || /utf-?8/i.test(locale));

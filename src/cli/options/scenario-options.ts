@@ -3,7 +3,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote.ts";
 import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
 
-/** Flags that say one thing; given twice, they contradict themselves. */
+/** Flags that may be given only once, each with its value placeholder for the help. */
 const single = {
   servers: "<n|sids>",
   zxid: "<zxids>",
@@ -19,12 +19,12 @@ const single = {
 
 type Single = keyof typeof single;
 
-/** Every text that such a flag was given, and the flags that make steps in their order. */
+/** The parsed scenario flags: all values given for each single-use flag, and the step flags in command-line order. */
 export type ScenarioOptions = { readonly [Flag in Single]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];
 };
 
-/** Adds to a command the flags that make a cluster description, or change one. */
+/** Adds the flags that define or modify a scenario, such as `--servers` and `--fail`, to a command. */
 export function addScenarioOptions(command: Command): Command {
   const gather = (text: string, before: readonly string[] = []) => [...before, text];
   for (const [name, value] of Object.entries(single)) {
@@ -42,9 +42,9 @@ export function addScenarioOptions(command: Command): Command {
 }
 
 /**
- * Those that were given.
+ * Converts parsed command-line options to scenario flags.
  *
- * @throws {InputError} naming each that was given twice and may not be
+ * @throws {InputError} for each single-use flag that was given twice
  */
 export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   const flags: Record<string, string> = {};

@@ -1,16 +1,16 @@
 import type { Io } from "../../app/files/io.ts";
 
-/** How far somebody has come with the lessons. */
+/** The user's saved progress in `zk-elect learn`. */
 export interface LessonProgress {
-  /** The lesson that was begun last. */
+  /** The number of the most recently started lesson, or 0. */
   readonly at: number;
-  /** By lesson: how it went. */
+  /** The score of each finished lesson, keyed by lesson number. */
   readonly done: Readonly<Record<string, { readonly right: number; readonly of: number }>>;
 }
 
 const none: LessonProgress = { at: 0, done: {} };
 
-/** What was saved; what cannot be understood counts as nothing. */
+/** Loads the saved progress. A missing or invalid file counts as no progress. */
 export function loadProgress(io: Io): LessonProgress {
   const text = io.recall();
   if (text === undefined) return none;
@@ -28,7 +28,7 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
-/** @returns whether it could be saved */
+/** Saves the progress and returns whether that succeeded. */
 export function saveProgress(progress: LessonProgress, io: Io): boolean {
   return io.remember(`${JSON.stringify({ version: 1, ...progress })}\n`);
 }

@@ -42,7 +42,7 @@ export function summarizeEnding(
   return { leader, rival, absent: largest(true) };
 }
 
-/** The arguments that the suggested commands take over from the current one. */
+/** The arguments that the suggested commands copy from the current command. */
 interface Typed {
   /** The arguments that name the scenario; undefined if it came through a pipe. */
   readonly words: readonly string[] | undefined;

@@ -3,8 +3,8 @@ import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 
 /**
- * Shows a board a row at a time. Enter shows the next row, a number goes back to that row, `q` stops; what stands below
- * the board comes a paragraph at a time.
+ * Shows a rendered board one row at a time, and then the text below it one paragraph at a time. Enter advances, a
+ * number jumps to that row, and `q` quits.
  */
 export async function playBoard(text: string, language: Language, { stdin, stdout }: Io): Promise<void> {
   const parts = partsOf(text);
@@ -20,7 +20,7 @@ export async function playBoard(text: string, language: Language, { stdin, stdou
         next = Math.max(1, Math.min(parts.length, Number(wish) + 1));
         show(["", ...parts.slice(0, next)].join("\n"));
       } else {
-        // Over the empty line that Enter has made.
+        // Move the cursor up and erase the empty line that Enter added.
         stdout.write("\u001b[1A\u001b[2K");
         show(parts[next++] ?? "");
       }
@@ -29,10 +29,13 @@ export async function playBoard(text: string, language: Language, { stdin, stdou
   }
 }
 
-/** What a terminal takes for a colour, and does not show. */
+/** Matches ANSI colour escape sequences. */
 const colour = /\p{Cc}\[[\d;]*m/gu;
 
-/** The text above the board with its heads, then each row, then each paragraph below. */
+/**
+ * Splits a rendered board into the parts to show in turn: everything up to the column headings, each row, and each
+ * paragraph below.
+ */
 function partsOf(text: string): string[] {
   const lines = text.trimEnd().split("\n");
   const plain = lines.map((line) => line.replace(colour, ""));
@@ -43,7 +46,7 @@ function partsOf(text: string): string[] {
   const board = lines.slice(head + 1, end < 0 ? undefined : end);
   const rows: string[] = [];
   for (const line of board) {
-    // A long label goes on below, beside no cells.
+    // A line with no cells is the continuation of a wrapped row label.
     const isMore = rows.length > 0 && line.replace(colour, "").length <= labels;
     if (isMore) rows.push(`${rows.pop()}\n${line}`);
     else rows.push(line);

@@ -3,7 +3,7 @@ import type { Io } from "../../app/files/io.ts";
 const firstMs = 1000;
 const everyMs = 200;
 
-/** One line on a terminal that says how far something is, while somebody watches and it takes longer than a second. */
+/** A progress line on standard error. It appears only on a terminal, once the program has run for a second. */
 export class ProgressLine {
   readonly #io: Io;
   #next = firstMs;
@@ -14,7 +14,7 @@ export class ProgressLine {
     this.#io = io;
   }
 
-  /** @param text asked for only when it is time to tell */
+  /** Updates the line, at most once every 200 ms. `text` is called only if the line is redrawn. */
   tell(text: () => string): void {
     if (!this.#io.notes.isTTY || this.#isOver) return;
     const now = this.#io.elapsedMs();
@@ -24,13 +24,13 @@ export class ProgressLine {
     this.#io.notes.write(`\rzk-elect: ${text()}\u001b[K`);
   }
 
-  /** Takes the line away, before anything else is written. */
+  /** Erases the line. Call this before writing anything else to the terminal. */
   clear(): void {
     if (this.#shown) this.#io.notes.write("\r\u001b[K");
     this.#shown = false;
   }
 
-  /** From now on what comes says how far it is. */
+  /** Erases the line and disables further updates, because the command's own output has started. */
   end(): void {
     this.clear();
     this.#isOver = true;

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
 
-/** The same, but that no file is put in the place of one that the program has read. */
+/** Wraps an `Io` so that it refuses to overwrite any file that the program has read. */
 export function protectInputs(io: Io): Io {
   const inputs = new Set<string>();
   const pathOf = (file: string) => {
@@ -32,7 +32,7 @@ export function protectInputs(io: Io): Io {
       const made = io.create(file);
       const commit = () => {
         try {
-          // It may have been read since.
+          // Check again, because the file may have been read after the output was opened.
           check(file);
         } catch (error) {
           made.discard();

@@ -3,21 +3,21 @@ import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../
 import { InputError } from "../../errors/input-error.ts";
 import { isStdout } from "../options/output-options.ts";
 
-/** Texts are gathered up to this many UTF-16 units before they are written. */
+/** Output is buffered up to this many UTF-16 code units before it is written. */
 const chunkSize = 1 << 16;
-/** The same for a terminal, where a pager shows what does not fit; more is none that somebody reads. */
+/** Maximum output that is buffered for the pager, in UTF-16 code units. Longer output is written directly. */
 const pagedSize = 1 << 20;
 
-/** Where a command's data goes: standard output, or a file that appears only when it is complete. */
+/** A command's buffered output: standard output, or a file that appears only when it is complete. */
 export class Output {
   readonly #write: (text: string) => void;
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
   #gathered = "";
-  /** The terminal, while all that was written can still be handed to its pager. */
+  /** The terminal to page on. Undefined if there is none, or once output has been flushed. */
   #terminal: Terminal | undefined;
 
-  /** @param begins called before anything is written that others may show on the same terminal */
+  /** @param begins called before each write to standard output, for example to erase a progress line */
   constructor(io: Io, file: string | undefined, begins: () => void = () => undefined) {
     const isPaged = io.stdout.rows !== undefined && io.env["ZK_ELECT_PAGER"] !== "";
     this.#terminal = isStdout(file) && isPaged ? io.stdout : undefined;
@@ -35,7 +35,7 @@ export class Output {
     this.flush();
   }
 
-  /** Writes what has been gathered, and what comes later, without a pager: somebody may watch it come. */
+  /** Writes the buffered text now. This disables the pager, because the output is being streamed. */
   flush(): void {
     this.#terminal = undefined;
     const text = this.#gathered;
@@ -43,19 +43,19 @@ export class Output {
     if (text !== "") this.#guard(() => this.#write(text));
   }
 
-  /** Writes the rest; on a terminal a text that is higher goes to the pager. */
+  /** Writes the remaining text, through the pager if it has more lines than the terminal. */
   async finish(): Promise<void> {
     const { rows = Number.POSITIVE_INFINITY, page } = this.#terminal ?? {};
     if (this.#gathered.split("\n").length > rows && (await page?.(this.#gathered))) this.#gathered = "";
     this.flush();
   }
 
-  /** Everything was written. */
+  /** Moves the output file into place after a successful run. */
   commit(): void {
     this.#guard(() => this.#file?.commit());
   }
 
-  /** Something went wrong: a file is left as it was. */
+  /** Discards the output file after a failure, leaving any existing file unchanged. */
   abandon(): void {
     this.#file?.discard();
   }
@@ -71,7 +71,7 @@ export class Output {
 }
 
 /**
- * Runs an action that writes; what it wrote to a file stays only if it succeeds.
+ * Runs an action that writes output. An output file is kept only if the action succeeds.
  *
  * @param begins see {@link Output}
  */

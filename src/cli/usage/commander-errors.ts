@@ -1,11 +1,11 @@
 import { CommanderError } from "commander";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 
-/** What Commander appends to a name that is nearly one it knows. */
+/** Matches the "Did you mean …?" suffix of Commander's error messages. */
 const suggestion = String.raw`(?:\n\(Did you mean (?:one of )?(?<near>.*)\?\))?`;
 
 interface Named {
-  /** The option, command or argument, as Commander names it. */
+  /** The name of the option, command or argument in Commander's message. */
   name?: string;
   near?: string;
   expected?: string;
@@ -13,8 +13,8 @@ interface Named {
 }
 
 /**
- * The errors of Commander that can happen here, by their codes. What they are about Commander tells only in its message,
- * between single quotes.
+ * Converts Commander's errors to ours, keyed by Commander's error code. The details are parsed from the message,
+ * because Commander does not expose them otherwise.
  */
 const errors: Record<string, { pattern: RegExp; fault: (named: Named) => ErrorCode }> = {
   "commander.unknownOption": {
@@ -39,8 +39,8 @@ const errors: Record<string, { pattern: RegExp; fault: (named: Named) => ErrorCo
 };
 
 /**
- * What Commander has found wrong with the arguments. Nothing when it has only printed help; undefined when the error is
- * another's.
+ * Converts a Commander error to error codes. Returns an empty list if Commander only printed the help or the version,
+ * and undefined if the error is not from Commander.
  */
 export function translateCommanderError(error: unknown): ErrorCode[] | undefined {
   if (!(error instanceof CommanderError)) return undefined;

@@ -7,7 +7,7 @@ import { protocolExtensions } from "../../app/protocols/registry.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 
-/** What may stand in place of the last word, which is not whole yet. */
+/** Returns the sorted shell completions for the last, partly typed word. */
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
   const begun = words.at(-1) ?? "";
   const before = words.slice(0, -1);
@@ -18,7 +18,7 @@ export async function findCompletions(words: readonly string[], program: Command
 async function candidates(before: readonly string[], begun: string, program: Command): Promise<readonly string[]> {
   const names = program.commands.map((command) => command.name());
   const command = program.commands.find((one) => one.name() === before.find((word) => names.includes(word)));
-  // What all commands have may stand before them.
+  // Global options can come before the command, so without a command consider all options.
   const options = command?.options ?? [program, ...program.commands].flatMap((one) => one.options);
   const option = options.find((one) => [one.long, one.short].includes(before.at(-1)));
   if (option && !option.isBoolean() && option.required) return valuesOf(option, begun);
@@ -57,7 +57,7 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
   }
 }
 
-/** Of a list with commas the last item is completed, and each stands once. */
+/** Completes the last item of a comma-separated list, leaving out the items that are already in it. */
 function listed(names: readonly string[], begun: string): string[] {
   const given = begun.split(",").slice(0, -1);
   return names.filter((name) => !given.includes(name)).map((name) => [...given, name].join(","));

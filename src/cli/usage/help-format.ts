@@ -22,7 +22,7 @@ export function createHelpConfiguration(command: Command, language: () => Langua
     argumentDescription: (argument) => own()?.arguments[argument.name()] ?? "",
     optionDescription: (option) => optionText(option, own(), texts()),
     formatHelp: (_, helper) => {
-      // A full-width colon needs no blank behind it.
+      // A full-width colon needs no space after it.
       const text = Help.prototype.formatHelp.call(helper, command, helper).replace(/^(.*：) /, "$1");
       const { examples, program } = texts();
       const ours = own();
@@ -35,7 +35,7 @@ export function createHelpConfiguration(command: Command, language: () => Langua
   };
 }
 
-/** Undefined for the program itself. */
+/** Returns the help messages of a command, or undefined for the top-level program. */
 function commandHelp({ commands }: HelpMessages, name: string): CommandHelp | undefined {
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }
@@ -51,7 +51,7 @@ function optionText(option: Option, own: CommandHelp | undefined, texts: HelpMes
   return extra.length > 0 ? text + texts.extra(extra) : text;
 }
 
-/** Columns of the help, and of the hints below an election. */
+/** Line width of the examples in the help and of the suggested commands below an election. */
 const columns = 80;
 
 /** Formats one command per line. Its note follows on the same line, or on the next if it does not fit. */

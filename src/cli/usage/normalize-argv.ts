@@ -1,21 +1,24 @@
-/** Arguments as they are typed, in the form in which the commands take them. */
+/** Rewrites common variants of command-line arguments to the form that Commander expects. */
 import type { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 
-/** Two dashes as editors and chats write them. */
+/** Matches the typographic dashes that editors and chat tools substitute for `--`. */
 const otherDashes = /^(?:[\u2013\u2014\uff0d]{1,2}|\u2014-|-\u2014)(?=[a-z])/;
 
 const quietWords: readonly string[] = ["-q", "--quiet"];
 const helpWords: readonly string[] = ["-h", "--help"];
 
-/** `--color never` as one word, as options that may stand alone have their values. */
+/** Joins `--color never` into the single argument `--color=never`. */
 function joinedColours(words: readonly string[]): readonly string[] {
   const isWhen = (at: number) =>
     /^--colou?r$/.test(words[at - 1] ?? "") && /^(?:always|never|auto)$/.test(words[at] ?? "");
   return words.flatMap((word, at) => (isWhen(at) ? [] : isWhen(at + 1) ? `${word}=${words[at + 1]}` : word));
 }
 
-/** What git and grep take for colours and the pager, as the environment says it, or as the option that there is. */
+/**
+ * Translates git-style `--color` and `--no-pager` to environment variables or `--no-color`. Other arguments pass
+ * through.
+ */
 function asElsewhere(word: string): { readonly words: readonly string[]; readonly env?: Io["env"] } {
   if (word === "--no-pager") return { words: [], env: { ZK_ELECT_PAGER: "" } };
   const [, no, when = "always"] = /^--(no-)?colou?r(?:=(always|never|auto))?$/.exec(word) ?? [];
@@ -24,17 +27,19 @@ function asElsewhere(word: string): { readonly words: readonly string[]; readonl
   return when === "always" ? { words: [], env: { FORCE_COLOR: "1" } } : { words: [] };
 }
 
-/** How many words an option takes that may stand before the command; 0 for any other word. */
+/**
+ * Returns how many arguments a global option occupies, including its value, or 0 if the word is not a global option.
+ */
 function lengthOfGlobal(word: string): number {
   if (word === "--lang") return 2;
   return word.startsWith("--lang=") || word === "--no-color" || word === "--ascii" ? 1 : 0;
 }
 
 /**
- * The command first: what means the same everywhere may stand before it, `zk-elect --lang zh-CN simulate`. The language alone
- * asks for the help.
+ * Moves the command in front of any global options, as in `zk-elect --lang zh-CN simulate`. Global options without a
+ * command show the help.
  *
- * @returns `isQuiet`: no notes are wanted, wherever that is said; `env`: what words say that the environment can say, too
+ * @returns the new arguments, whether `--quiet` was given, and the environment variables that replace removed options
  */
 export function moveCommandFirst(typed: readonly string[]): {
   readonly argv: readonly string[];
@@ -58,25 +63,28 @@ export function moveCommandFirst(typed: readonly string[]): {
   return { argv: [command, ...argv.slice(0, length), ...rest], isQuiet, env };
 }
 
-/** Options of one meaning that commands call by one name or the other. */
+/** Groups of option names that are interchangeable. Each command defines one name of a group. */
 const synonyms: readonly (readonly string[])[] = [
   ["--round", "--rounds"],
   ["--protocol", "--protocols"],
 ];
 
-/** What a command that prints no picture has no use for, and does all the same. */
+/** Options that are silently dropped for a command that does not define them. */
 const harmless: readonly string[] = ["--ascii", "--no-color"];
 
-/** Ways to ask for the version that other programs have. */
+/** Other common ways to ask for the version. */
 const versionWords: readonly string[] = ["-v", "version"];
 
-/** The arguments with the names that the command itself has for its options. */
+/**
+ * Rewrites option aliases, such as `--rounds` for `--round` or `--csv` for `--format csv`, to the command's own
+ * options.
+ */
 export function resolveOptionAliases(argv: readonly string[], { commands }: Command): readonly string[] {
   const [first = ""] = argv;
   if (argv.length === 1 && versionWords.includes(first)) return ["--version"];
   if (first.startsWith("-")) return argv;
   const options = commands.find((command) => command.name() === first)?.options;
-  // Commander would answer an unknown command that asks for help with the help of the program.
+  // Drop the help flag after an unknown command. Otherwise Commander would print the general help instead of an error.
   if (!options) return argv.filter((word) => word !== "--help" && word !== "-h");
   const isOwn = (name: string) => options.some(({ long }) => long === name);
   const formats = options.find(({ long }) => long === "--format")?.argChoices ?? [];
@@ -84,11 +92,11 @@ export function resolveOptionAliases(argv: readonly string[], { commands }: Comm
   return argv.flatMap((word, at) => {
     const [name = "", ...value] = at < end ? word.split("=") : [];
     if (isOwn(name)) return word;
-    // As kubectl has it: `-o=json`.
+    // Accept kubectl's style: `-o=json`.
     if (/^-[a-z]$/i.test(name) && value.length > 0) return [name, value.join("=")];
     if (value.length === 0 && name.startsWith("--") && formats.includes(name.slice(2)))
       return ["--format", name.slice(2)];
-    // With one dash, as Java has its options.
+    // Accept long options with a single dash, as in Java.
     if (/^-[a-z]{2}/.test(name) && isOwn(`-${name}`)) return `-${word}`;
     const other = synonyms.find((names) => names.includes(name))?.find(isOwn);
     if (other !== undefined) return [other, ...value].join("=");

@@ -1,4 +1,6 @@
-/** What is asked where a command should stand: `zk-elect quorum`, `zk-elect "why an odd number of servers"`. */
+/**
+ * Handles a term or question typed in place of a command: `zk-elect quorum`, `zk-elect "why an odd number of servers"`.
+ */
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -7,13 +9,16 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import { resolveStyle } from "../options/output-options.ts";
 import { addSuggestion } from "./suggest-option.ts";
 
-/** What an error of the command line is about: an unknown command with the command that answers, where there is one. */
+/**
+ * Improves a usage error with a suggestion. For an unknown command, it suggests a command that accepts those words as
+ * input.
+ */
 export async function addCommandSuggestion(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
   const end = argv.findIndex((word) => word.startsWith("-"));
   const words = end === -1 ? argv : argv.slice(0, end);
   const known = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // One or two words may be a slip, which is known by then.
+  // With only one or two words, prefer the typo suggestion if there is one.
   if (!isUnknown || (known !== error && words.length < 3)) return known;
   const command = await answering(words, io);
   if (!command) return known;

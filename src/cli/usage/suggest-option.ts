@@ -1,4 +1,4 @@
-/** What a word means that is unknown where it stands: an option of another command, or the name of a file. */
+/** Suggests corrections for unknown commands, options and arguments. */
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { isLogName } from "../../app/files/recognize-logs.ts";
@@ -13,8 +13,8 @@ const story = `servers zxid epoch observers leader start fail restart pause resu
 const shown = "format json output lang ascii no-color";
 
 /**
- * The options of every command, but for `--help`. That they are the same as the commands have them is tested: to load all
- * commands takes longer than to say what is wrong.
+ * The option names of each command, except `--help`. They are duplicated here because loading every command would slow
+ * down error messages. A test checks that they match the commands.
  */
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
@@ -35,9 +35,9 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
 );
 
 /**
- * The error that says so; any other error as it is.
+ * Returns an error that suggests a correction, or the original error if there is no suggestion.
  *
- * @param argv the arguments, the command first where there is one
+ * @param argv the arguments, starting with the command if there is one
  */
 export function addSuggestion(error: unknown, argv: readonly string[], io: Io): unknown {
   const fault =
@@ -49,7 +49,7 @@ export function addSuggestion(error: unknown, argv: readonly string[], io: Io): 
   return fault ? new InputError([{ fault }]) : error;
 }
 
-/** `-f FILE`, as other programs have it. */
+/** Detects `-f FILE`. Other tools use `-f` for the input file, but here it means `--format`. */
 function formatFault({ faults }: InputError, argv: readonly string[], io: Io): ErrorCode | undefined {
   const [first] = faults;
   if (first?.path !== "--format") return undefined;
@@ -57,7 +57,7 @@ function formatFault({ faults }: InputError, argv: readonly string[], io: Io): E
   return file !== undefined && isFile(file, io) ? fileAlone(file, argv) : undefined;
 }
 
-/** Options that take several values, and how each of these looks. */
+/** Patterns for the options that take a list, each with a pattern for one value. */
 const lists: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
     /^--(?:servers?|zxid|epoch|observers|start|fail|restart|pause|resume|wipe|partition)$/,
@@ -66,7 +66,7 @@ const lists: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [/^--(?:protocols?|answers)$/, /^[a-z][a-z-]*,?$/i],
 ];
 
-/** `--fail 3 5`, as other programs have several values. */
+/** Detects list values separated by spaces, as in `--fail 3 5`, and suggests the joined form. */
 function valuesApart(argv: readonly string[]): ErrorCode | undefined {
   for (const [at, option] of argv.entries()) {
     const [, form] = lists.find(([name]) => name.test(option)) ?? [];
@@ -80,7 +80,7 @@ function valuesApart(argv: readonly string[]): ErrorCode | undefined {
   return undefined;
 }
 
-/** Whether an error may come of values that stand apart: a part was taken for a name, or the rest is no list. */
+/** Returns whether an error could be caused by list values that were separated by spaces. */
 function mayBeApart({ faults: [first] }: InputError): boolean {
   return (
     /^(?:noScenarioNumber|tooManyArguments)$/.test(first?.fault[0] ?? "") ||
@@ -119,7 +119,7 @@ function usageFault(error: CommanderError, argv: readonly string[], io: Io): Err
   const field = Object.hasOwn(fieldsOfFiles, long) ? fieldsOfFiles[long] : undefined;
   if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
-  // Commander's own suggestions count the dashes as letters.
+  // Compute our own suggestion, because Commander's similarity measure counts the leading dashes.
   const fault = unknownNameErrorCode("option", long, optionNamesByCommand[name] ?? []);
   const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
   return near.length > 0
@@ -127,7 +127,7 @@ function usageFault(error: CommanderError, argv: readonly string[], io: Io): Err
     : ["unknown", "option", quote(option)];
 }
 
-/** What a cluster description says, and no option. */
+/** Scenario fields that users try as options, each with a built-in scenario that shows the field. */
 const fieldsOfFiles: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],
   expect: ["expect", "late-joiner"],
@@ -138,14 +138,14 @@ const fieldsOfFiles: Readonly<Record<string, readonly [field: string, example: s
   groups: ["group", "hierarchical-groups"],
 };
 
-/** `--release 3.9.3` and `--timing.tickTime=500` as `--set` has them. */
+/** Converts an option such as `--release 3.9.3` or `--timing.tickTime=500` to the equivalent `--set`. */
 function settingOf(option: string, argv: readonly string[]): string | undefined {
   const [, field, value = argv[argv.indexOf(option) + 1]] =
     /^--(release|[a-z][\w-]*\.\w+)(?:=(.*))?$/i.exec(option) ?? [];
   return field === undefined || value === undefined ? undefined : `--set ${field}=${value}`;
 }
 
-/** What other programs call the option that names the file to read. */
+/** Matches the option names that other tools use for the input file. */
 const ofFiles = /^--?(?:f\w*|i|in|input|c|config|conf|scenario|cluster|from)$/;
 
 function fileAlone(file: string, [name = ""]: readonly string[]): ErrorCode {

@@ -12,9 +12,9 @@ const havingServers = (sids: readonly number[]) =>
   `${pluralForm(sids, "server", "servers")} ${list(sids)} ${pluralForm(sids, "has", "have")}`;
 const near = (words: readonly string[]) => `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
 
-/** Everything that can be wrong with what the user gave, in English. */
+/** English messages for every input error, keyed by error code. */
 export const en: ErrorMessages = {
-  // A file as a whole.
+  // Errors about a whole file.
   emptyFile: "is empty",
   empty: "is empty; expected a scenario (JSON, YAML or zoo.cfg)",
   notUtf8: "not UTF-8 here; save the file as UTF-8",
@@ -161,7 +161,7 @@ export const en: ErrorMessages = {
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
   weightAgain: (sid) => `server ${sid} already has a weight`,
 
-  // Steps, and who is in office.
+  // Steps and the initial leader.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
     `${say(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,

@@ -1,17 +1,17 @@
 import { serverList } from "./grammar.ts";
 
-/** What frames every explanation, whatever the protocol, in English. */
+/** English headings and helpers that the explanations of all protocols share. */
 export const en = {
   happened: "What happened",
   whyNot: "Why not the others",
   whyNobody: "Why nobody was elected",
   unknown: "What the trace does not show",
   cut: (line: number) => `The trace is cut after line ${line}; this explanation covers only that part.`,
-  /** Sentences of one paragraph. */
+  /** Joins sentences into a paragraph. */
   sentences: (texts: readonly string[]) => texts.join(" "),
-  /** Before what is said of them. */
+  /** Formats the list of servers that labels an entry of the explanation. */
   servers: serverList,
 };
 
-/** What a language must provide. */
+/** The shared explanation messages that every language must define. */
 export type ExplanationMessages = typeof en;

@@ -1,11 +1,11 @@
-/** A command that can be typed, and what comes of it; the note may be empty. */
+/** An example command line and a short note about it. The note may be empty. */
 export type Example = readonly [command: string, note: string];
 
-/** What `--help` says of a command: its arguments and options by name, without dashes. */
+/** The `--help` text of one command. Arguments and options are keyed by name, without dashes. */
 export interface CommandHelp {
   readonly description: string;
   readonly arguments: Readonly<Record<string, string>>;
-  /** Those that only this command has, or that mean something of their own here. */
+  /** Descriptions of the command's own options. They override the shared descriptions. */
   readonly options: Readonly<Record<string, string>>;
   readonly examples: readonly Example[];
 }
@@ -13,17 +13,17 @@ export interface CommandHelp {
 const input = "a trace, server logs, a scenario file, a built-in scenario, or - for standard input";
 const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or - for standard input";
 
-/** The help, in English. The other languages have the same keys. */
+/** English help messages. Their type defines the keys for the other languages. */
 export const en = {
-  /** By the titles that Commander gives. */
+  /** Section headings, keyed by Commander's English headings. */
   titles: { "Usage:": "Usage:", "Arguments:": "Arguments:", "Options:": "Options:", "Commands:": "Commands:" },
   examples: "Examples:",
   choices: (names: readonly string[]) => `choices: ${names.join(", ")}`,
   byDefault: (value: string) => `default: ${value}`,
-  /** What stands behind a description, such as the choices. */
+  /** Formats the details that follow an option's description, such as its choices. */
   extra: (texts: readonly string[]) => ` (${texts.join("; ")})`,
 
-  /** What each schema is of. */
+  /** The description of each schema in the list that `zk-elect schema` prints. */
   schemas: {
     cluster: "a scenario: the input of simulate, explain and compare",
     trace: "one line of a trace: the output of simulate --json and trace",
@@ -53,7 +53,7 @@ export const en = {
     ] as readonly Example[],
   },
 
-  /** Options that mean the same wherever they are. */
+  /** Descriptions of the options that several commands share. */
   options: {
     version: "print the version",
     quiet: "hide notes, hints and progress (works with every command)",
@@ -284,7 +284,7 @@ export const en = {
   } satisfies Record<string, CommandHelp>,
 };
 
-/** What a language must provide. */
+/** The help messages that every language must define. */
 export type HelpMessages = Omit<typeof en, "commands"> & {
   readonly commands: Readonly<Record<keyof typeof en.commands, CommandHelp>>;
 };

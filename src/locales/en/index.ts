@@ -1,4 +1,4 @@
-/** All texts that protocols share, in English. */
+/** All English messages that are not specific to one protocol. */
 
 import { en as board } from "./board.ts";
 import { en as compare } from "./compare.ts";
@@ -26,5 +26,5 @@ export const texts = {
   topics,
 };
 
-/** What a language must provide. */
+/** The complete set of shared messages that every language must define. */
 export type SharedMessages = typeof texts;

@@ -2,15 +2,15 @@ import { type LinkName, parseNetworkLinks, type SlowLinks } from "../shared/link
 import { formatSpan } from "../shared/numbers.ts";
 import { capitalize, list } from "./grammar.ts";
 
-/** "from S1 to S2" */
+/** Describes a network link: "from S1 to S2", "between S1 and S2". */
 export function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;
-  // Both directions of all links of one server.
+  // Only one end is named, so this means all links of that server, in both directions.
   if (both) return `to and from S${from ?? to}`;
   return [from === undefined ? [] : [`from S${from}`], to === undefined ? [] : [`to S${to}`]].flat().join(" ");
 }
 
-/** Of so many links each is named. */
+/** Maximum number of links to list by name. Longer lists are only counted. */
 const most = 4;
 
 export function formatLinks(links: readonly LinkName[]): string {
@@ -23,7 +23,7 @@ function slowText({ links, latency, loss }: SlowLinks): string {
   return `messages ${formatLinks(links)} ${[takes, gets].filter((text) => text !== undefined).join(", and ")}`;
 }
 
-/** What is said of single links; empty where nothing is. */
+/** Describes a scenario's slow, lossy and cut links in sentences. Returns "" if there are none. */
 export function formatNetwork(network: unknown): string {
   const { slow, cut } = parseNetworkLinks(network);
   const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`messages ${formatLinks(cut)} never arrive`] : [])];

@@ -2,7 +2,7 @@ import type { LogWarning } from "../../logs/model/record.ts";
 import { formatZoneDifference } from "../shared/numbers.ts";
 import { anyServer, plural, pluralForm, servers } from "./grammar.ts";
 
-/** What a server voted or decided, or that it did neither. */
+/** A server's action in a replay, ready to print: a vote, a decision, or no action. */
 export type FormattedAction =
   | { readonly kind: "vote"; readonly vote: string; readonly election: number }
   | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
@@ -10,7 +10,7 @@ export type FormattedAction =
 
 const more = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
 
-/** They say how a log was read, and of nothing that is wrong with it. */
+/** Warning kinds that are printed as "note", because they describe how a log was read and not a defect in it. */
 export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "guessed",
   "no-time",
@@ -51,7 +51,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : "skipped the configuration in this archive, assuming that the one outside it is newer; pass the archive by name to read it",
 };
 
-/** Texts about logs, in English. The other languages have the same keys. */
+/** English messages for reading logs, listing elections and `trace --replay`. */
 export const en = {
   warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
     `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
@@ -65,16 +65,18 @@ export const en = {
   },
   inferred: (sids: readonly number[]) =>
     `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
-  /** Servers that nobody votes for, though votes for them are better. */
+  /** Reports servers that appear to have weight 0: their votes are better, but no other server adopts them. */
   weightless: (sids: readonly number[]) =>
     `note: no other server votes for ${anyServer(sids)}, although that vote was better, which indicates weight 0 in a zoo.cfg with groups; pass that file with --config to get the quorums right`,
-  /** Of which there is the same to say as of those that were named. */
+  /** Counts the additional files that have the same warning as the files already named. */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
-  /** @param folder undefined: they were named one by one */
+  /** Reports conflicting configurations. `folder` is undefined if the files were named individually. */
   differ: (folder: string | undefined) =>
     `note: the configurations${folder === undefined ? "" : ` in ${folder}`} list different members; run zk-elect diagnose for details`,
-  /** Servers without an ensemble, of which the ids may not be known, and a line that says so. */
+  /**
+   * Reports standalone servers. `sids` is empty if their ids are unknown. `place` is the `file:line` of the evidence.
+   */
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =
@@ -86,7 +88,7 @@ export const en = {
     `note: ${plural(count, "line")} ${pluralForm(count, "disagrees", "disagree")} with the election algorithm; use --replay for details`,
   picked: (shown: number, of: number) =>
     `note: showing ${shown} of ${plural(of, "election")}; --list lists them, --all shows all`,
-  /** Of the last election alone. */
+  /** Reports that only the last of several elections is explained. */
   last: (of: number) =>
     `note: showing the last of ${of} elections; zk-elect trace … --list lists them, and zk-elect trace … --election N | zk-elect explain explains another`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
@@ -129,5 +131,5 @@ function act(text: FormattedAction, form: "does" | "to"): string {
   }
 }
 
-/** What a language must provide. */
+/** The log messages that every language must define. */
 export type LogMessages = typeof en;

@@ -1,8 +1,8 @@
 import type { MessagePartCatalog } from "../shared/error-catalog.ts";
 
-/** The parts of sentences, in English: what was expected, what was found, what the system said. */
+/** English phrases that error messages are built from: expected values, found values and system errors. */
 export const phrases: MessagePartCatalog = {
-  /** As the user, a parser or the system wrote it. */
+  /** Text from the user, a parser or the operating system, shown unchanged. */
   written: (text) => text,
 
   line: (number) => `line ${number}`,
@@ -11,7 +11,7 @@ export const phrases: MessagePartCatalog = {
   list: "a list",
   object: "an object",
   objectWith: (fields, more) => `an object with ${fields.join(", ")}${more ? ", …" : ""}`,
-  /** A type or a value of JSON by its name, such as `number` or `null`. */
+  /** The name of a JSON type or literal, such as `number` or `null`. */
   json: (name) => name,
 
   value: "a value",
@@ -75,7 +75,7 @@ export const phrases: MessagePartCatalog = {
   hexZxid: 'a zxid as "0x…", lower case, at most 64 bits',
   fromZero: "a number of 0 or more",
 
-  /** Of an error that has no name here. */
+  /** The operating system's own message, for an error code that is not listed below. */
   system: (text) => text,
   ENOENT: "no such file or directory",
   EISDIR: "is a directory; expected a file",

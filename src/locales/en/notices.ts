@@ -7,9 +7,9 @@ interface ZxidPair {
   readonly counter: string;
 }
 
-/** What the program says of its own accord, in English. The other languages have the same keys. */
+/** English notes and hints, which the CLI prints besides a command's result. */
 export const en = {
-  /** What a command that is suggested shows, below an election. */
+  /** Captions of the follow-up commands that are suggested below an election. */
   next: {
     why: (leader: number | null, rival: number | undefined) =>
       leader === null
@@ -23,8 +23,7 @@ export const en = {
     term: "look up a term, such as recvset",
     picture: "show the votes as a table",
   },
-  /** After a trace of logs on a terminal. */
-  /** Below the first row of a board that is shown row by row. */
+  /** The key help for `simulate --play`, shown before the first row of the board. */
   play: "(Enter: next row; a number: back to that row; q: stop)\n",
   afterTrace: `
   zk-elect explain …       explain the result
@@ -32,51 +31,51 @@ export const en = {
   zk-elect diagnose …      find problems and their fixes
   zk-elect trace … --json  print the trace for other programs
 `,
-  /** Of a description: what its protocol, or each of several, does not look at. */
+  /** Lists the scenario fields that the given protocols ignore. */
   ignored: (protocols: readonly string[], what: readonly string[]) =>
     `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${what.join(", ")}`,
-  /** Settings of a zoo.cfg. */
+  /** Lists the zoo.cfg settings that enable features which are not simulated. */
   unsimulated: (settings: readonly string[]) =>
     `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: ${pluralForm(settings, "this feature is", "these features are")} not simulated`,
-  /** Columns of a table of servers, or fields of these, in quotes. */
+  /** Lists the table columns or server fields that were ignored. The names are already quoted. */
   unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
-  /** Sentences, and the command or the flags that say the same. */
+  /** Shows the command or flags that a scenario written in sentences was converted to. */
   toldAs: (command: string) => `note: read as: ${command}`,
-  /** Votes of three numbers, where nothing says what these are. */
+  /** Reports which field order was assumed for votes given as three unlabelled numbers. */
   votesAs: (vote: string, order: string) =>
     `note: ${vote} is read as ${order}; to use another order, write the field names above the votes`,
-  /** Servers with letters in place of numbers, and the numbers that these have in the alphabet. */
+  /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: ${list(names)} ${pluralForm(names, "is", "are")} ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest number wins`,
-  /** Above the first of the built-in scenarios. */
+  /** The heading above the starter scenarios in `zk-elect scenarios`. */
   beginWith: "Start here:",
-  /** Servers whose zxid a description leaves open. */
+  /** Reports the zxid that was assumed for servers whose zxid the scenario leaves unknown. */
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));
     return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest of the others`;
   },
-  /** QuorumPeerConfig. */
+  /** Warns that ZooKeeper's QuorumPeerConfig would reject observers with a single participant. */
   observersAlone: (sid: number) =>
     `note: a real S${sid} would not start: observers with only one participant are an invalid configuration unless standaloneEnabled=false`,
-  /** A leader that lacks what its followers have. */
+  /** Warns that followers have a newer epoch or zxid than the initial leader. */
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}: this cannot happen in a real ensemble, because followers get all their data from the leader`,
-  /** A table that may leave out servers which are down. */
+  /** Warns that a server table may have omitted the servers that are down. */
   leftOut: (sids: readonly number[], of: number) =>
     `note: the table has ${sids.length} servers, which are assumed to be the whole ensemble; if there are ${of} and the others are down, add --servers ${of} --start ${sids.join("+")}`,
-  /** `--server` without anything to simulate. */
+  /** Warns that `--server` was given without a scenario, probably as a typo for `--servers`. */
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
-  /** Who started the program left standard input open. */
+  /** Reports that standard input is an open pipe, but no data arrived. */
   silentPipe: (seconds: number) =>
     `note: no data on standard input after ${seconds} s, so it is ignored; pass - to wait for it`,
-  /** A number that looks like one of ZooKeeper's files has it in its name. */
+  /** Warns about a decimal zxid that looks like the hexadecimal suffix of a ZooKeeper data file name. */
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in log file names, write 0x${zxid}`,
-  /** A step that starts all servers. */
+  /** Warns that a single `start` step starts all its servers at the same time. */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
-  /** Servers that Kubernetes starts, as `PodOrder` tells them apart. */
+  /** Explains the order in which Kubernetes starts the servers. There is one message per `PodOrder`. */
   pods: {
     inOrder: (sids: readonly number[]) =>
       `note: the pods start one after another (podManagementPolicy: OrderedReady) and are assumed to become ready without a leader; to start them together, use --start ${sids.join("+")}`,
@@ -85,23 +84,23 @@ export const en = {
     joining: (sids: readonly number[]) =>
       `note: the operator starts S${sids[0]} as a one-server ensemble, and the others join it; to start them together, use --start ${sids.join("+")}`,
   },
-  /** Servers that a manifest has in its lists, and does not start. */
+  /** Reports servers that a manifest lists as members but does not start. */
   off: (sids: readonly number[]) =>
     `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
-  /** The same where it may be started by another file. */
+  /** Reports members that have no container in the file and are assumed to run elsewhere. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
     `note: the file has no container for ${anyServer(sids)}, so ${pluralForm(sids, "it is", "they are")} assumed to run elsewhere; if not, use --start ${others.join("+")}`,
-  /** Every zxid is `sid:number`. */
+  /** Warns that every `epoch:counter` zxid looks like `sid:zxid`, which the user may have meant. */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
     `note: ${text} is read as write ${counter} of epoch ${sid}; if it means S${sid} with zxid ${counter}, use --zxid ${counters.join(",")}`,
-  /** Lines were taken out of a trace, as by grep. */
+  /** Warns that lines were removed from a trace, for example by grep. */
   gap: (sid: number, line: number) =>
     `note: lines are missing from the trace before line ${line}, where S${sid} changed; the output may be wrong`,
   votesMissing: (votes: number, of: number) =>
     `note: lines are missing from the trace, which has ${votes} of ${of} received votes; the output may be wrong`,
-  /** A trace is cut short, and its scenario is run again for another outcome. */
+  /** Reports that a truncated trace is simulated again from the scenario in its header. */
   runAgain: (line: number) => `the trace is cut after line ${line}; running the scenario from its header again`,
 };
 
-/** What a language must provide. */
+/** The notices that every language must define. */
 export type NoticeMessages = typeof en;

@@ -31,14 +31,14 @@ function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): st
   return `until ${after}${who} ${what}${times === 1 ? "" : `, ${times} times`}`;
 }
 
-/** How long there was no service, in English: the same words wherever it is told. */
+/** English messages about how long clients could not write. All outputs share them. */
 export const en = {
   noService: (outages: readonly Outage[]) => {
     const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
     return `clients could not write ${texts.join(", and again ")}`;
   },
-  /** With what the time was spent on. */
+  /** Describes one outage and how long each of its phases took. */
   outage: (outage: Outage, patience?: SyncTimeout) =>
     `${en.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
 };

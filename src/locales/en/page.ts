@@ -1,6 +1,6 @@
-/** What the page that plays says beside the film. */
+/** English labels for the controls of the interactive HTML page. */
 export const en = {
-  /** The language's own name, for the switch. */
+  /** The language's own name, shown on the button that switches to it. */
   name: "English",
   back: "Back",
   next: "Next",
@@ -13,7 +13,7 @@ export const en = {
   source: "In FastLeaderElection.lookForLeader",
   keys: "← →: previous or next; Home, End: first or last; Space: play; p: quiz me",
   ask: "Quiz me",
-  /** {name} holds {own}, and the vote {vote} comes. */
+  /** A quiz question. `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
   askVote: "{name} votes {own} and receives {vote}. What is its vote now?",
   askLeader: "Who will be the leader?",
   right: "Right.",
@@ -25,7 +25,7 @@ export const en = {
   restart: "Restart {name}",
   pause: "Pause {name}",
   resume: "Resume {name}",
-  /** Followed by a choice of servers. */
+  /** The label in front of a drop-down list of servers. */
   cut: "Cut its link to",
   heal: "Restore all links",
   undo: "Undo the last change",

@@ -22,10 +22,12 @@ import {
 } from "./grammar.ts";
 import { formatLinks } from "./links.ts";
 
-/** Who is in which state: sids by state, in sid order. */
+/** Servers grouped by their state, with each group in sid order. */
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
-/** The same of what servers become; `leader`: whom they follow, where that must be said. */
+/**
+ * Servers grouped by the state that they enter. `leader` is set if the message must name the leader that they follow.
+ */
 export type StateTransitions = readonly {
   readonly state: ServerState;
   readonly sids: readonly number[];
@@ -34,20 +36,20 @@ export type StateTransitions = readonly {
 
 const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
 
-/** "S3 fails", "S1 and S2 fail" */
+/** Builds a clause with the right verb form: "S3 fails", "S1 and S2 fail". */
 function does(sids: unknown, verb: string): string {
   const those = extractNumbers(sids);
   return `${servers(those)} ${verb}${pluralForm(those, "s", "")}`;
 }
 
-/** "all five vote for it; 3 were enough", "3 of 5 vote for it" */
+/** Describes the leader's support: "all five vote for it, 3 were enough", "3 of 5 vote for it". */
 function votedText(voted: Support, { need }: Support): string {
   if (voted.unit === "groups") return `${formatSupport(voted)} vote for it`;
   const who = voted.have === voted.of && voted.of > 2 ? `all ${spellOutCount(voted.of)}` : formatSupport(voted);
   return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
 }
 
-/** When in the step before they crash. */
+/** Returns the phrase for each point at which the servers can crash during the previous step. */
 function momentsAfter(sids: readonly number[]): CrashPointMessages {
   const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
@@ -58,7 +60,7 @@ function momentsAfter(sids: readonly number[]): CrashPointMessages {
   };
 }
 
-/** What a step does, as a clause without a full stop. */
+/** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
   if (action.start) return does(action.start, "start");
   if (action.fail)
@@ -108,7 +110,7 @@ const because: Record<StateReason, string> = {
   heard: "as reported",
 };
 
-/** Every text of the tables, in English. The other languages have the same keys. */
+/** English messages for the round-by-round tables of `simulate --messages`. */
 export const en = {
   columns: {
     server: "server",
@@ -117,16 +119,16 @@ export const en = {
     votes: "votes",
     received: "received",
     holds: "after",
-    /** Above both, where they share a column. */
+    /** The heading of a single column that shows the votes both before and after a round. */
     heldAndHolds: "before, after",
     tally: "counted",
     best: "best vote received",
   },
 
-  /** Sentences one after another. */
+  /** Joins sentences into a paragraph. */
   sentences: (texts: readonly string[]) => texts.join(" "),
   legend: (parts: readonly string[]) => `${capitalize(parts.join("; "))}.`,
-  /** "LOOKING: 1, 2 (started)" */
+  /** Formats a labelled group of servers with optional reasons: "LOOKING: S1 and S2 (started)". */
   group: (label: string, sids: readonly number[], why: readonly string[]) =>
     `${label}: ${servers(sids)}${why.length === 0 ? "" : ` (${why.join(", ")})`}`,
 
@@ -138,13 +140,13 @@ export const en = {
     of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
   later: (ms: number) => `After ${ms} ms`,
   at: (ms: number) => `at ${ms} ms`,
-  /** @param also what others call it, where it is mentioned first; empty later */
+  /** Names an election epoch. `also` is an alternative name to show at the first mention, and is otherwise empty. */
   election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
   looking: "LOOKING",
   /**
-   * Empty where nothing tells it.
+   * Formats the reason for a state change and its delay. Returns "" if neither is known.
    *
-   * @param detail why, in the words of a log
+   * @param detail the reason as a log states it
    */
   because: (reason: StateReason, afterMs: Span, detail = "") => {
     const why = reason === "left" && detail === "" ? [] : [`${because[reason] ?? reason}${detail && `: ${detail}`}`];
@@ -168,7 +170,7 @@ export const en = {
   ownVotes: "each votes for itself",
   votesArrive: "votes arrive; epoch, then zxid, then sid decides",
   counting: "The votes are counted",
-  /** Of a server that comes to a leader that others follow. */
+  /** The heading of the table for a server that joins an existing leader. */
   answers: "Answers and older votes",
   noChange: "no vote changes",
   noChangeLate: "no vote changes; a server stops counting once it has a quorum",
@@ -176,9 +178,9 @@ export const en = {
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
   agrees: "agrees",
-  /** It comes when its receiver has a quorum already. */
+  /** Marks an agreeing vote that arrived after its receiver already had a quorum. */
   agreesLate: "agrees late",
-  /** A vote whose sender has a leader by now, and what it comes to. */
+  /** Marks a vote whose sender has found a leader since sending it. `said` is the result of the comparison. */
   old: (said: string) => `old, ${said}`,
   oldVotes: "old votes were sent before their senders had a leader",
   weightless: "loses, weight 0",
@@ -195,10 +197,10 @@ export const en = {
   observer: "observer, answered",
   first: "wins, the first vote",
   noVote: "none",
-  /** In place of a count of votes. */
+  /** Shown instead of a vote count when the server learned the leader from other servers' answers. */
   answersInstead: "answers instead",
   quorumReached: "quorum",
-  /** "2 of 5: S1,S4" */
+  /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */
   counted: (amount: string, servers: string) => `${amount}: ${servers}`,
   ownVoteEach: "its own",
   nothingBetter: "nothing better",
@@ -218,7 +220,9 @@ export const en = {
   nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader}, which is ${state === "DOWN" ? "down" : state}.`,
-  /** @param voted who votes for it; `support` is what the leader itself had counted when it decided */
+  /**
+   * Summarizes a won election. `voted` is the final support. `support` is what the leader had counted when it decided.
+   */
   leads: (
     leader: number,
     election: number | undefined,
@@ -243,7 +247,7 @@ export const en = {
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
       .map(({ state, sids }) => `${state} ${servers(sids)}`)
       .join("; ")}.`,
-  /** Of a step that comes to no end. */
+  /** Reports a livelock: a step that repeats the same cycle and never settles. */
   repeats: (ms: number) => `Without intervention, this repeats forever, once every ${ms} ms.`,
   expected: (met: boolean, leader: number | null, found: number | null) => {
     const wanted = leader === null ? "no leader" : `leader S${leader}`;
@@ -251,5 +255,5 @@ export const en = {
   },
 };
 
-/** What a language must provide. */
+/** The table messages that every language must define. */
 export type TableCatalog = typeof en;

@@ -1,10 +1,10 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 
-/** Plain data that has a text in every language: its kind, and what it tells of. */
+/** A language-independent message: a code followed by its arguments. */
 type Told = readonly [kind: string, ...data: unknown[]];
 
-/** The texts of a language: one for each kind, made from what it tells of. */
+/** Maps each code to its translation: a string if the code has no arguments, otherwise a function of them. */
 export type MessagesByCode<Union extends Told> = {
   readonly [Each in Union as Each[0]]: Each extends readonly [string]
     ? string
@@ -13,12 +13,12 @@ export type MessagesByCode<Union extends Told> = {
       : never;
 };
 
-/** What a language must say of problems. */
+/** The error messages that every language must define. */
 export type ErrorMessages = MessagesByCode<ErrorCode>;
-/** What it must say of their parts. */
+/** The phrases within error messages that every language must define. */
 export type MessagePartCatalog = MessagesByCode<MessagePart>;
 
-/** The text in the language of the catalogue. */
+/** Looks up a code in a message catalogue and formats it with its arguments. */
 export function formatByCode<Union extends Told>(texts: MessagesByCode<Union>, [kind, ...data]: Union): string {
   const text = texts[kind as keyof typeof texts] as string | ((...data: readonly unknown[]) => string);
   return typeof text === "string" ? text : text(...data);

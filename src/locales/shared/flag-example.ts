@@ -1,2 +1,4 @@
-/** The classic question as a command: what is shown to those who have it in words. */
+/**
+ * The classic five-server example as a command. Errors show it when a scenario written in sentences is not understood.
+ */
 export const flagExample = "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5";

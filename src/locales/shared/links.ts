@@ -1,24 +1,26 @@
-/** Single links that a description names, as sentences take them. What stands in a trace may be anything. */
+/**
+ * A network link to describe in a message. Links are parsed defensively, because a trace's header may contain anything.
+ */
 
 export interface LinkName {
-  /** Absent: all servers. */
+  /** The sender, or absent for all servers. */
   readonly from?: number;
   readonly to?: number;
-  /** Both directions of the link are meant. */
+  /** Set if the link is meant in both directions. */
   readonly both?: true;
 }
 
-/** Links that are alike in how slow they are, and how much they lose. */
+/** A group of links that have the same latency and loss. */
 export interface SlowLinks {
   readonly links: readonly LinkName[];
-  /** In ms. */
+  /** The latency range in ms. */
   readonly latency?: readonly [min: number, max: number];
   readonly loss?: number;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The links of a list; two that are the directions of one are told as one. */
+/** Parses an unvalidated list of links. Two opposite directions are merged into one link with `both` set. */
 export function parseLinkNames(value: unknown): LinkName[] {
   const names: LinkName[] = [];
   for (const { from, to } of objectsIn(value)) {
@@ -31,7 +33,7 @@ export function parseLinkNames(value: unknown): LinkName[] {
   return names;
 }
 
-/** What `network` says of single links. */
+/** Extracts the slow links and the cut links from a scenario's unvalidated `network` field. */
 export function parseNetworkLinks(network: unknown): {
   readonly slow: readonly SlowLinks[];
   readonly cut: readonly LinkName[];

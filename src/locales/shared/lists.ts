@@ -1,12 +1,12 @@
-/** Lists of servers, as every language has them. */
+/** Language-independent helpers for formatting lists of servers. */
 
-/** "1, 2 and 4", with the language's word before the last. */
+/** Joins items with commas, and with `last` before the final item: "1, 2 and 4". */
 export function joinList(items: readonly (string | number)[], last: string): string {
   if (items.length < 2) return items.join("");
   return `${items.slice(0, -1).join(", ")}${last}${items.at(-1)}`;
 }
 
-/** Servers as S1, S2; four and more in a row as a range, with the language's word between its ends. */
+/** Returns sorted server names such as "S1". Four or more consecutive sids become one range, joined by `to`. */
 export function formatServerRanges(sids: readonly number[], to: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];
@@ -20,22 +20,22 @@ export function formatServerRanges(sids: readonly number[], to: string): string[
   return texts;
 }
 
-/** The same in a cell of a table: S1,S2,S4. */
+/** Formats sids for a table cell: "S1,S2,S4". */
 export function serverCell(sids: readonly number[]): string {
   return formatServerRanges(sids, "-").join(",");
 }
 
-/** The same in a label: S1-S5 S7. */
+/** Formats sids for a label: "S1-S5 S7". */
 export function serverLabel(sids: readonly number[]): string {
   return formatServerRanges(sids, "-").join(" ");
 }
 
-/** Servers whose order matters, in that order: S3 S1 S2. */
+/** Formats sids for a label without sorting them: "S3 S1 S2". */
 export function orderedLabel(sids: readonly number[]): string {
   return sids.map((sid) => `S${sid}`).join(" ");
 }
 
-/** One side of a split network, as short as a label wants it: S1-S3, or S4 S5. */
+/** Formats one side of a network partition compactly: "S1-S3" or "S4 S5". */
 export function formatPartitionSide(sids: readonly number[]): string {
   const sorted = [...sids].sort((a, b) => a - b);
   const isRun = sorted.length > 2 && sorted.every((sid, at) => sid === (sorted[0] ?? 0) + at);

@@ -1,40 +1,40 @@
-/** 10207 as 10,207. */
+/** Adds thousands separators: 10207 becomes "10,207". */
 export function formatThousands(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-/** The least and the most of several numbers. */
+/** A range of numbers: its minimum and maximum. */
 export type Span = readonly [least: number, most: number];
 
-/** "200", or "200 to 208" with the language's word between. */
+/** Formats a range as "200 to 208", using the given separator, or as "200" if both ends are equal. */
 export function formatSpan([least, most]: Span, to: string): string {
   return least === most ? String(least) : `${least}${to}${most}`;
 }
 
-/** What stands where a number must, as Integer.parseInt names it. */
+/** Extracts the invalid input from the error message of Java's Integer.parseInt. Returns other messages unchanged. */
 export function extractInvalidNumber(reason: string): string {
   return /^For input string: "(.*)"/.exec(reason)?.[1] ?? reason;
 }
 
-/** A whole number that was shortened, as "6e+07", written out; undefined where a text is none. */
+/** Expands scientific notation such as "6e+07" to plain digits. Returns undefined for any other string. */
 export function expandExponent(text: string): string | undefined {
   return /^["']?[\d.]+e\+?\d{1,2}["']?$/i.test(text) ? String(Number(text.replace(/["']/g, ""))) : undefined;
 }
 
-/** Whether so many votes, or groups, are enough. */
+/** Returns whether the number of votes or groups reaches the quorum. */
 export function isEnough({ have, need }: { readonly have: number; readonly need: number }): boolean {
   return have >= need;
 }
 
 const quarterMs = 900_000;
-/** Of UTC-12 and UTC+14. */
+/** The largest difference between time zones (UTC-12 and UTC+14), in quarter hours. */
 const mostQuarters = 104;
-/** Clocks that are kept right differ less. */
+/** The largest drift expected between synchronized clocks, in ms. */
 const nearMs = 5000;
 
 /**
- * How far two time zones are apart, as "5 h" or "5 h 30 min", where that is by how much clocks seem to differ: all zones are whole
- * quarters of an hour apart. Undefined where a clock is wrong.
+ * Formats a clock offset as a time zone difference, such as "5 h 30 min". Zones differ by whole quarter hours, so any
+ * other offset means a wrong clock and returns undefined.
  */
 export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);

@@ -2,13 +2,13 @@ import type { Outage } from "../../trace/trackers/outages.ts";
 import { formatThousands } from "./numbers.ts";
 import { extractNumbers } from "./steps.ts";
 
-/** After how long a silent leader is given up: syncLimit ticks of tickTime ms. */
+/** The timeout after which followers abandon a silent leader: syncLimit ticks of tickTime ms. */
 export interface SyncTimeout {
   readonly syncLimit: number;
   readonly tickTime: number;
 }
 
-/** How a language says what a time without service was spent on; each takes the ms, written as numbers are. */
+/** One message for each phase of an outage. Each takes the phase's duration in ms, already formatted. */
 export interface OutagePhaseMessages {
   readonly noticed: (ms: string, patience: string) => string;
   readonly tooFew: (ms: string) => string;
@@ -18,19 +18,19 @@ export interface OutagePhaseMessages {
   readonly serving: (ms: string, leader: number) => string;
 }
 
-/** Times without service that lasted until a step brought back what was missing. */
+/** A summary of the outages that lasted until a scenario step restored servers or the network. */
 export interface RevivedOutages {
-  /** The servers that it brought back; none where there were several such steps. */
+  /** The servers that the step brought back. Empty if there were several such steps. */
   readonly sids: readonly number[];
-  /** It was servers that came back each time, not the network. */
+  /** Whether every such step restored servers rather than the network. */
   readonly isServers: boolean;
-  /** From then on, of each where all took the same, else of the longest; written as numbers are. "0": at once. */
+  /** The longest time from such a step until service resumed, in ms, already formatted. */
   readonly ms: string;
   readonly times: number;
   readonly isEach: boolean;
 }
 
-/** Those that have a length, and those that have none. */
+/** Separates outages with a duration of their own (`timed`) from those that waited for a scenario step (`revived`). */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: revivedIn(outages) };
 }
@@ -49,13 +49,13 @@ function revivedIn(outages: readonly Outage[]): RevivedOutages | undefined {
   };
 }
 
-/** All times without service together. */
+/** A summary of several outages. */
 export interface OutageTotal {
-  /** Of each where all took the same, else of all; written as numbers are. */
+  /** The duration of each outage if all are equal (`isEach`), otherwise their sum. In ms, already formatted. */
   readonly ms: string;
   readonly times: number;
   readonly isEach: boolean;
-  /** One of them began before anything shows it: a leader had been silent for a while when its followers gave it up. */
+  /** Whether `ms` is only a lower bound, because an outage began an unknown time before its timeout was reported. */
   readonly isMore: boolean;
 }
 
@@ -72,7 +72,7 @@ export function sumOutages(outages: readonly Outage[]): OutageTotal {
   };
 }
 
-/** The parts that took any time, in their order. */
+/** Describes the phases of an outage in order, omitting those that took no time. */
 export function formatOutagePhases(
   outage: Outage,
   patience: SyncTimeout | undefined,

@@ -26,7 +26,7 @@ const unknown: Record<UnknownNameKind, string> = {
   term: "未知术语",
 };
 
-/** Everything that can be wrong with what the user gave, in simplified Chinese. */
+/** Simplified Chinese messages for every input error, keyed by error code. */
 export const zhCN: ErrorMessages = {
   emptyFile: "内容为空",
   empty: "内容为空，应为场景描述（JSON、YAML 或 zoo.cfg）",

@@ -1,7 +1,7 @@
 import type { ExplanationMessages } from "../en/explanation.ts";
 import { servers } from "./grammar.ts";
 
-/** What frames every explanation, whatever the protocol, in simplified Chinese. */
+/** Simplified Chinese headings and helpers that the explanations of all protocols share. */
 export const zhCN: ExplanationMessages = {
   happened: "经过",
   whyNot: "为什么不是其他服务器",

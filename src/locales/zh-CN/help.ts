@@ -4,7 +4,7 @@ import { list } from "./grammar.ts";
 const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";
 const scenario = "场景文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
 
-/** The help, in simplified Chinese. */
+/** Simplified Chinese help messages. */
 export const zhCN: HelpMessages = {
   titles: { "Usage:": "用法：", "Arguments:": "参数：", "Options:": "选项：", "Commands:": "命令：" },
   examples: "示例：",

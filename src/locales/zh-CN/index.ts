@@ -1,4 +1,4 @@
-/** All texts that protocols share, in simplified Chinese. */
+/** All simplified Chinese messages that are not specific to one protocol. */
 
 import type { SharedMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";

@@ -2,7 +2,7 @@ import { type LinkName, parseNetworkLinks, type SlowLinks } from "../shared/link
 import { formatSpan } from "../shared/numbers.ts";
 import { list } from "./grammar.ts";
 
-/** "S1 到 S2" */
+/** Describes a network link: 「S1 到 S2」, 「S1 与 S2 之间」. */
 export function linkText({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `S${from} 与 S${to} 之间`;
   if (both) return `S${from ?? to} 收发`;
@@ -10,10 +10,10 @@ export function linkText({ from, to, both }: LinkName): string {
   return to === undefined ? `S${from} 发出` : `S${from} 到 S${to}`;
 }
 
-/** Of so many links each is named. */
+/** Maximum number of links to list by name. Longer lists are only counted. */
 const most = 4;
 
-/** What follows is in Chinese, from which a number stands apart. */
+/** Lists or counts links. A final digit gets a trailing space, because Chinese text follows. */
 export function linksText(links: readonly LinkName[]): string {
   return links.length > most ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");
 }
@@ -24,7 +24,7 @@ function slowText({ links, latency, loss }: SlowLinks): string {
   return `${linksText(links)}的消息${[takes, gets].filter((text) => text !== undefined).join("，")}`;
 }
 
-/** What is said of single links; empty where nothing is. */
+/** Describes a scenario's slow, lossy and cut links in sentences. Returns "" if there are none. */
 export function networkText(network: unknown): string {
   const { slow, cut } = parseNetworkLinks(network);
   const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`${linksText(cut)}的消息无法送达`] : [])];

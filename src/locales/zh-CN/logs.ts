@@ -31,7 +31,7 @@ const warnings: Record<
   "older-config": (count) => `其中 ${count} 份配置与外面的配置不同，视为旧备份，未读取；如需读取，请直接指定该压缩包`,
 };
 
-/** Texts about logs, in simplified Chinese. */
+/** Simplified Chinese messages for reading logs, listing elections and `trace --replay`. */
 export const zhCN: LogMessages = {
   warning: ({ kind, args }) => `${informationalWarningKinds.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
   skew: (sid, ms, other) => {

@@ -1,6 +1,6 @@
 import type { MessagePartCatalog } from "../shared/error-catalog.ts";
 
-/** The types of JSON, as a schema calls them. */
+/** Chinese names of the JSON types, keyed by the names that the validator uses. */
 const types = new Map([
   ["number", "数字"],
   ["string", "字符串"],
@@ -12,7 +12,7 @@ const types = new Map([
 const suchAs = (example: string) => `（例如 ${example}）`;
 const integer = (min: number, max: number) => `${min} 到 ${max} 的整数`;
 
-/** The parts of sentences, in simplified Chinese. */
+/** Simplified Chinese phrases that error messages are built from. */
 export const phrasesZhCN: MessagePartCatalog = {
   written: (text) => text,
 

@@ -1,7 +1,7 @@
 import type { NoticeMessages } from "../en/notices.ts";
 import { list, servers, serversInOrder } from "./grammar.ts";
 
-/** What the program says of its own accord, in simplified Chinese. */
+/** Simplified Chinese notes and hints, which the CLI prints besides a command's result. */
 export const zhCN: NoticeMessages = {
   next: {
     why: (leader, rival) => {

@@ -32,7 +32,7 @@ function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): st
   return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${isServers ? "" : "连接"}${time}`;
 }
 
-/** How long there was no service, in simplified Chinese. */
+/** Simplified Chinese messages about how long clients could not write. */
 export const zhCN: OutageMessages = {
   noService: (outages) => {
     const { timed, revived } = splitOutages(outages);

@@ -20,7 +20,7 @@ const moments = {
   acknowledged: "确认 NEWLEADER 后立即",
 };
 
-/** What a step does. */
+/** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
   if (action.start) return `${servers(extractNumbers(action.start))} 启动`;
   if (action.fail) return `${servers(extractNumbers(action.fail))} ${formatCrashPoint(action.at, moments)}宕机`;
@@ -69,7 +69,7 @@ const because: Record<StateReason, string> = {
   heard: "据所收到的通知",
 };
 
-/** Every text of the tables, in simplified Chinese. */
+/** Simplified Chinese messages for the round-by-round tables of `simulate --messages`. */
 export const zhCN: TableCatalog = {
   columns: {
     server: "服务器",
