@@ -132,7 +132,7 @@ const comparisons: [string, string[]][] = [
   ["compare/runs.ascii.txt", ["compare", "no-quorum", "--runs", "20", "--ascii", "--lang", "zh-CN"]],
 ];
 
-describe("the program prints what is expected of", () => {
+describe("the output matches the golden file", () => {
   test.each(names)("%s", async (name) => {
     await expect(await printed(["simulate", name])).toMatchFileSnapshot(join(golden, `${name}.txt`));
   });

@@ -197,7 +197,7 @@ test("no folder has more than 20 files", () => {
   expect(folders.filter((folder) => files.filter((file) => dirname(file) === folder).length > 20)).toEqual([]);
 });
 
-test("a cycle is found wherever it begins", () => {
+test("the cycle check finds a cycle from any starting point", () => {
   const imports = new Map([
     ["a", new Set(["b", "c"])],
     ["b", new Set(["c"])],
@@ -226,7 +226,7 @@ test("the table forbids what it does not name", () => {
   expect(mayImport("trace/read/read-trace.ts", "elsewhere/new.ts")).toBe(false);
 });
 
-test("every way to import is seen", () => {
+test("the import scanner recognizes every form of import", () => {
   const text = `import "./a.ts";
 import type { A } from "../b.ts";
 import {

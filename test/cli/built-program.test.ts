@@ -16,12 +16,12 @@ describe("the built program", () => {
     [["rules"]],
     [["scenarios"]],
     [["schema", "trace"]],
-  ])("%s does what its source does", async (argv) => {
+  ])("%s gives the same output as the source code", async (argv) => {
     const { code, out, err } = await run(argv);
     expect(await runProgram(argv)).toEqual({ code, out, err });
   });
 
-  test("reads every kind of description, whose readers are loaded when they are needed", async () => {
+  test("reads every scenario format, loading its reader on demand", async () => {
     const yaml = "servers: 3\nleader: 3\nsteps:\n  - fail: [3]\nexpect: { leader: 2 }\n";
     const json = '{"servers":3,"leader":3,"steps":[{"fail":[3]}],"expect":{"leader":2}}';
     const { code, out, err } = await runProgram(["simulate", "-"], { input: yaml });
@@ -42,12 +42,12 @@ describe("the built program", () => {
     ],
     ["no YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this\n"],
     ["nothing", "", 2, "zk-elect: -: is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
-  ])("ends with the exit code of an expectation that is %s", async (_, input, code, err) => {
+  ])("exits with the code for an expectation that is %s", async (_, input, code, err) => {
     const ended = await runProgram(["simulate", "-"], { input });
     expect(ended).toEqual({ code, err, out: code === 2 ? "" : expect.stringContaining("S3 becomes the leader") });
   });
 
-  test("reads a trace from a pipe, and from a file of which it is told", async () => {
+  test("reads a trace from a pipe and from a named file", async () => {
     const { out: input } = await runProgram(["simulate", "observer", "--json"]);
     const expected = await runProgram(["simulate", "observer"]);
     expect(await runProgram(["table"], { input })).toEqual(expected);
@@ -65,11 +65,11 @@ describe("the built program", () => {
   });
 });
 
-describe("a closed pipe ends it quietly", () => {
+describe("a closed pipe ends the program quietly", () => {
   // Run to its end, this one writes gigabytes: that it ends in time shows that it has stopped.
   const large = ["simulate", "--servers", "2000", "--json"];
 
-  test("in the middle of a large simulation", { timeout: 60_000 }, async () => {
+  test("when it closes in the middle of a large simulation", { timeout: 60_000 }, async () => {
     const child = start(large);
     const end = ended(child);
     await once(child.stdout ?? child, "data");
@@ -77,13 +77,13 @@ describe("a closed pipe ends it quietly", () => {
     expect(await end).toMatchObject({ code: 0, err: "" });
   });
 
-  test("before the first line is written", async () => {
+  test("when it closes before the first line is written", async () => {
     const child = start(["simulate", "five-server-restart", "--json"]);
     child.stdout?.destroy();
     expect(await ended(child)).toMatchObject({ code: 0, err: "" });
   });
 
-  test("where it copies a trace", { timeout: 60_000 }, async () => {
+  test("when it closes while table copies a trace", { timeout: 60_000 }, async () => {
     const source = start(large);
     const copy = start(["table", "--format", "ndjson"], { input: source.stdout ?? "" });
     copy.stdin?.on("close", () => source.stdout?.destroy());
@@ -94,7 +94,7 @@ describe("a closed pipe ends it quietly", () => {
     expect((await once(source, "close"))[0]).toBe(0);
   });
 
-  test("of errors, too", async () => {
+  test("when it is the pipe of standard error", async () => {
     const child = start(["simulat"]);
     child.stderr?.destroy();
     expect(await ended(child)).toMatchObject({ code: 2, out: "" });
@@ -116,22 +116,22 @@ describe.each(["/dev/full"].filter(existsSync))("%s", (device) => {
     [["simulate", "observer", "--json"], "standard output: no space left on device"],
     [["schema", "trace"], "standard output: no space left on device"],
     [["--help"], "cannot write: no space left on device"],
-  ])("as standard output of %s", async (argv, problem) => {
+  ])("is reported as an error when it is the standard output of %s", async (argv, problem) => {
     const result = await withDevice((stdout) => runProgram(argv, { stdout }));
     expect(result).toEqual({ code: 2, out: "", err: `zk-elect: ${problem}\n` });
   });
 
-  test("as standard error leaves the exit code", async () => {
+  test("does not change the exit code when it is standard error", async () => {
     expect(await withDevice((stderr) => runProgram(["simulat"], { stderr }))).toMatchObject({ code: 2, out: "" });
   });
 
-  test("as output file", async () => {
+  test("is reported as an error when it is the output file", async () => {
     const err = `zk-elect: ${device}: no space left on device\n`;
     expect(await runProgram(["simulate", "observer", "-o", device])).toEqual({ code: 2, out: "", err });
   });
 });
 
-test("a round with more votes than a function can have arguments is on the board", async () => {
+test("the board handles a round with more votes than a function can take as arguments", async () => {
   const { code, out } = await runProgram(["simulate", "--servers", "600"]);
   expect([code, out.split("\n")[0]]).toEqual([0, "S1-S600 start: S600 becomes the leader."]);
 });

@@ -29,19 +29,19 @@ function run(args = ["simulate", "no-quorum"], nodeOptions: readonly string[] = 
   return execFileSync(process.execPath, argv, { encoding: "utf8", env: {} });
 }
 
-test("the build leaves a code cache for the Node that made it, with which the program does the same", () => {
+test("the build writes a code cache for its Node version, and the cache does not change the output", () => {
   expect(caches()).toEqual([expect.stringContaining(`${process.version}-${process.arch}`)]);
   expect(run()).toBe(expected);
 });
 
-test("without its code cache, or with one that is cut short, the program does the same", () => {
+test("a missing or truncated code cache does not change the output", () => {
   for (const file of caches()) truncateSync(file, 1000);
   expect(run()).toBe(expected);
   for (const file of caches()) rmSync(file);
   expect(run()).toBe(expected);
 });
 
-test("where there is none, as in a package, the first command leaves one, and the next does the same with it", () => {
+test("the first command writes a missing code cache, and the next command gives the same output", () => {
   const [built = ""] = caches();
   rmSync(built);
   run(["--version"]);
@@ -60,7 +60,7 @@ test("a command outside quick.cjs leaves a cache for its own bundle", () => {
   expect(run(["rules", "epoch"])).toBe(rules);
 });
 
-test("a long log, for which V8 gets other flags, leaves none that no other run could use; one that does not fit is replaced", () => {
+test("a long log, which changes V8's flags, writes no code cache, and an unusable cache is replaced", () => {
   const log = join(folder, "zookeeper.log");
   writeFileSync(log, `${"x".repeat(1023)}\n`.repeat(33 << 10));
   const [built = ""] = caches();
@@ -75,7 +75,7 @@ test("a long log, for which V8 gets other flags, leaves none that no other run c
   expect(statSync(built).mtimeMs).toBe(replaced);
 });
 
-test("on a full disk the program does the same, and leaves no part of a code cache", () => {
+test("a full disk does not change the output, and leaves no partial code cache", () => {
   for (const file of caches()) rmSync(file);
   const before = readdirSync(join(folder, "dist/cli"));
   const fullDisk = join(folder, "full-disk.cjs");

@@ -3,7 +3,7 @@ import { createContext, runInContext } from "node:vm";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 
-test("the library is bundled for a browser, and needs nothing of Node.js there", async () => {
+test("the library can be bundled for a browser without any Node.js module", async () => {
   const entry = 'import { simulate, table } from "./dist/index.js"; globalThis.done = { simulate, table };';
   const { outputFiles } = await build({
     stdin: { contents: entry, resolveDir: join(import.meta.dirname, "../..") },

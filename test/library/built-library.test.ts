@@ -13,7 +13,7 @@ function printed(source: string): unknown {
   return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", module], { encoding: "utf8" }));
 }
 
-test("a description in YAML is read and simulated", () => {
+test("the built library reads and simulates a YAML scenario", () => {
   const result = printed(`
     const cluster = await zk.readScenario("servers: 3\\nleader: 3\\nsteps: [{ fail: [3] }]\\n", "cluster.yaml");
     const { leader, servers } = zk.simulate(cluster);
@@ -22,7 +22,7 @@ test("a description in YAML is read and simulated", () => {
   expect(result).toEqual({ leader: 2, zxid: "bigint", states: ["FOLLOWING", "LEADING", "DOWN"] });
 });
 
-test("a trace is written and read again", () => {
+test("the built library writes a trace and reads it back", () => {
   const types = printed(`
     const cluster = zk.builtin("observer");
     const lines = [zk.encodeLine(zk.traceHeader(cluster))];
@@ -35,7 +35,7 @@ test("a trace is written and read again", () => {
   expect(types).toBeGreaterThan(20);
 });
 
-test("its errors say what and where", () => {
+test("the built library's errors give the problem and its location", () => {
   const errors = printed(`
     const wrong = await zk.readScenario("servers: 3\\nleader: 9\\n", "cluster.yaml").catch((error) => error);
     const foreign = await zk.readTrace(["{}"]).next().catch((error) => error);

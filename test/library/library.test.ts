@@ -8,8 +8,8 @@ import { run as command, runIn } from "../cli/fake-io.ts";
 
 const scenarios = builtinScenarios().map(({ name }) => name);
 
-describe("what the commands print", () => {
-  test.each(scenarios)("of %s", async (name) => {
+describe("the library matches the commands' output", () => {
+  test.each(scenarios)("for %s", async (name) => {
     const trace = await zk.run(name);
     expect(zk.traceText(trace)).toBe((await command(["simulate", name, "--json"])).out);
     expect(await zk.table(trace)).toBe((await command(["simulate", name])).out);
@@ -18,7 +18,7 @@ describe("what the commands print", () => {
     );
   });
 
-  test("of a comparison, in every format", async () => {
+  test("for a comparison, in every format", async () => {
     for (const format of ["text", "markdown", "csv", "json"] as const) {
       const typed = format === "text" ? [] : ["-f", format];
       expect(await zk.compare("five-server-restart", { format })).toBe(
@@ -27,7 +27,7 @@ describe("what the commands print", () => {
     }
   });
 
-  test("of logs", async () => {
+  test("for logs", async () => {
     const folder = join(import.meta.dirname, "../../fixtures/logs/leader-crash");
     const names = readdirSync(folder).filter((name) => name.endsWith(".log"));
     const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name))]));
@@ -43,7 +43,7 @@ describe("a scenario", () => {
     expect((await zk.run(scenario, { protocol: "raft" })).header.protocol).toBe("raft");
   });
 
-  test("is read as the same object in a file is", () => {
+  test("object gives the same result as the same data in a file", () => {
     const servers = [
       { sid: "1", zxid: "8" },
       { sid: "zk2", zxid: "9" },
@@ -52,7 +52,7 @@ describe("a scenario", () => {
     expect(zk.simulate({ servers, leader: 3, steps: [{ fail: 3 }] }).leader).toBe(2);
   });
 
-  test("can be read before, and be changed", () => {
+  test("can be parsed in advance and then modified", () => {
     const cluster = zk.builtin("five-server-restart") as zk.Cluster;
     const { seed } = cluster.network;
     const later = { ...cluster, network: { ...cluster.network, seed: seed + 1, latency: { min: 1, max: 9 } } };
@@ -65,7 +65,7 @@ describe("a scenario", () => {
     expect(result.leader).toBe(1);
   });
 
-  test("that is wrong is refused with every problem and its path", () => {
+  test("that is invalid is rejected with every problem and its path", () => {
     const wrong = { servers: [{ sid: 1, zxid: "x" }], leader: 7 };
     const refused = () => zk.simulate(wrong);
     expect(refused).toThrow(InputError);
@@ -74,7 +74,7 @@ describe("a scenario", () => {
   });
 });
 
-describe("an option that no type holds a program to", () => {
+describe("options from untyped callers", () => {
   const raft = { servers: 3, leader: 3, protocol: "raft", steps: [{ fail: [3] }] };
 
   test("`set` takes one setting, several, or an object", async () => {
@@ -106,13 +106,13 @@ describe("an option that no type holds a program to", () => {
     expect((error as InputError).message).toContain(message.replace("  ", " "));
   });
 
-  test("a language may be called as a locale calls it, and a slide is text as well", async () => {
+  test("the language can be a locale name, and SVG is returned as a string", async () => {
     expect(await zk.table(raft, { language: "zh" as "zh-CN" })).toBe(await zk.table(raft, { language: "zh-CN" }));
     expect(await zk.table(raft, { format: "svg" })).toMatch(/^<svg/);
   });
 });
 
-test("a trace of any protocol is read again", async () => {
+test("a trace of any protocol can be read back", async () => {
   for (const name of ["raft-leader-fails", "five-server-restart"]) {
     const text = zk.traceText(await zk.run(name));
     const lines: string[] = [];

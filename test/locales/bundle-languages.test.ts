@@ -7,7 +7,7 @@ import { chineseTexts } from "./chinese-messages.ts";
 /** Six characters or more in a row: part of a sentence. */
 const phrases = /\p{Script=Han}{6,}/gu;
 
-test.each(["commands", "quick"])("the program itself has no Chinese but that of the built-in scenarios: %s", (name) => {
+test.each(["commands", "quick"])("the main bundle has no Chinese except in the built-in scenarios: %s", (name) => {
   const source = readFileSync(join(import.meta.dirname, `../../dist/cli/${name}.cjs`), "utf8");
   const program = source.replace(/\\u([\da-f]{4})/gi, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
   const scenarios = JSON.stringify(builtinScenarios());

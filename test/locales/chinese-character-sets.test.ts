@@ -9,7 +9,7 @@ const scripts = [
   ["zh-TW", "big5", [0xa4, 0xf9]],
 ] as const;
 
-test.each(scripts)("the texts in %s have its characters only", (language, encoding, [first, last]) => {
+test.each(scripts)("the messages in %s use only that script's characters", (language, encoding, [first, last]) => {
   const known = charactersOf(encoding, first, last);
   expect(chineseTexts.length).toBeGreaterThan(1);
   for (const { file, [language]: text } of chineseTexts) {

@@ -12,7 +12,9 @@ const terms =
   /^(S|ID|Leader|electionEpoch|n|round|LOOKING|LEADING|FOLLOWING|OBSERVING|sid|zxid|epoch|peerEpoch|eN|e|a|b|ms|DIFF|TRUNC|SNAP)$/;
 
 describe("an explanation in Chinese", () => {
-  test.each(chinese)("%s leaves no English word, breaks no vote, and begins no line with a mark", (file) => {
+  test.each(
+    chinese,
+  )("%s has no untranslated word, no line break inside a vote, and no line that starts with punctuation", (file) => {
     const text = readFileSync(join(folder, file), "utf8");
     expect((text.match(/[A-Za-z]+/g) ?? []).filter((word) => !terms.test(word))).toEqual([]);
     for (const line of text.split("\n")) {
@@ -110,7 +112,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   ],
 ];
 
-test.each(cases)("what is said of %s", async (_, scenario, ...expected) => {
+test.each(cases)("every language has the expected sentence for %s", async (_, scenario, ...expected) => {
   for (const [at, lang] of ["en", "zh-CN", "zh-TW"].entries()) {
     const { out } = await run(["explain", "my.yaml", "--full", "--lang", lang, "--no-color"], {
       files: { "my.yaml": scenario.join("\n") },
@@ -120,7 +122,7 @@ test.each(cases)("what is said of %s", async (_, scenario, ...expected) => {
   }
 });
 
-test("a server that hears itself alone leaves nothing untold", async () => {
+test("a server that receives only its own vote is fully explained", async () => {
   const { out } = await run(["explain", "my.yaml", "--full"], {
     files: { "my.yaml": [...leader3, "steps: [{ fail: [1, 2] }]"].join("\n") },
   });

@@ -302,7 +302,7 @@ describe.each<[Language, MessagePartCatalog]>([
   ["zh-CN", phrasesZhCN],
   ["zh-TW", phrasesZhTW],
 ])("in %s", (language, translated) => {
-  test.each(Object.entries(problems))("the problem %s", (_, fault) => {
+  test.each(Object.entries(problems))("formats the error %s", (_, fault) => {
     const text = formatErrorCode(fault, errorMessagesOf(language));
     expect(text).toMatch(/\p{Script=Han}/u);
     expect(text).not.toMatch(/undefined|\[object|NaN/);
@@ -313,7 +313,7 @@ describe.each<[Language, MessagePartCatalog]>([
   });
 
   // What the user wrote has no language.
-  test.each(Object.entries(parts).filter(([key]) => key !== "written"))("the part %s", (key, part) => {
+  test.each(Object.entries(parts).filter(([key]) => key !== "written"))("formats the phrase %s", (key, part) => {
     const text = formatByCode(translated, part);
     expect(text).toMatch(/\p{Script=Han}/u);
     expect(text).not.toMatch(/undefined|\[object|NaN/);
@@ -327,7 +327,7 @@ describe.each<[Language, MessagePartCatalog]>([
     expect(new Set(texts).size).toBe(kinds.length);
   });
 
-  test("keeps to its characters", () => {
+  test("uses only its own script", () => {
     const column = language === "zh-CN" ? 1 : 0;
     const foreign = new RegExp(`[${characters.map((pair) => pair[column]).join("")}]`, "u");
     for (const fault of Object.values(problems))
@@ -351,7 +351,7 @@ describe("sids", () => {
   });
 });
 
-test("every text is that of a problem which the program can find", () => {
+test("every error message belongs to an error that the program can raise", () => {
   const root = join(import.meta.dirname, "../../src");
   const files = readdirSync(root, { recursive: true, encoding: "utf8" });
   const finders = files.filter(

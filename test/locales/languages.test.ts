@@ -20,11 +20,11 @@ test.each([
   expect(languageOfLocale(locale)).toBe(language);
 });
 
-test("every language says which it is", () => {
+test("every language's messages identify their language", () => {
   for (const language of languages) expect(tableMessagesOf(language).language).toBe(language);
 });
 
-test("who has no words in a language speaks what that falls back to", () => {
+test("a protocol without messages in a language uses the fallback language", () => {
   const en = { texts: "English" };
   const zhCN = { texts: "简体", traditional: "繁體" };
   expect(languages.map(createMessageLookup({ en }))).toEqual(languages.map(() => "English"));

@@ -47,7 +47,7 @@ function texts(words: LogMessages): string[] {
   ];
 }
 
-test.each(languages)("%s says everything in whole sentences", (language) => {
+test.each(languages)("the log messages in %s are complete sentences", (language) => {
   for (const text of texts(logMessagesOf(language))) {
     expect(text).not.toMatch(/undefined|NaN|\[object|null| {2}/);
     if (!language.startsWith("zh")) continue;

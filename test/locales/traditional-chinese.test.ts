@@ -12,7 +12,7 @@ const mainland = [
   ...["打印", "屏幕", "鼠標", "點擊", "搜索", "教程", "幻燈片", "動畫片", "視頻", "優化", "算法", "概率", "臺", "鍾"],
 ];
 
-test("no word of the mainland is left in traditional Chinese", () => {
+test("traditional Chinese contains no mainland vocabulary", () => {
   const texts = [
     ...chineseTexts.map(({ file, "zh-TW": text }) => [file, text] as const),
     ...builtinScenarios().map(
@@ -37,7 +37,7 @@ test.each([
   ["words that stay English, set off by blanks", "它的会话过期；会话超时", "它的 session 過期；session 逾時"],
   ["quotation marks", "“zxid 更大的‘总是’当选”", "「zxid 較大的『總是』當選」"],
   ["what is not Chinese, as it is", '"(1, 8) “en”\\n"', '"(1, 8) 「en」\\n"'],
-])("has %s", (_, simplified, expected) => {
+])("the conversion handles %s", (_, simplified, expected) => {
   expect(traditional(simplified)).toBe(expected);
 });
 

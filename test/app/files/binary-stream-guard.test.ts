@@ -23,11 +23,11 @@ test.each([
   ["zeros", new Uint8Array(size)],
   ["one line", new Uint8Array(size).fill(121)],
   ["noise", noise],
-])("%s are given up soon", async (_, piece) => {
+])("an endless stream of %s is rejected early", async (_, piece) => {
   await expect(readUp(guardAgainstBinary(forEver(piece)), 1e9)).rejects.toThrow(NotTextError);
 });
 
-test("lines go on, also behind zeros where a file was cut", async () => {
+test("text passes through, even after the zeros of a truncated file", async () => {
   const line = Buffer.from("2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n");
   async function* cut() {
     for (let at = 0; at < 32; at++) yield new Uint8Array(size);

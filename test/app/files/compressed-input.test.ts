@@ -29,14 +29,14 @@ test.each([
   ],
   ["slide.png", "\x89PNG\r\n", "is an image (PNG); only text files can be read"],
   ["cluster.bz2", "BZh9", "is compressed with bzip2, which is not supported; unpack it first: bzip2 -dk cluster.bz2"],
-])("%s is called what it is by every command", async (name, content, problem) => {
+])("every command names the file type of %s", async (name, content, problem) => {
   writeFileSync(join(folder, name), Buffer.from(content, "latin1"));
   for (const command of ["simulate", "explain", "table", "compare"]) {
     expect(await runIn(folder, [command, name])).toEqual({ code: 2, out: "", err: `zk-elect: ${name}: ${problem}\n` });
   }
 });
 
-test("an archive has to be unpacked, where no logs are read", async () => {
+test("commands that do not read logs ask the user to unpack an archive", async () => {
   writeFileSync(join(folder, "cluster.zip"), zipOf({ "cluster.yaml": text }));
   writeFileSync(join(folder, "cluster.tgz"), gzipSync(tarOf({ "cluster.yaml": text })));
   for (const command of ["simulate", "table", "compare"]) {

@@ -39,25 +39,25 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe("names", () => {
-  test("files as they are named, each once", () => {
+describe("finding logs", () => {
+  test("returns each named file once", () => {
     expect(found("logs/zk-2.log", "logs/notes.txt", "logs/zk-2.log")).toEqual(["logs/zk-2.log", "logs/notes.txt"]);
     expect(found("logs/zk-1.log", "logs/current.log")).toEqual(["logs/zk-1.log"]);
     expect(findLogs(["-", join(folder, "logs/../logs/zk-1.log"), "-"], io)).toHaveLength(2);
   });
 
-  test("the logs below a directory, in order", () => {
+  test("returns the logs below a directory, in order", () => {
     expect(found("logs")).toEqual(["logs/current.log", "logs/old/zk-1.log.2.gz", "logs/zk-1.log.1", "logs/zk-2.log"]);
     expect(() => found("empty")).toThrow(InputError);
   });
 
-  test("texts, where nothing has a telling name", () => {
+  test("falls back to text files if no file is named like a log", () => {
     mkdirSync(join(folder, "ticket"));
     for (const name of ["before.txt", "README.txt", "picture.png"]) writeFileSync(join(folder, "ticket", name), name);
     expect(found("ticket")).toEqual(["ticket/before.txt"]);
   });
 
-  test("exports and system logs beside a configuration", () => {
+  test("includes exports and system logs next to a configuration", () => {
     mkdirSync(join(folder, "case"));
     for (const name of ["zk1.json", "messages", "issue.md", "zoo.cfg"]) writeFileSync(join(folder, "case", name), name);
     const names = () =>
@@ -67,7 +67,7 @@ describe("names", () => {
     expect(names().sort()).toEqual(["zk1.log", "zoo.cfg"]);
   });
 
-  test("logs that are not called so, by how they begin", () => {
+  test("recognizes logs with other names by their content", () => {
     const line = "2026-11-22 08:00:00,000 [myid:2] - INFO  [main:QuorumPeer@1159] - LOOKING\n";
     const files = {
       "zk1.log": line,
@@ -85,7 +85,7 @@ describe("names", () => {
     expect(names).toEqual(["10.0.0.3", "zk1.log", "zk2", "zk5.log.old", "节点4.txt"]);
   });
 
-  test("patterns that the shell left alone", () => {
+  test("expands glob patterns that the shell did not", () => {
     expect(found("logs/zk-?.log")).toEqual(["logs/zk-1.log", "logs/zk-2.log"]);
     expect(found("*/zk*1")).toEqual(["logs/zk-1.log.1"]);
     expect(found("**/*.gz")).toEqual(["logs/old/zk-1.log.2.gz"]);
@@ -93,7 +93,7 @@ describe("names", () => {
     expect(found("logs/old/**")).toEqual(["logs/old/zk-1.log.2.gz"]);
   });
 
-  test("what is not there is a problem", () => {
+  test("reports a missing file", () => {
     expect(() => found("logs/zk-3.log")).toThrow(InputError);
     expect(() => found("logs/nothing*")).toThrow(InputError);
     expect(() => found("nowhere/*.log")).toThrow(InputError);
@@ -119,7 +119,7 @@ describe("names", () => {
   });
 });
 
-describe("bytes", () => {
+describe("opening a log", () => {
   const text = Array.from({ length: 300_000 }, (_, line) => `line ${line * 7919}\n`).join("");
 
   async function bytesOf(bytes: Uint8Array): Promise<{ text: string; warnings: LogWarning[] }> {
@@ -131,18 +131,18 @@ describe("bytes", () => {
     return { text: Buffer.concat(all).toString(), warnings };
   }
 
-  test("a plain file", async () => {
+  test("reads a plain file", async () => {
     for (const short of ["", "a", "ab"]) expect((await bytesOf(Buffer.from(short))).text).toBe(short);
     expect(await bytesOf(Buffer.from(text))).toEqual({ text, warnings: [] });
   });
 
-  test("a packed one, whatever its name, of several parts", async () => {
+  test("unpacks a multi-member gzip file, regardless of its name", async () => {
     expect(await bytesOf(gzipSync(text))).toEqual({ text, warnings: [] });
     const parts = Buffer.concat([gzipSync("one\n"), gzipSync("two\n")]);
     expect(await bytesOf(parts)).toEqual({ text: "one\ntwo\n", warnings: [] });
   });
 
-  test("a packed one that is cut or damaged gives what there is, and a warning", async () => {
+  test("returns the intact part of a damaged gzip file, with a warning", async () => {
     const packed = gzipSync(text);
     const damaged = Buffer.from(packed);
     damaged.fill(0xff, packed.length / 2, packed.length / 2 + 100);
@@ -155,7 +155,7 @@ describe("bytes", () => {
     expect((await bytesOf(packed.subarray(0, 5))).warnings).toHaveLength(1);
   });
 
-  test("a file that grows is read to the length that it had", async () => {
+  test("reads a growing file only up to its initial length", async () => {
     const file = join(folder, "growing");
     writeFileSync(file, "x".repeat(3 << 20));
     let length = 0;
@@ -166,7 +166,7 @@ describe("bytes", () => {
     expect(length).toBe(3 << 20);
   });
 
-  test("a pipe is read to its end", async () => {
+  test("reads a pipe to its end", async () => {
     const file = join(folder, "pipe");
     execFileSync("mkfifo", [file]);
     const reading = (async () => {
@@ -179,7 +179,7 @@ describe("bytes", () => {
     expect(found("pipe")).toEqual(["pipe"]);
   });
 
-  test("a file that cannot be read is a problem", async () => {
+  test("reports an unreadable file", async () => {
     const reading = async () => {
       for await (const _ of openLog(join(folder, "logs"), io, () => {}).chunks);
     };

@@ -71,7 +71,7 @@ describe("an archive is read like a directory", () => {
     expect((await runIn(cwd, ["explain", "-"], bytes)).out).toBe(explained.out);
   });
 
-  test("places are paths in it, which can be named again", async () => {
+  test("reported locations are paths inside the archive, which work as arguments", async () => {
     const cwd = placed({ "zk-logs.tar.gz": gzipSync(tarOf({ "./zk1/zookeeper.log": failing })) });
     const { code, out } = await runIn(cwd, ["diagnose", "zk-logs.tar.gz"]);
     expect(code).toBe(1);
@@ -82,7 +82,7 @@ describe("an archive is read like a directory", () => {
     expect((await runIn(cwd, ["diagnose", "."])).out).toContain("  ./zk-logs.tar.gz/zk1/zookeeper.log:2  ");
   });
 
-  test("one for each server, whose name tells which", async () => {
+  test("with one archive per server, the archive's name identifies the server", async () => {
     const log = (sid: number) => recorded(`zookeeper-${sid}.log`);
     const cwd = placed(
       Object.fromEntries(
@@ -92,7 +92,7 @@ describe("an archive is read like a directory", () => {
     expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 5 logs of 5 servers");
   });
 
-  test("one for each server, collected in another one", async () => {
+  test("per-server archives can be nested in another archive", async () => {
     const inner = (sid: number) => ({ "log/zookeeper.log": recorded(`zookeeper-${sid}.log`) });
     const collected = Object.fromEntries([1, 2, 3].map((sid) => [`all/zk${sid}.tgz`, gzipSync(tarOf(inner(sid)))]));
     const all = { ...collected, "all/zk4.zip": zipOf(inner(4)), "all/zk5.tar": tarOf(inner(5)) };
@@ -105,7 +105,7 @@ describe("an archive is read like a directory", () => {
     }
   });
 
-  test("packed and rolled logs, and logs that are not called so, are found in it", async () => {
+  test("compressed, rolled and oddly named logs are found in it", async () => {
     const cwd = placed({
       "logs.tgz": gzipSync(
         tarOf({
@@ -119,7 +119,7 @@ describe("an archive is read like a directory", () => {
     expect((await runIn(cwd, ["diagnose", "logs.tgz"])).out).toContain("3 logs of 3 servers");
   });
 
-  test("long logs are read to their end, side by side", async () => {
+  test("long logs are read concurrently to their ends", async () => {
     const filler = "2026-11-22 08:00:05,000 [myid:1] - INFO  [main:Learner@1] - nothing of interest\n".repeat(20_000);
     const cwd = placed({
       "logs.tar.gz": gzipSync(
@@ -131,7 +131,7 @@ describe("an archive is read like a directory", () => {
     );
   });
 
-  test("logs that lie in no order are held while there is room, and else sought again", async () => {
+  test("out-of-order members are cached within the memory budget, and otherwise read again", async () => {
     const texts = Object.fromEntries(
       [3, 1, 4, 2].map((at) => [`zk${at}.log`, `line ${at} of a log\n`.repeat(200_000 * at)]),
     );
@@ -152,7 +152,7 @@ describe("an archive is read like a directory", () => {
   const config = (host: string) =>
     `dataDir=/data\n${[1, 2, 3].map((sid) => `server.${sid}=${host}${sid}:2888:3888\n`).join("")}`;
 
-  test("what one repeats that only lies beside logs counts once", async () => {
+  test("a log that is both inside and next to an archive counts once", async () => {
     const logs = { "zk1/zookeeper.log": looking(1).repeat(20), "zk2/zookeeper.log": looking(2).repeat(20) };
     const alone = placed({ ...logs, "zoo.cfg": config("zk") });
     const wanted = await runIn(alone, ["diagnose", "."]);
@@ -168,7 +168,7 @@ describe("an archive is read like a directory", () => {
     expect((await runIn(other, ["diagnose", "."])).out).toContain("3 logs of 2 servers");
   });
 
-  test("an older configuration in one is only read where the archive is named, or is of another server", async () => {
+  test("an older configuration in it is read only if the archive is named or belongs to another server", async () => {
     const backup = gzipSync(
       tarOf({ "etc/zoo.cfg": config("old-host-"), "apt/history.log": "Start-Date: 2025-11-01\n" }),
     );
@@ -187,7 +187,7 @@ describe("an archive is read like a directory", () => {
     }
   });
 
-  test("the example in an unpacked release is no configuration, unless there is nothing else", async () => {
+  test("a release's sample configuration is used only if there is nothing else", async () => {
     const release = "apache-zookeeper-3.8.4-bin/conf/zoo_sample.cfg";
     const cwd = placed({
       "zk1.log": looking(1),
@@ -199,7 +199,7 @@ describe("an archive is read like a directory", () => {
     }
   });
 
-  test("a published program beside logs is none", async () => {
+  test("a software distribution next to the logs is skipped", async () => {
     const release = gzipSync(tarOf({ "zookeeper/conf/zoo_sample.cfg": "dataDir=/tmp/zookeeper\nserver.1=nowhere\n" }));
     const cwd = placed({ "apache-zookeeper-3.8.4-bin.tar.gz": release, "zk1.log": failing, "dist.tgz": release });
     expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 1 log of 1 server ");
@@ -227,7 +227,7 @@ describe("names in archives", () => {
     expect(await shown({ name, text: failing })).toEqual([place]);
   });
 
-  test("in Chinese, whatever the encoding", async () => {
+  test("Chinese names are decoded in any encoding", async () => {
     const gbk = Buffer.from("c8d5d6be2fbddab5e331", "hex"); // 日志/节点1
     const name = Buffer.concat([gbk, Buffer.from(".log")]);
     expect(await shown({ name, text: failing })).toEqual(["a.tar/日志/节点1.log"]);
@@ -236,7 +236,7 @@ describe("names in archives", () => {
     expect(out).toContain("  a.zip/日志/节点1.log:2  ");
   });
 
-  test("longer ones than a header has room for", async () => {
+  test("names longer than the header field are read", async () => {
     const long = `${"folder/".repeat(20)}zk.log`;
     const pax = (text: string) => {
       const rest = ` path=${text}\n`;
@@ -250,7 +250,7 @@ describe("names in archives", () => {
     }
   });
 
-  test("what macOS adds is passed over", async () => {
+  test("macOS metadata files are skipped", async () => {
     const others = { "._zk1.log": "\0\x05\x16\x07\0\x02", "__MACOSX/zk1.log": failing };
     const cwd = placed({ "a.tar": tarOf({ ...others, "zk1.log": failing }) });
     expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
@@ -260,8 +260,8 @@ describe("names in archives", () => {
   });
 });
 
-describe("what cannot be read of it", () => {
-  test("of one that ends too early there is the rest, and a warning", async () => {
+describe("damaged or unsupported archives", () => {
+  test("a truncated archive yields its intact part and a warning", async () => {
     const warning = "warning: the compressed file is damaged or truncated; only the intact part was read";
     const whole = tarOf({ "zk1.log": failing, "zk2.log": looking(2).repeat(100) });
     const packed = gzipSync(whole);
@@ -273,7 +273,7 @@ describe("what cannot be read of it", () => {
     }
   });
 
-  test("a log that was cut off does not show that its server got no further", async () => {
+  test("a truncated log is not evidence that its server stopped", async () => {
     const said = (sid: number, text: string, second: number) =>
       `2026-11-22 08:00:${second},000 [myid:${sid}] - INFO  [main:QuorumPeer@1159] - ${text}\n`;
     const starts = said(1, "Starting quorum peer, myid=1", 10) + said(1, "tickTime set to 2000", 11).repeat(20);
@@ -290,7 +290,7 @@ describe("what cannot be read of it", () => {
     expect((await runIn(cwd, ["trace", "cut.tar", "--list"])).err.match(/damaged or/g)).toHaveLength(1);
   });
 
-  test("a configuration that was cut off is not judged", async () => {
+  test("a truncated configuration is not diagnosed", async () => {
     const whole = tarOf({ "zk1.log": failing, "zoo.cfg": "tickTime=2000\nserver.1=zk1:2888:3888\n".repeat(20) });
     const cwd = placed({ "a.tar": whole.subarray(0, 512 + 512 + 512 + 300) });
     const { out, err } = await runIn(cwd, ["diagnose", "a.tar"]);
@@ -298,7 +298,7 @@ describe("what cannot be read of it", () => {
     expect(err).toContain("damaged or truncated;");
   });
 
-  test("of a zip whose end is missing, too", async () => {
+  test("a zip without its end yields its intact members", async () => {
     const numbers = Array.from({ length: 500 }, (_, at) => `${at ** 3}\n`).join("");
     const members = ["zk1.log", "zk2.log"].map((name, at) => ({ name, text: at ? looking(2) + numbers : failing }));
     for (const sizes of [undefined, "short", "short, bare", "long", "long, bare", "twice"] as const) {
@@ -320,7 +320,7 @@ describe("what cannot be read of it", () => {
     });
   });
 
-  test("what is encrypted, or packed in a way that is not known", async () => {
+  test("encrypted members and unknown compression methods are reported", async () => {
     const other = { name: "zk1.log", text: failing };
     const secret = { name: "zk2.log", text: "?", isEncrypted: true };
     const cwd = placed({
@@ -340,7 +340,7 @@ describe("what cannot be read of it", () => {
     );
   });
 
-  test("a member that is longer than is said is read all the same", async () => {
+  test("a member that is longer than its declared size is still read", async () => {
     const cwd = placed({ "a.zip": zipOf([{ name: "zk1.log", text: failing, length: 10 }]) });
     expect((await runIn(cwd, ["diagnose", "a.zip"])).out).toContain(`  a.zip/zk1.log:2  ${unreachable}`);
   });
@@ -350,7 +350,7 @@ describe("what cannot be read of it", () => {
     ["hard links that say how long the other file is", { name: "zk2.log", type: "1", length: 70_000 }],
     ["hard links with the bytes of the other file", { name: "zk2.log", type: "1", text: looking(2).repeat(20) }],
     ["directories that say a length", { name: "logs/", type: "5", length: 4096 }],
-  ])("%s do not end it", async (_, link) => {
+  ])("%s do not stop the reading of an archive", async (_, link) => {
     const cwd = placed({ "a.tar": tarOf([link, { name: "zk1.log", text: failing }]) });
     expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
       out: expect.stringContaining("in 1 log of 1 server"),
@@ -372,7 +372,7 @@ describe("what cannot be read of it", () => {
     expect(out).toContain(`  a.tar/zk1.log:2  ${unreachable}`);
   });
 
-  test("a part of one that was split is named, with what puts it together, unless that was done", async () => {
+  test("a part of a split archive is reported with the command that joins it, unless it was joined", async () => {
     const whole = gzipSync(tarOf({ "zk1.log": failing }));
     const half = whole.length / 2;
     for (const [first, second, joined, command] of [
@@ -392,7 +392,7 @@ describe("what cannot be read of it", () => {
     }
   });
 
-  test("what a terminal changed in it is taken back", async () => {
+  test("an archive that a terminal altered is repaired", async () => {
     // More than a few line feeds, whatever it is packed to.
     const log = failing + Array.from({ length: 3000 }, (_, at) => `${at ** 3}\r\n`).join("");
     const said = "tar: removing leading '/' from member names\n";
@@ -411,7 +411,7 @@ describe("what cannot be read of it", () => {
     }
   });
 
-  test("what is compressed within it in another way, or too deep, is named, with what unpacks the outer one", async () => {
+  test("an unsupported or deeply nested member is reported with the command that unpacks the outer archive", async () => {
     const deep = gzipSync(tarOf({ "zk2.tgz": gzipSync(tarOf({ "zk2.log": failing })) }));
     const secret = zipOf([{ name: "zk2.log", text: "?", isEncrypted: true }]);
     for (const [name, bytes, place = name] of [
@@ -434,7 +434,7 @@ describe("what cannot be read of it", () => {
     ["logs.tzst", "28b52ffd", "zstd", "tar --zstd -xf"],
     ["logs.7z", "377abcaf271c", "7z", "7z x"],
     ["logs.rar", "526172211a0701", "rar", "unrar x"],
-  ])("%s is named with what unpacks it, also where nothing else is", async (name, magic, kind, command) => {
+  ])("%s is reported with the command that unpacks it, even if it is the only file", async (name, magic, kind, command) => {
     const cwd = placed({ [name]: Buffer.from(magic, "hex") });
     for (const path of [name, "."]) {
       const shown = path === "." ? `./${name}` : name;
@@ -447,12 +447,12 @@ describe("what cannot be read of it", () => {
     }
   });
 
-  test("a zip that says to be far longer than logs can be is not even begun", async () => {
+  test("a zip that declares an implausibly large size is rejected before unpacking", async () => {
     const cwd = placed({ "a.zip": zipOf([{ name: "zk1.log", text: failing, length: 2 ** 31 }]) });
     expect((await runIn(cwd, ["diagnose", "a.zip"])).err).toContain("a.zip: unpacks to more than 250 times its size");
   });
 
-  test("what unpacks to far more than logs do is soon given up", async () => {
+  test("unpacking stops early if the data grows far more than logs do", async () => {
     const zeros = gzipSync(Buffer.alloc(64 << 20));
     const header = gzipSync(tarOf([{ name: "zk1.log", length: 2 ** 32 }]).subarray(0, 512));
     const cwd = placed({

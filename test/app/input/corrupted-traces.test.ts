@@ -52,7 +52,7 @@ async function told(command: readonly string[], lines: readonly string[]): Promi
   return code;
 }
 
-describe("a trace that is cut", () => {
+describe("a truncated trace", () => {
   test.each(traces)("anywhere in $name is explained up to there, and has no tables", property, async ({ lines }) => {
     const stride = Math.ceil(lines.length / 30);
     for (let end = 1; end < lines.length; end += stride) {
@@ -66,7 +66,7 @@ describe("a trace that is cut", () => {
   });
 });
 
-test("a trace in which things are wrong is told or refused, in any form", property, async () => {
+test("a corrupted trace is either printed or rejected, in every format", property, async () => {
   const codes = new Set<number>();
   const any = fc.constantFrom(...traces);
   const draws = fc.array(fc.nat(2 ** 20), { minLength: 8, maxLength: 24 });
@@ -84,7 +84,7 @@ test("a trace in which things are wrong is told or refused, in any form", proper
   expect([...codes].sort()).toEqual(expect.arrayContaining([0, 2]));
 });
 
-describe("what is refused is named:", () => {
+describe("the error names the invalid part:", () => {
   const [raft, , , race] = traces.map(({ lines }) => lines);
   const refusal = async (lines: readonly string[] = []) =>
     (await run(["table", "-"], { stdin: lines.join("\n") })).err.replace("zk-elect: -:", "");
@@ -107,7 +107,7 @@ describe("what is refused is named:", () => {
   });
 });
 
-test.each(["table", "explain"])("%s of a title that is no text leaves it out", async (command) => {
+test.each(["table", "explain"])("%s omits a title that is not a string", async (command) => {
   const [trace] = traces;
   for (const title of ["5", "null", "[]", '{"en":5}', '{"fr":"x"}', '{"zh-CN":{}}']) {
     const [header = "", ...rest] = trace?.lines ?? [];

@@ -10,13 +10,13 @@ const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 
 const stdin = "servers: 3\nleader: 1\nsteps: [{ fail: [1] }]\n";
 
-test.each(["simulate", "explain", "compare", "quiz"])("%s reads a pipe where nothing is named", async (command) => {
+test.each(["simulate", "explain", "compare", "quiz"])("%s reads a pipe if no input is named", async (command) => {
   const { out } = await run([command], { stdin });
   expect(out).toBe((await run([command, "-"], { stdin })).out);
   expect(out).not.toBe((await run([command])).out);
 });
 
-test("an empty pipe, as other programs leave it, is none to simulate; to explain, whoever wrote it has failed", async () => {
+test("simulate ignores an empty pipe, but explain reports it as an error", async () => {
   expect(await run(["simulate"], { stdin: "" })).toMatchObject({ code: 0, out: (await run(["simulate"])).out });
   expect(await run(["explain"], { stdin: "" })).toMatchObject({
     code: 2,
@@ -30,7 +30,7 @@ const besideProgram = (writer: string, command: string) =>
   ended(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
 
 test.runIf(existsSync("/proc/self/fd"))(
-  "a pipe into which a slow program writes is waited for; one that only who started the program has is left alone",
+  "the program waits for a slow writer, but ignores a pipe that only its parent holds",
   async () => {
     const slow = besideProgram("/bin/sleep 4; echo 'servers: 3'", "simulate --lang en");
     const open = ended(start(["simulate", "--lang", "en"], { input: new PassThrough() }));

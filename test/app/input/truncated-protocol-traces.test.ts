@@ -22,7 +22,7 @@ function leadingAt(lines: readonly string[], inOffice: number): number[] {
 }
 
 describe.each(Object.keys(protocols))("a trace of %s that is cut short", (name) => {
-  test("is answered with who leads there, wherever it is cut", async () => {
+  test("is explained with the leader at that point, wherever it is cut", async () => {
     const { out } = await run(["simulate", "five-server-restart", "--protocol", name, "--json"]);
     const lines = out.trimEnd().split("\n");
     for (let length = 2; length < lines.length; length += 7) {

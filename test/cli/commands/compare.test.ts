@@ -12,7 +12,7 @@ zk-elect: note: curator and znode-race ignore zxid, epoch
 `;
 
 describe("zk-elect compare", () => {
-  test("takes the classic example when none is named", async () => {
+  test("uses the classic example if no scenario is named", async () => {
     const named = await run(["compare", "five-server-restart"]);
     expect(named).toMatchObject({
       code: 0,
@@ -22,7 +22,7 @@ describe("zk-elect compare", () => {
     expect(await run(["compare"])).toEqual({ ...named, err: "" });
   });
 
-  test("says what each came to in one JSON document", async () => {
+  test("reports every protocol's result in one JSON document", async () => {
     const { out } = await run(["compare", "--json", "--protocols", "zookeeper"]);
     expect(JSON.parse(out)).toMatchObject({
       type: "comparison",
@@ -34,7 +34,7 @@ describe("zk-elect compare", () => {
     expect(await run(["compare", "-f", "json", "--protocols", "zookeeper"])).toMatchObject({ out });
   });
 
-  test("has a line a protocol in CSV, under names that stay", async () => {
+  test("prints one CSV row per protocol, with stable column names", async () => {
     const { out } = await run(["compare", "no-quorum", "-f", "csv", "--protocols", "zookeeper", "--runs", "3"]);
     expect(out.split("\r\n")).toEqual([
       "protocol,leader,leading,eligible,messages,watches,attempts,unit,withoutLeaderMs,twoLeadersMs,twoLeadersUntil,write,decides,runs,leaders,writes,medianWithoutLeaderMs,medianTwoLeadersMs,medianTwoLeadersUntil,medianMessages,medianAttempts,worstWithoutLeaderMs,worstTwoLeadersMs,worstTwoLeadersUntil,worstMessages,worstAttempts,withoutServiceMs,medianWithoutServiceMs,worstWithoutServiceMs,withoutServiceUntil,medianWithoutServiceUntil,worstWithoutServiceUntil",
@@ -43,14 +43,14 @@ describe("zk-elect compare", () => {
     ]);
   });
 
-  test("neither no leader nor an expectation that does not hold is an error", async () => {
+  test("does not treat a missing leader or a failed expectation as an error", async () => {
     expect(await run(["compare", "no-quorum"])).toMatchObject({ code: 0 });
     const stdin = "servers: 3\nleader: 2\nsteps: [{ fail: [2] }]\nexpect: { leader: 1 }\n";
     expect(await run(["compare", "-"], { stdin })).toMatchObject({ code: 0 });
     expect(await run(["compare", "mine.yaml"], { files: { "mine.yaml": stdin } })).toMatchObject({ code: 0 });
   });
 
-  test.each(["table", "markdown"])("is the same with and without another order of protocols (%s)", async (format) => {
+  test.each(["table", "markdown"])("gives the same output for any order of the protocols (%s)", async (format) => {
     const names = ["zookeeper", ...Object.keys(protocols)];
     const asked = await run(["compare", "-f", format, "--protocols", [...names].reverse().join(",")]);
     expect(asked).toMatchObject({ code: 0, err: "" });
@@ -65,7 +65,7 @@ describe("zk-elect compare", () => {
     expect(ascii.out).toMatch(/^[\x20-\x7e\n]*$/);
   });
 
-  test("runs once what chance has no say in, and again where it has", async () => {
+  test("repeats a run only if it uses randomness", async () => {
     const text = await run(["compare", "--protocols", "zookeeper", "--runs", "50", "--json"]);
     expect(JSON.parse(text.out).rows[0].runs).toMatchObject({
       count: 1,
@@ -91,20 +91,20 @@ test.each([
   expect(await run(line.split(" "))).toEqual(await run(["compare", "--protocols", protocols]));
 });
 
-test("only one scenario is compared", async () => {
+test("compare accepts only one scenario", async () => {
   expect(await problems(["compare", "late-joiner", "raft"])).toEqual([
     'too many arguments for "compare"; expected 1 argument but got 2',
   ]);
 });
 
-describe("what a protocol has no use for", () => {
-  test("is not said of the example that nobody has asked for", async () => {
+describe("a note about ignored fields", () => {
+  test("is not printed for the default example", async () => {
     expect(await run(["compare"])).toMatchObject({ code: 0, err: "" });
     expect((await run(["compare", "--fail", "3"])).err).not.toBe("");
     expect((await run(["compare", "--set", "raft.preVote=true", "--protocols", "zookeeper"])).err).toContain("preVote");
   });
 
-  test("is said as simulate says it, once for those that ignore the same", async () => {
+  test("matches the note of simulate, and is shared by protocols that ignore the same fields", async () => {
     for (const scenario of ["observer", "latch-closes", "kafka-reassignment", "deposed-leader"]) {
       const compared = linesOf(await run(["compare", scenario]));
       const ignored = new Map<string, string[]>();
@@ -123,7 +123,7 @@ describe("what a protocol has no use for", () => {
     }
   });
 
-  test("of --set is what nobody who takes part knows", async () => {
+  test("names the --set options that the compared protocols do not use", async () => {
     const set = ["--set", "curator.turnMs=5", "--set", "timing.tickTime=500"];
     expect(linesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,curator", ...set]))).toEqual([
       "zk-elect: note: curator ignores tickTime",
@@ -136,7 +136,7 @@ describe("what a protocol has no use for", () => {
 });
 
 describe("--set", () => {
-  test("holds for the protocol that it names, as simulate has it, and leaves the others alone", async () => {
+  test("applies only to the protocol that it names, as in simulate", async () => {
     const compared = async (...more: string[]) => {
       const { out } = await run(["compare", "no-quorum", "--json", ...more]);
       const { rows } = JSON.parse(out) as { rows: { protocol: string; messages: number; leader: number | null }[] };
@@ -156,14 +156,14 @@ describe("--set", () => {
     });
   });
 
-  test("names who is not left out, then, but in the wrong", async () => {
+  test("with an invalid value is an error, and does not just skip the protocol", async () => {
     expect(await problems(["compare", "--set", "raft.heartbeat=400"])).toEqual([
       "--set raft.heartbeat: a heartbeat every 400 ms; expected less than the shortest electionTimeout, 150 ms",
     ]);
   });
 });
 
-describe("who has no use for a description", () => {
+describe("a protocol that cannot run the scenario", () => {
   const text = "servers: 3\nleader: 1\nkafka-controller: { partitions: [{ name: a, replicas: [1], isr: [] }] }\n";
   const files = { "noisr.yaml": text, "own.yaml": `protocol: kafka-controller\n${text}` };
   const why = (place: string) =>
@@ -195,7 +195,7 @@ describe("who has no use for a description", () => {
   });
 });
 
-describe("a mistake in what is written for one protocol", () => {
+describe("a mistake in one protocol's settings", () => {
   test.each([
     ["raft: { electionTimeout: [300, 150] }", "4:26: raft.electionTimeout: "],
     ["steps: [{ command: { close: [9] } }]", "4:30: steps[0].command.close[0]: no server 9"],
@@ -213,7 +213,7 @@ describe("the flags of simulate", () => {
     return JSON.parse(out) as { cluster: { servers: unknown[] }; rows: { leader: number; messages: number }[] };
   };
 
-  test("describe a cluster, or change one", async () => {
+  test("define or modify a cluster", async () => {
     const { cluster, rows } = await rowOf("--servers", "5", "--leader", "3", "--fail", "3");
     expect(cluster).toMatchObject({ leader: 3, steps: [{ fail: [3] }] });
     expect([cluster.servers.length, rows[0]?.leader]).toEqual([5, 5]);
@@ -228,13 +228,13 @@ describe("the flags of simulate", () => {
     expect(out).toContain("3 runs, seeds 7 to 9");
   });
 
-  test("are checked as there", async () => {
+  test("are validated as in simulate", async () => {
     const args = ["--servers", "3", "--fail", "9"];
     expect(await problems(["compare", ...args])).toEqual(await problems(["simulate", ...args]));
   });
 });
 
-test("two leaders whom the healed network makes one are told from two that stay", async () => {
+test("distinguishes two leaders that end when the network heals from two leaders that remain", async () => {
   const { out } = await run(["compare", "elasticsearch-two-masters", "--json"]);
   const { rows } = JSON.parse(out) as { rows: { protocol: string; twoLeadersMs: number; twoLeadersUntil: unknown }[] };
   const until = Object.fromEntries(rows.map((row) => [row.protocol, row.twoLeadersUntil]));
@@ -242,10 +242,10 @@ test("two leaders whom the healed network makes one are told from two that stay"
   expect((await run(["compare", "latch-suspended", "--runs", "3"])).out).toMatch(/raft .*│ to step 2 +│ \d/);
 });
 
-describe("how many runs have been made", () => {
+describe("the progress of --runs", () => {
   const args = ["compare", "five-server-restart", "--protocols", "raft", "--runs", "9"];
 
-  test("stands in one line of a terminal, which is gone in the end", async () => {
+  test("is shown on one terminal line, which is erased at the end", async () => {
     const ran = { code: -1, out: "", err: "", files: {} };
     const io = fakeIo({}, ran);
     let ms = 0;
@@ -257,7 +257,7 @@ describe("how many runs have been made", () => {
     expect(ran.out).toBe((await run(args)).out);
   });
 
-  test("is not said elsewhere", async () => {
+  test("is not shown without a terminal", async () => {
     expect(await run(args)).toMatchObject({ code: 0, err: "" });
   });
 });
@@ -285,7 +285,7 @@ describe("bad input", () => {
   });
 });
 
-test("the built program compares, and writes a file only when it is whole", async () => {
+test("the built program runs compare, and writes an output file only when it is complete", async () => {
   const args = ["compare", "no-quorum", "--protocols", "zookeeper", "--lang", "zh-CN"];
   const { code, out, err } = await runProgram(args);
   expect({ code, err }).toEqual({ code: 0, err: "" });

@@ -51,11 +51,11 @@ test.each([
   // Files, which the shell knows.
   [["diagnose", "log"], []],
   [["simulate", "-o", ""], []],
-])("after %j may come %j", async (words, expected) => {
+])("the completions for %j are %j", async (words, expected) => {
   expect(await after(...words)).toEqual(expected);
 });
 
-test.each(["bash", "zsh", "fish"])("%s gets a script that asks the program", async (shell) => {
+test.each(["bash", "zsh", "fish"])("the script for %s calls the program for its completions", async (shell) => {
   expect((await run(["completion", shell])).out).toContain("zk-elect completion words -- ");
 });
 

@@ -8,7 +8,7 @@ import { problems, run, runIn } from "../fake-io.ts";
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
 describe("the program on real logs", () => {
-  test("names what is wrong, with its line, and says so by its exit code", async () => {
+  test("reports a problem with its log line, and exits with code 1", async () => {
     const { code, out, err } = await runIn(folder, ["diagnose", "duplicate-myid"]);
     expect({ code, err }).toEqual({ code: 1, err: "" });
     expect(out).toBe(`Two servers run with the id 2: duplicate-myid/zookeeper-2.log and
@@ -27,7 +27,7 @@ logs end, nobody is shown to lead with a quorum. There is no log of S3.
 `);
   });
 
-  test("says that all is well", async () => {
+  test("reports a healthy ensemble", async () => {
     expect(await runIn(folder, ["diagnose", "leader-crash/zookeeper-*.log", "leader-crash"])).toEqual({
       code: 0,
       out: `No problem found in 5 logs of 5 servers and 5 configurations (4 elections). As
@@ -39,7 +39,7 @@ the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
     });
   });
 
-  test("tells two ensembles one by one, and says the worse of both by its exit code", async () => {
+  test("diagnoses two ensembles separately, and exits with the worse result", async () => {
     const { code, out } = await runIn(folder, ["diagnose", "3.5.8-seq3-leader-killed", "no-quorum"]);
     expect(code).toBe(1);
     expect(out).toMatch(
@@ -64,7 +64,7 @@ the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
     });
   });
 
-  test("reads standard input, and every language", async () => {
+  test("reads standard input, and prints every language", async () => {
     const input = readFileSync(join(folder, "no-quorum/zookeeper-1.log"), "utf8");
     const { code, out } = await run(["diagnose", "-", "--lang", "zh-TW"], { stdin: input });
     expect(code).toBe(1);
@@ -72,7 +72,7 @@ the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
     expect(out).toContain("-:89  Cannot open channel to 3");
   });
 
-  test("as JSON it gives facts alone, the same in every language", async () => {
+  test("prints the same JSON facts in every language", async () => {
     const argv = ["diagnose", "no-quorum", "--json"];
     const { code, out } = await runIn(folder, argv);
     expect(code).toBe(1);
@@ -95,23 +95,23 @@ the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
     expect((await runIn(folder, [...argv, "--lang", "zh-CN"])).out).toBe(out);
   });
 
-  test("as Markdown", async () => {
+  test("prints a diagnosis as Markdown", async () => {
     const { out } = await runIn(folder, ["diagnose", "no-quorum", "-f", "markdown"]);
     expect(out).toMatch(/^### No quorum: S1 and S2 have looked .*\n\n- no-quorum\/zookeeper-1\.log:89 /);
   });
 
-  test("rolled files count in the order in which they were written, whatever their names", async () => {
+  test("reads rolled files in chronological order, regardless of their names", async () => {
     const names = readdirSync(join(folder, "apache-conf")).filter((name) => name.endsWith(".1"));
     expect(names.length).toBeGreaterThan(0);
     expect((await runIn(folder, ["diagnose", "apache-conf"])).code).toBe(0);
   });
 });
 
-describe("files", () => {
+describe("input files", () => {
   const quorum = "Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000";
   const log = logOf(1, [0, "LOOKING"], [1, "LEADING"], [1.2, quorum]) + logOf(2, [0, "LOOKING"], [1, "FOLLOWING"]);
 
-  test("are told apart by what is in them", async () => {
+  test("are classified by their content", async () => {
     const files = { "one.txt": log, "two.txt": cfg([1, 2, 3]), "c/myid": "1\n" };
     expect(await run(["diagnose", ...Object.keys(files)], { files })).toMatchObject({
       code: 0,
@@ -122,7 +122,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     });
   });
 
-  test("beside logs in a folder count whatever their names, if they show something", async () => {
+  test("next to logs are used regardless of their names if they contain evidence", async () => {
     const exported = log.split("\n").filter(Boolean);
     const files = {
       "loki.jsonl": exported.map((line) => `${JSON.stringify({ line })}\n`).join(""),
@@ -144,7 +144,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     expect(err).not.toContain("todo.txt");
   });
 
-  test("that do not show who leads are not enough, and it is said what is", async () => {
+  test("that do not show the leader give an undecided verdict, with advice on what to add", async () => {
     const lines = logOf(1, [0, "Connection broken for id 3, my id = 1"], [5, "Established session 0x1"]);
     const files = { "zk1.log": lines.replaceAll(" WARN ", " INFO "), "zoo.cfg": cfg([1, 2, 3]) };
     const { code, out } = await run(["diagnose", "zk1.log", "zoo.cfg"], { files });
@@ -153,7 +153,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     expect(out).toContain("kubectl logs --tail=-1");
   });
 
-  test("that cannot be found do not keep the others from being looked at", async () => {
+  test("that are missing do not stop the others from being diagnosed", async () => {
     const files = { "zoo.cfg": cfg([1, 2, 3]) };
     expect(await run(["diagnose", "gone.log", "zoo.cfg"], { files })).toMatchObject({
       code: 2,
@@ -162,7 +162,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     });
   });
 
-  test("of which none is of use are bad input, one among others is a note", async () => {
+  test("that are unusable are bad input, unless another file is usable", async () => {
     const files = { "a.txt": "hello\n", "b.log": log };
     expect(await problems(["diagnose", "a.txt"], { files })).toEqual([
       "a.txt: is neither a server log nor a configuration",
@@ -179,7 +179,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     expect(piped.code).toBe(4);
   });
 
-  test("name a server by its myid before the name of its log", async () => {
+  test("identify a server by its myid file in preference to the log's name", async () => {
     const error = "Unable to access datadir, exiting abnormally";
     const files = { "zookeeper-0.log": logOf(1, [0, error]).replace("myid:1", "myid:"), myid: "3\n" };
     const { code, out } = await run(["diagnose", "zookeeper-0.log", "myid"], { files });
@@ -188,7 +188,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     expect(out).not.toMatch(/\bS0\b/);
   });
 
-  test("of several containers are told apart by their names", async () => {
+  test("of several containers are distinguished by their names", async () => {
     const lines = (name: string, at: number) =>
       logOf(1, [at, "Starting quorum peer, myid=1"], [at + 1, "LOOKING"], [at + 30, "Notification time out: 25600 ms"])
         .trimEnd()
@@ -198,7 +198,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     expect(out).toMatch(/^Two servers run with the id 1: zoo1_1 and zoo2_1\./);
   });
 
-  test("as PowerShell saves them are read, and told", async () => {
+  test("saved by PowerShell are read, and their byte order mark is reported", async () => {
     const inIt = mkdtempSync(join(tmpdir(), "zk-elect-"));
     onTestFinished(() => rmSync(inIt, { recursive: true }));
     writeFileSync(join(inIt, "zoo.cfg"), `\ufeff${cfg([1, 2, 3])}`, "utf16le");
@@ -207,7 +207,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     expect(out).toContain("without a byte-order mark");
   });
 
-  test("may hold notes, which are no problem", async () => {
+  test("that only give notes do not count as a problem", async () => {
     const files = { "zoo.cfg": cfg([1, 2, 3], "4lw.commands.whitelist=ruok") };
     const { code, out } = await run(["diagnose", "zoo.cfg"], { files });
     expect(code).toBe(0);
@@ -225,7 +225,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     );
   });
 
-  test("hold findings that are to be ignored", async () => {
+  test("can have their findings suppressed with --ignore", async () => {
     const files = { "zoo.cfg": cfg([1, 2, 3, 4]) };
     expect((await run(["diagnose", "zoo.cfg"], { files })).code).toBe(1);
     expect((await run(["diagnose", "zoo.cfg", "--ignore", "even-ensemble,slow-disk"], { files })).code).toBe(0);
@@ -234,7 +234,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     ]);
   });
 
-  test("cannot send a terminal anything but text", async () => {
+  test("cannot inject control characters into the terminal", async () => {
     const text = "Unexpected exception, exiting abnormally";
     const files = { "zk1.log": logOf(1, [0, text, "java.lang.RuntimeException: \u001b]0;title\u0007\u202eoops"]) };
     const { code, out } = await run(["diagnose", "zk1.log"], { files });
@@ -243,7 +243,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
   });
 });
 
-test("only what happened at a time is told", async () => {
+test("--since and --until limit the findings to that period", async () => {
   const pause = (seconds: number) =>
     [
       seconds,
@@ -260,7 +260,7 @@ test("only what happened at a time is told", async () => {
   expect(await problems(["diagnose", "zk1.log", "--since", "noon"], { files })).toHaveLength(1);
 });
 
-test("a time of which the logs have nothing is no health, and a server that has not come back is still told", async () => {
+test("a period without log lines is not reported as healthy, and a server that is still down is reported", async () => {
   const diagnosed = (...options: string[]) => runIn(folder, ["diagnose", "3.8.0-leader-disk-full", ...options]);
   for (const time of [
     ["--until", "2026-11-01"],

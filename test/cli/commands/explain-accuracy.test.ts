@@ -12,7 +12,7 @@ const full = ["explain", "my.yaml", "--full"];
 const messages = ["simulate", "my.yaml", "--messages"];
 
 describe("votes", () => {
-  test("are counted as a reader counts, and it is said who stopped counting", async () => {
+  test("are counted in full, and servers that stopped counting early are named", async () => {
     const text = await told(["explain", "late-joiner", "--full"]);
     expect(text).toMatch(/^S4 leads: S1 to S4 vote for it, 4 of 5; 3 were enough\./);
     expect(text).toContain("S1, S2 and S4 stop counting at the votes of S1, S2 and S4, S3 at S1, S3 and S4.");
@@ -23,21 +23,21 @@ describe("votes", () => {
     );
   });
 
-  test("whose servers answer that they have a leader are not counted as none", async () => {
+  test("are not reported as zero when other servers answer that they have a leader", async () => {
     const logs = ["trace", "fixtures/logs/rejoin-established", "--election", "5", "--format", "table", "--messages"];
     const { out } = await runIn(`${import.meta.dirname}/../../..`, logs);
     expect(out).toContain("answers instead");
     expect(out).not.toContain("0 of 5");
   });
 
-  test("of a split in half are a tie, and what was not heard is not compared", async () => {
+  test("in an even split are a tie, and votes that never arrived are not compared", async () => {
     const text = await told(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
     expect(text).toMatch(/^Nobody leads: \(2, 0\) and \(4, 0\) each have 2 of 4 votes, and 3 are needed\./);
     expect(text).toContain("S2 not heard: the network kept its vote from the others");
     expect(text).not.toContain("smaller sid (2 < 4)");
   });
 
-  test("on no side of a split network are told alike", async () => {
+  test("are reported for each side of a partition in which no side has a quorum", async () => {
     const why = async (servers: number, sides: string) =>
       (await told(["explain", "--servers", `${servers}`, "--leader", "1", "--partition", sides]))
         .split("elected ")
@@ -49,7 +49,7 @@ describe("votes", () => {
     );
   });
 
-  test("that were sent before their servers had a leader are called old, and no round has a number for them", async () => {
+  test("sent before their senders had a leader are called old, and get no round number", async () => {
     for (const name of ["deposed-leader", "late-joiner", "repeated-failures"]) {
       for (const text of [await told(["explain", name, "--full"]), await told(["simulate", name, "--messages"])]) {
         expect(text).toContain("Answers and older votes old votes were sent before their senders had a leader");
@@ -65,7 +65,7 @@ describe("servers", () => {
 steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partition: [[1, 3], [2]] }]
 `;
 
-  test("that follow another than the leader are told apart", async () => {
+  test("that follow a different leader are listed separately", async () => {
     for (const command of [full, messages])
       expect(await told(command, late)).toMatch(/S2 (is FOLLOWING|decides on) S3/);
   });
@@ -83,7 +83,7 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
     expect(await told([...full, "--lang", "zh-CN"], scenario)).not.toContain("宕机");
   });
 
-  test("that are paused do not just count as up", async () => {
+  test("that are paused are counted separately from those that are up", async () => {
     const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ pause: [3] }]\n");
     expect(text).toContain("2 are up, 1 is paused");
   });
@@ -103,8 +103,8 @@ test("the election epoch is named as logs name it, once, and never counts electi
   }
 });
 
-describe("as ZooKeeper's source has it", () => {
-  test("a server that hears nothing tries again, which is not always a vote sent", async () => {
+describe("explanations agree with ZooKeeper's source", () => {
+  test("a server that receives nothing retries, which does not always send a vote", async () => {
     for (const name of ["three-server-first-pair", "observer", "no-quorum"]) {
       expect(await told(["explain", name, "--full"])).not.toContain("sends its vote again");
     }
@@ -123,13 +123,13 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
     expect(late).not.toContain("across epochs");
   });
 
-  test("who joins a newer election sends its vote to all", async () => {
+  test("a server that joins a newer election sends its vote to all", async () => {
     const text = await told(["explain", "higher-clock-loses", "--full", "--source"]);
     expect(text).toContain("and sends its vote to all again");
     expect(text).toMatch(/updateProposal, sendNotifications/);
   });
 
-  test("the methods are those that do it", async () => {
+  test("each step names the Java method that performs it", async () => {
     const lost = await told([...full, "--source"], "servers: 3\nleader: 3\nepoch: 1\nsteps: [{ fail: [1, 2] }]\n");
     expect(lost).toContain("LearnerHandler: run; Leader: lead; QuorumPeer: run");
     expect(lost).not.toContain("readPacket");
@@ -144,7 +144,7 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
     expect(joined).toContain("receivedFollowingNotification");
   });
 
-  test("a zoo.cfg without a tickTime has one of 3000 ms, which is not named as if it were written", async () => {
+  test("a zoo.cfg without tickTime uses 3000 ms, and the default is not presented as configured", async () => {
     const file = { "zoo.cfg": "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n" };
     const tickOf = async (text: string) => {
       const { out } = await run(["simulate", "zoo.cfg", "--json"], { files: { "zoo.cfg": text } });
@@ -162,15 +162,15 @@ test("Chinese says that a write on a majority is not committed yet, and where a 
   expect(await told(["explain", "far-behind", "--full", "--lang", "zh-CN"])).not.toContain("内存");
 });
 
-describe("cards say what runs show", () => {
+describe("FAQ answers agree with simulations", () => {
   const card = (term: string) => told(["rules", term]);
 
-  test("of the first majority the best vote leads, whoever completes it", async () => {
+  test("the best vote in the first majority wins, whichever server completes that majority", async () => {
     expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes the leader/);
     expect(await card("leader")).toContain("Once a majority is up, the one of it with the newest write leads");
   });
 
-  test("who still looks is answered after the election", async () => {
+  test("a server that is still LOOKING gets answers after the election", async () => {
     expect(await told(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
     expect(await card("notification")).toContain("it only answers those that still look for a leader");
     expect(await told(["rules", "--source"])).not.toContain("nothing more is sent");
@@ -204,7 +204,7 @@ describe("--what-if", () => {
     expect(by).toContain("What changes: decided by zxid, not sid.");
   });
 
-  test("and nothing of the kind where another leads", async () => {
+  test("omits that remark if the leader changes", async () => {
     expect(await told(["explain", "five-server-restart", "--what-if", "4.zxid=9"])).not.toContain("What changes");
   });
 });

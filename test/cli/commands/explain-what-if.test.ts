@@ -22,14 +22,14 @@ test.each([
   ["five-server-restart", 5],
   ["late-joiner", 5],
   ["no-quorum", 1],
-])("the command that is printed for %s and server %i shows that it leads", async (name, sid) => {
+])("the suggested command for %s makes server %i the leader", async (name, sid) => {
   const { out } = await run(["explain", name, "--why-not", String(sid)]);
   const command = out.split("\n").find((line) => line.startsWith("  zk-elect explain "));
   const { out: shown } = await run([...argumentsOf(String(command)), "--json"]);
   expect(JSON.parse(shown).whatIf.after.leader).toBe(sid);
 });
 
-test("a file with a difficult name is named so that the command works", async () => {
+test("the suggested command quotes an awkward file name correctly", async () => {
   writeFileSync(join(folder, "it's mine.yaml"), "servers: 3\n");
   const { out } = await runProgram(["explain", "it's mine.yaml", "--why-not", "1"], { cwd: folder });
   const command = `'${process.execPath}' '${launcher}'${out.match(/ {2}zk-elect( explain .*)/)?.[1]}`;
@@ -37,7 +37,7 @@ test("a file with a difficult name is named so that the command works", async ()
   expect(shown).toMatch(/leader +│ S3 +│ S1 /);
 });
 
-test("JSON has every number, zxids as text", async () => {
+test("JSON includes every number, with zxids as strings", async () => {
   const { code, out } = await run(["explain", "five-server-restart", "--why-not", "4", "--json"]);
   const { type, version, answer, whyNot } = JSON.parse(out);
   expect([code, type, version, answer.leader]).toEqual([0, "explanation", 1, 2]);
@@ -56,7 +56,7 @@ test("JSON has every number, zxids as text", async () => {
   });
 });
 
-test("JSON has both outcomes and where they part", async () => {
+test("JSON includes both outcomes and the point where they diverge", async () => {
   const { out } = await run(["explain", "five-server-restart", "--what-if", "4.zxid=9", "--json"]);
   const { whatIf } = JSON.parse(out);
   expect(whatIf).toMatchObject({
@@ -73,7 +73,7 @@ test("JSON has both outcomes and where they part", async () => {
   expect(whatIf.after.servers).toHaveLength(5);
 });
 
-test("the trace of a simulation is run again, one of real servers is not", async () => {
+test("a simulated trace can be run again, but a trace of real logs cannot", async () => {
   const trace = (await run(["simulate", "five-server-restart", "--json"])).out;
   const again = await run(["explain", "--why-not", "4"], { stdin: trace });
   expect(again.out).toContain('zk-elect explain five-server-restart --what-if "4.zxid=8"');
@@ -89,14 +89,14 @@ test("the trace of a simulation is run again, one of real servers is not", async
   ]);
 });
 
-test("the verdict is that of the scenario as it is", async () => {
+test("the exit code reflects the unchanged scenario", async () => {
   const files = { "c.yaml": "servers: 3\nexpect: { leader: 1 }\n" };
   expect((await run(["explain", "c.yaml", "--what-if", "1.zxid=1"], { files })).code).toBe(1);
   expect((await run(["explain", "c.yaml", "--why-not", "1"], { files })).code).toBe(1);
   expect((await run(["explain", "five-server-restart", "--what-if", "4.zxid=9"])).code).toBe(0);
 });
 
-test("for the leader there is nothing to change", async () => {
+test("--why-not suggests no change for the leader", async () => {
   const { code, out } = await run(["explain", "five-server-restart", "--why-not", "2"]);
   expect(code).toBe(0);
   expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it, 3 of 5[\s\S]*S2 did win\.\n$/);

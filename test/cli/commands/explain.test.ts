@@ -38,7 +38,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
   // Every third view of each scenario: over the scenarios, each view is seen many times.
   test.each(
     views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
-  )("is explained alike as a scenario and as a trace: %s", async (options) => {
+  )("gets the same explanation as a scenario and as a trace: %s", async (options) => {
     const simulated = await run(["explain", name, ...options]);
     expect(simulated).toMatchObject({ code: 0, err: "" });
     expect(simulated.out).not.toMatch(/undefined|NaN|\[object/);
@@ -60,7 +60,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
     }
   });
 
-  test("is one line in brief", async () => {
+  test("is explained in one line with --brief", async () => {
     const { out } = await run(["explain", name, "--brief"]);
     expect(out).toMatch(/^[^\n]+\n$/);
     const { out: whole } = await run(["explain", name, "--full"]);
@@ -75,7 +75,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
 describe("logs of real servers", () => {
   const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
-  test("are explained as their trace is", async () => {
+  test("get the same explanation as their trace", async () => {
     const { out: trace } = await runIn(folder, ["trace", "leader-crash"]);
     const { code, out } = await run(["explain"], { stdin: trace });
     expect(await runIn(folder, ["explain", "leader-crash"])).toMatchObject({ code, out });
@@ -87,8 +87,8 @@ describe("logs of real servers", () => {
   });
 });
 
-describe("what is explained", () => {
-  test("is told by what is in a file, though it is called as logs are", async () => {
+describe("the input of explain", () => {
+  test("is detected by its content, even if the file is named like a log", async () => {
     const scenario = "servers: 3\nleader: 1\nsteps: [{ fail: [1] }]\n";
     const { out: trace } = await run(["simulate", "-", "--json"], { stdin: scenario });
     const files = { "trace.log": trace, "part.out": scenario };
@@ -97,7 +97,7 @@ describe("what is explained", () => {
     expect(await run(["explain", "part.out", "--brief"], { files })).toMatchObject({ code, out });
   });
 
-  test("without an input on a terminal: the classic example", async () => {
+  test("defaults to the classic example on a terminal", async () => {
     expect(await run(["explain"])).toEqual(await run(["explain", "five-server-restart"]));
   });
 
@@ -113,7 +113,7 @@ describe("what is explained", () => {
     expect(await run(["explain"], { stdin: text })).toMatchObject({ code, out, err });
   });
 
-  test("a trace whose header names its type last", async () => {
+  test("can be a trace whose header has its type field last", async () => {
     const { out } = await run(["simulate", "late-joiner", "--json"]);
     const [header = "", ...rest] = out.split("\n");
     const { type, version, source, protocol, cluster } = JSON.parse(header);
@@ -123,11 +123,11 @@ describe("what is explained", () => {
   });
 });
 
-describe("a trace that is cut", async () => {
+describe("a truncated trace", async () => {
   const { out: ndjson } = await run(["simulate", "five-server-restart", "--json"]);
   const lines = ndjson.trimEnd().split("\n");
 
-  test("is told up to there, and said to be cut", async () => {
+  test("is explained up to the cut, with a note", async () => {
     const { code, out, err } = await run(["explain"], { stdin: `${lines.slice(0, 30).join("\n")}\n` });
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(out).toMatch(/^Nobody leads/);
@@ -135,7 +135,7 @@ describe("a trace that is cut", async () => {
     expect(out).not.toContain("Decision");
   });
 
-  test("also in the middle of a line, and in brief", async () => {
+  test("is explained if it is cut in the middle of a line, also with --brief", async () => {
     const stdin = `${lines.slice(0, 52).join("\n")}\n${lines[52]?.slice(0, 20)}`;
     const { out } = await run(["explain", "--brief"], { stdin });
     expect(out).toMatch(
@@ -144,7 +144,7 @@ describe("a trace that is cut", async () => {
     expect((await json([], { stdin })).unknown).toContainEqual({ kind: "cut", line: 52 });
   });
 
-  test("at the same line in brief, wherever it is cut", async () => {
+  test("reports the same last line with --full and --brief, wherever it is cut", async () => {
     for (let count = 2; count < lines.length; count++) {
       const stdin = `${lines.slice(0, count).join("\n")}\n`;
       for (const options of [["--full"], ["--brief"]]) {
@@ -154,7 +154,7 @@ describe("a trace that is cut", async () => {
     }
   });
 
-  test("is run again to its end for another outcome, and that is said", async () => {
+  test("is simulated again for a what-if question, with a note", async () => {
     const { code, out, err } = await run(["explain", "--why-not", "4"], {
       stdin: `${lines.slice(0, 30).join("\n")}\n`,
     });
@@ -165,7 +165,7 @@ describe("a trace that is cut", async () => {
     expect(err).toBe("zk-elect: the trace is cut after line 30; running the scenario from its header again\n");
   });
 
-  test("but not one that is wrong in the middle, or has no header", async () => {
+  test("is still rejected if it is invalid in the middle or has no header", async () => {
     const wrong = [...lines.slice(0, 9), "{", ...lines.slice(9)].join("\n");
     expect(await problems(["explain"], { stdin: wrong })).toEqual([
       "-:10: not JSON, or cut short; expected one JSON object per line",
@@ -177,7 +177,7 @@ describe("a trace that is cut", async () => {
   });
 });
 
-test("--step tells one step, in every form", async () => {
+test("--step explains a single step in every format", async () => {
   for (const [scenario, options] of [
     ["late-joiner", "--full"],
     ["late-joiner", "--json"],
@@ -196,7 +196,7 @@ test("--step tells one step, in every form", async () => {
   }
 });
 
-describe("a trace from logs that are not all there", async () => {
+describe("a trace of incomplete logs", async () => {
   const { out: ndjson } = await run(["simulate", "five-server-restart", "--json"]);
   const without = (sid: number) =>
     ndjson
@@ -224,20 +224,20 @@ describe("a trace from logs that are not all there", async () => {
   });
 });
 
-describe("narrowed", () => {
-  test("to a server: its facts, and why it did not win", async () => {
+describe("filtering an explanation", () => {
+  test("--server shows that server's facts and why it did not win", async () => {
     const { parts, others } = await json(["five-server-restart", "--server", "4"]);
     expect(new Set(parts.flatMap(({ facts }) => facts.map(({ sid }) => sid)))).toEqual(new Set([4]));
     expect(others).toMatchObject([{ sid: 4, criterion: "zxid" }]);
   });
 
-  test("to a server that was given what the leader committed", async () => {
+  test("--server shows that a server received the leader's committed writes", async () => {
     const stdin = "servers: 3\nleader: 3\nsteps: [{ write: 2 }, { fail: [3] }]\n";
     const { out } = await run(["explain", "-", "--server", "1"], { stdin });
     expect(out).toContain("Leader S3 commits 2 transactions, up to zxid 2, on S1, S2 and S3.");
   });
 
-  test("to a round: its facts alone", async () => {
+  test("--round shows only that round's facts", async () => {
     const { parts } = await json(["five-server-restart", "--round", "2"]);
     expect(new Set(parts.flatMap(({ facts }) => facts.map(({ round }) => round)))).toEqual(new Set([2]));
     const { out } = await run(["explain", "five-server-restart", "--round", "2"]);
@@ -245,7 +245,7 @@ describe("narrowed", () => {
     expect(out.split("\n")).toHaveLength(7);
   });
 
-  test("with the Java behind each fact", async () => {
+  test("--source names the Java method for each fact", async () => {
     const { parts } = await json(["five-server-restart", "--source"]);
     for (const { source } of parts.flatMap(({ facts }) => facts)) expect(source?.length).toBeGreaterThan(0);
   });
@@ -256,7 +256,7 @@ describe("narrowed", () => {
     [["--round", "0"], '--round: expected a round number from 1, or a range such as 1-2, found "0"'],
     [["--round", "9"], "--round: no round 9; the last one is 3"],
     [["--format", "table"], '--format: unknown format "table"; known: text, markdown, json, document, html'],
-  ])("not by %s", async (options, problem) => {
+  ])("rejects %s", async (options, problem) => {
     expect(await problems(["explain", "five-server-restart", ...options])).toEqual([problem]);
   });
 });
@@ -266,7 +266,7 @@ test.each([
   "late-joiner",
   "repeated-failures",
   "raft-leader-fails",
-])("the trace of %s is explained alike, whether or not its lines stand in one", async (name) => {
+])("the trace of %s gets the same explanation as NDJSON and as a one-line array", async (name) => {
   const { out: stdin } = await run(["simulate", name, "--json"]);
   const inOne = `[${stdin.trimEnd().split("\n").join(",")}]`;
   for (const options of [["--full"], ["--json"]]) {
@@ -274,12 +274,12 @@ test.each([
   }
 });
 
-test("who may not be elected is left out of what is said of the best", async () => {
+test("a server that cannot be elected is not considered for the best vote", async () => {
   const { out } = await run(["explain", "observer", "--brief"]);
   expect(out).toContain("Of the servers that were up and can be elected, S1 and S2 had the highest zxid, 8,");
 });
 
-test("elections that overlap are told one after another", async () => {
+test("overlapping elections are explained one after another", async () => {
   const { out: ndjson } = await run(["simulate", "three-server-first-pair", "--json"]);
   // As if server 1 had decided in an older election.
   const lines = ndjson.split("\n").map((line) => {
@@ -291,8 +291,8 @@ test("elections that overlap are told one after another", async () => {
   expect(out).toMatch(/Election epoch 9: S1 counts 2 of 3 votes[\s\S]*Election epoch 1: S2 counts 2 of 3 votes/);
 });
 
-describe("as a command", () => {
-  test("in a pipe, to a file, and with a verdict", async () => {
+describe("the explain command", () => {
+  test("reads a pipe, writes a file, and reports the verdict in its exit code", async () => {
     const { out: trace } = await run(["simulate", "no-quorum", "--json"]);
     const { code, out, err } = await run(["explain", "--full"], { stdin: trace });
     expect({ code, err }).toEqual({ code: 0, err: "" });
@@ -306,7 +306,7 @@ describe("as a command", () => {
     });
   });
 
-  test("what a trace has in it cannot steer the terminal", async () => {
+  test("does not let a trace inject control characters into the terminal", async () => {
     const { out: trace } = await run(["simulate", "five-server-restart", "--json"]);
     const hostile = trace
       .replaceAll('"leader-lost"', JSON.stringify("x\u001b[31m\u0007\u202e"))

@@ -47,7 +47,7 @@ describe.each(languages)("lessons in %s", (lang) => {
   });
 });
 
-test("--ascii leaves plain ASCII alone", async () => {
+test("--ascii prints only ASCII", async () => {
   const asked = [["quiz"], ["quiz", "--random"], ["rules", "--myths"], ["rules", "--source"], ["rules", "round"]];
   for (const argv of [...numbers.map((number) => ["learn", String(number)]), ...asked]) {
     const { out } = await run([...argv, "--ascii"]);
@@ -62,7 +62,7 @@ test("a lesson as Markdown has its board as a table, and the answers at the end"
   expect(out.indexOf("### Answers")).toBeGreaterThan(out.indexOf("### Question 2"));
 });
 
-test("whoever comes back goes on where he stopped", async () => {
+test("a returning user continues at the saved lesson", async () => {
   const { questions } = await lesson(1);
   const keys = questions.map(({ answer }) => answer);
   const first = await typed([], ["", ...keys, "", "q"]);
@@ -76,7 +76,7 @@ test("whoever comes back goes on where he stopped", async () => {
   expect(second.out).toContain("(Enter: lesson 2,");
 });
 
-test("--no-save keeps nothing, and what cannot be saved is said", async () => {
+test("--no-save saves nothing, and a failure to save is reported", async () => {
   const kept = await typed(["3", "--no-save"], ["q"]);
   expect(kept.files).toEqual({});
   const refused = await typed(["3"], ["q"], { createError: new Error("no disk") });
@@ -90,19 +90,19 @@ test.each([
   "null",
   '{"at":-1,"done":{}}',
   '{"at":99,"done":{"1":7}}',
-])("a damaged memory %j does no harm", async (state) => {
+])("the corrupt progress file %j is ignored", async (state) => {
   const { code, out } = await typed([], ["q"], { state });
   expect(code).toBe(0);
   expect(out).toMatch(/\(Enter: lesson \d+,/);
 });
 
-test("in a pipe nothing is asked, and nothing remembered", async () => {
+test("in a pipe, learn asks no questions and saves no progress", async () => {
   const { out, files } = await run(["learn"]);
   expect(out.trimEnd().split("\n")).toHaveLength(16);
   expect(files).toEqual({});
   expect(await run(["learn", "13"])).toMatchObject({ code: 0, files: {} });
 });
 
-test.each(["0", "14", "x", "1.5"])("lesson %s is none", async (number) => {
+test.each(["0", "14", "x", "1.5"])("the lesson number %s is rejected", async (number) => {
   expect(await problems(["learn", number])).toEqual([`learn: expected an integer from 1 to 13, found "${number}"`]);
 });

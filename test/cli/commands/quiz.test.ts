@@ -29,7 +29,7 @@ async function typed(argv: string[], lines: readonly string[]) {
   return run(["quiz", ...argv, "--no-color"], { columns: 80, stdin: keys(), isTyped: true, env: { LANG: "C.UTF-8" } });
 }
 
-test("the first question fits the first screen, and does not tell its answer", async () => {
+test("the first question fits one screen and does not reveal its answer", async () => {
   const { code, out } = await typed([], []);
   expect(code).toBe(0);
   const lines = out.split("\n");
@@ -39,7 +39,7 @@ test("the first question fits the first screen, and does not tell its answer", a
   expect(lines.at(-1)).toMatch(/^a, b, c\? /);
 });
 
-test("a right answer counts, a wrong one is met with its mistake and a run", async () => {
+test("a right answer scores, and a wrong answer gets an explanation and a command to run", async () => {
   const { questions } = await sheet();
   const [first, second] = questions;
   const wrong = second?.choices.find(({ mistake }) => mistake);
@@ -53,7 +53,7 @@ test("a right answer counts, a wrong one is met with its mistake and a run", asy
   expect(await run(command)).toMatchObject({ code: 0 });
 });
 
-test("at last a change is tried out, whatever it is", async () => {
+test("the final question simulates any change that the user types", async () => {
   const { questions, open } = await sheet();
   const keys = questions.map(({ answer }) => answer);
   const { out, err } = await typed([], [...keys, "4.zxid=5", "what?", "1.down 4.zxid=9", "4.epoch=3"]);
@@ -65,8 +65,8 @@ test("at last a change is tried out, whatever it is", async () => {
   expect(open).toMatchObject({ server: 4, example: "4.zxid=8" });
 });
 
-describe("answers that are given", () => {
-  test("exit 0 where all are right, else 1", async () => {
+describe("--answers", () => {
+  test("exits with 0 if all answers are right, otherwise 1", async () => {
     const keys = (await sheet("late-joiner")).questions.map(({ answer }) => answer);
     expect(await run(["quiz", "late-joiner", "--answers", keys.join()])).toMatchObject({ code: 0, err: "" });
     const wrong = ["a", "b"].find((key) => key !== keys[0]) ?? "";
@@ -77,7 +77,7 @@ describe("answers that are given", () => {
     expect(marked.questions.map(({ right }) => right)).toEqual(keys.map((_, at) => at > 0));
   });
 
-  test("that no question has are refused", async () => {
+  test("rejects answers that are not among the choices", async () => {
     expect(await problems(["quiz", "--questions", "1", "--answers", "z"])).toEqual([
       '--answers: 1: expected a, b, c or d, found "z"',
     ]);
@@ -86,7 +86,7 @@ describe("answers that are given", () => {
 });
 
 describe("random questions", () => {
-  test("are the same for one seed, and others for another", async () => {
+  test("are the same for the same seed, and differ between seeds", async () => {
     const argv = ["--random", "--questions", "8", "--seed"];
     const first = await sheet(...argv, "7");
     expect(first.questions).toHaveLength(8);
@@ -94,7 +94,7 @@ describe("random questions", () => {
     expect(await sheet(...argv, "8")).not.toEqual(first);
   });
 
-  test("come for as long as somebody answers, and end in a pipe", async () => {
+  test("continue while the user answers, and are limited in a pipe", async () => {
     const { out } = await typed(
       ["--random", "--seed", "3"],
       Array.from({ length: 40 }, () => "a"),
@@ -103,13 +103,13 @@ describe("random questions", () => {
     expect((await sheet("--random")).questions).toHaveLength(10);
   });
 
-  test("go with no scenario", async () => {
+  test("cannot be combined with a scenario", async () => {
     expect(await problems(["quiz", "late-joiner", "--random"])).toEqual(["late-joiner: cannot be used with --random"]);
     expect(await problems(["quiz", "--random", "--seed", "x"])).toHaveLength(1);
   });
 });
 
-test.each(languages)("a sheet in %s fits 80 columns and has its key at the end", async (lang) => {
+test.each(languages)("a worksheet in %s fits 80 columns and ends with the answer key", async (lang) => {
   for (const scenario of ["five-server-restart", "higher-clock-loses", "deposed-leader", "old-epoch-loses"]) {
     const { out } = await run(["quiz", scenario, "--lang", lang]);
     for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
@@ -120,7 +120,7 @@ test.each(languages)("a sheet in %s fits 80 columns and has its key at the end",
   expect(out.trimEnd().split("\n").at(-1)).toContain("4.zxid=8");
 });
 
-test("a file's name says its format", async () => {
+test("the output file's extension selects the format", async () => {
   for (const command of [["quiz"], ["learn", "2"]]) {
     const { out: markdown } = await run([...command, "-f", "markdown"]);
     const { out: json } = await run([...command, "--json"]);
@@ -133,7 +133,7 @@ test("other protocols have no questions", async () => {
   expect(await problems(["quiz", "raft-leader-fails"])).toHaveLength(1);
 });
 
-test("a trace is asked about like its scenario, and so are logs", async () => {
+test("a trace gets the same questions as its scenario, and logs get questions too", async () => {
   const { out: trace } = await run(["simulate", "late-joiner", "--json"]);
   const { out } = await run(["quiz", "--json"], { stdin: trace });
   const asked = (questions: Sheet["questions"]) =>

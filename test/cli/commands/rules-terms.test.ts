@@ -71,7 +71,7 @@ const phrases: Record<string, string> = {
   "new LeaderLatch(client, latchPath)": "LeaderLatch",
 };
 
-test.each(Object.entries(phrases))("%s is found", async (phrase, id) => {
+test.each(Object.entries(phrases))("the phrase %s finds its term", async (phrase, id) => {
   expect((await lookedUp(phrase)).terms[0]?.id).toBe(id);
 });
 
@@ -133,7 +133,7 @@ const asked: Record<string, readonly string[]> = {
   kept: ["What happens to uncommitted proposals after the leader crashes?", "未提交的提案怎么处理"],
 };
 
-test.each(Object.entries(asked))("%s answers what is asked in other words", async (id, phrases) => {
+test.each(Object.entries(asked))("the entry %s is found by reworded questions", async (id, phrases) => {
   for (const phrase of phrases) {
     const { code, out } = await run(["rules", phrase, "--json"]);
     expect(code, phrase).toBe(0);
@@ -166,7 +166,7 @@ const explained: readonly (readonly [ids: string, ...phrases: readonly string[]]
   ["pk", "When does a server change its vote?", "How are ties broken?"],
 ];
 
-test.each(explained)("%s is what is asked about", async (ids, ...phrases) => {
+test.each(explained)("%s is recognized as the subject of a question", async (ids, ...phrases) => {
   for (const phrase of phrases) {
     const { terms: found } = await lookedUp(phrase);
     expect(found.map(({ id }) => id).join(" "), phrase).toBe(ids);
@@ -194,7 +194,7 @@ const refuted: Record<string, readonly string[]> = {
   "largest-sid": ["myid 大的优先吗", "Does the highest myid always win?"],
 };
 
-test.each(Object.entries(refuted))("%s answers what is asked in other words", async (id, phrases) => {
+test.each(Object.entries(refuted))("the answer %s is found by reworded questions", async (id, phrases) => {
   for (const phrase of phrases) {
     const { code, out } = await run(["rules", phrase, "--json"]);
     expect(code, phrase).toBe(0);
@@ -219,14 +219,14 @@ const ofOthers: readonly (readonly [ids: string, ...phrases: readonly string[]])
   ["Zab candidate", "Zab vs Raft", "zookeeper 和 etcd 的区别"],
 ];
 
-test.each(ofOthers)("%s is what is asked about another system", async (ids, ...phrases) => {
+test.each(ofOthers)("%s is found by a question about another system", async (ids, ...phrases) => {
   for (const phrase of phrases) {
     const { terms: found } = await lookedUp(phrase);
     expect(found.map(({ id }) => id).join(" "), phrase).toBe(ids);
   }
 });
 
-test("of systems that it does not know, and of what it does not know of others, it tells nothing", async () => {
+test("gives no answer about unknown systems, or unknown aspects of known systems", async () => {
   const unknown = [
     "redis sentinel leader election",
     "nacos 选举",
@@ -236,7 +236,7 @@ test("of systems that it does not know, and of what it does not know of others, 
   for (const phrase of unknown) expect(await run(["rules", phrase]), phrase).toMatchObject({ code: 2, out: "" });
 });
 
-test("what is often said and wrong answers questions, too", async () => {
+test("a common misunderstanding can answer a question", async () => {
   for (const phrase of ["reads", "read only", "Can clients read during an election?"]) {
     expect((await lookedUp(phrase)).myths.map(({ id }) => id)).toEqual(["read-only"]);
   }
@@ -251,7 +251,7 @@ const near: readonly (readonly [ids: string, ...phrases: readonly string[]])[] =
   ["controller ISR", "How long does Kafka elect?"],
 ];
 
-test.each(near)("%s comes nearest to what is asked, and is no answer", async (ids, ...phrases) => {
+test.each(near)("%s is shown as the closest match, not as an answer", async (ids, ...phrases) => {
   for (const phrase of phrases) {
     const { out } = await run(["rules", phrase]);
     expect(out.split("\n")[0], phrase).toBe("Nothing here answers just this. What comes nearest:");
@@ -261,7 +261,7 @@ test.each(near)("%s comes nearest to what is asked, and is no answer", async (id
   expect((await lookedUp("What is a session?")) as object).not.toHaveProperty("nearest");
 });
 
-test("what names nothing that is known here is refused", async () => {
+test("a question without any known term is rejected", async () => {
   for (const phrase of ["zookeeper 怎么实现分布式锁", "How do I install Java?"]) {
     expect(await run(["rules", phrase]), phrase).toMatchObject({ code: 2, out: "" });
   }
@@ -291,12 +291,12 @@ const counted: readonly (readonly [answer: string, ...phrases: readonly string[]
   ],
 ];
 
-test.each(counted)("%s: follows from the numbers", async (answer, ...phrases) => {
+test.each(counted)("%s: the answer is computed from the numbers in the question", async (answer, ...phrases) => {
   for (const phrase of phrases)
     expect((await run(["rules", phrase])).out.split(/ {2}zk-elect|\n/)[0], phrase).toBe(answer);
 });
 
-test("numbers that count no servers with one vote each are not reckoned with", async () => {
+test("no quorum is computed from numbers that are not counts of equally weighted voters", async () => {
   for (const phrase of [
     "Why did server 3 not win?",
     "为什么要等200ms",
@@ -306,7 +306,7 @@ test("numbers that count no servers with one vote each are not reckoned with", a
   }
 });
 
-test("words by which a term is only found are not told as other names of it", async () => {
+test("search keywords of a term are not listed as its synonyms", async () => {
   const also = async (term: string) =>
     /^ {2}也叫 +(.*)/m.exec((await run(["rules", term, "--lang", "zh-CN"])).out)?.[1];
   expect(await also("ZAB")).toBe("ZAB protocol、ZooKeeper atomic broadcast");
@@ -334,7 +334,7 @@ test.each(walked)("%s is found in the source", async (name) => {
 });
 
 describe.each(languages)("in %s", (lang) => {
-  test("every term says what it is, within 80 columns", async () => {
+  test("every term has a definition that fits 80 columns", async () => {
     for (const id of Object.keys(terms)) {
       const { terms: found } = await lookedUp(id, lang);
       expect(found[0]?.text.length, id).toBeGreaterThan(3);
@@ -343,7 +343,7 @@ describe.each(languages)("in %s", (lang) => {
     }
   });
 
-  test("the myths and the way through the source fit 80 columns", async () => {
+  test("the myths and the source tour fit 80 columns", async () => {
     for (const option of ["--myths", "--source"]) {
       const { code, out } = await run(["rules", option, "--lang", lang]);
       expect(code).toBe(0);
@@ -352,14 +352,14 @@ describe.each(languages)("in %s", (lang) => {
   });
 });
 
-test("what is named to be run runs", async () => {
+test("every suggested command runs", async () => {
   const runs = [...Object.values(terms), ...allMyths].map((one) => one.run);
   for (const command of new Set(runs)) {
     expect(await run(argumentsOf(`zk-elect ${command}`)), command).toMatchObject({ code: 0 });
   }
 });
 
-test("a word in place of a scenario is explained elsewhere", async () => {
+test("a term given as a scenario name gets a pointer to rules", async () => {
   for (const command of ["explain", "simulate"]) {
     expect(await problems([command, "recvset"])).toEqual([
       'no scenario or file "recvset"; to look up this term, run: zk-elect rules recvset',
@@ -367,7 +367,7 @@ test("a word in place of a scenario is explained elsewhere", async () => {
   }
 });
 
-test("one thing is asked for at a time", async () => {
+test("a term, --myths and --source cannot be combined", async () => {
   expect(await problems(["rules", "epoch", "--myths"])).toEqual(["--myths: cannot be used with epoch"]);
   expect(await problems(["rules", "--source", "--myths"])).toEqual(["--source: cannot be used with --myths"]);
 });

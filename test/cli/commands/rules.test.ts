@@ -27,7 +27,7 @@ describe.each(languages)("rules in %s", (language) => {
     expect(lines.length - 1).toBeLessThanOrEqual(60);
   });
 
-  test("hold in JSON what the page says", async () => {
+  test("have the same content in JSON as in text", async () => {
     const page = await data(language);
     expect(page.language).toBe(language);
     const packed = (text: string) => text.replace(/\s/g, "");
@@ -61,7 +61,7 @@ describe.each(languages)("rules in %s", (language) => {
   });
 });
 
-test("the commands beside questions and misunderstandings run as expected", async () => {
+test("the commands next to questions and misunderstandings run as expected", async () => {
   const { questions, misunderstandings } = await data("en");
   expect([questions.length, misunderstandings.length]).toEqual([29, 7]);
   for (const { id, command, scenario } of [...questions, ...misunderstandings]) {
@@ -85,13 +85,13 @@ describe("formats of rules", () => {
     expect(await run(["rules", ...options])).toEqual(await run(["rules", "--format", format]));
   });
 
-  test.each(["text", "markdown", "json"])("%s goes to a file the same", async (format) => {
+  test.each(["text", "markdown", "json"])("%s is the same in a file as on standard output", async (format) => {
     const argv = ["rules", "-f", format];
     const { out } = await run(argv);
     expect(await run([...argv, "-o", "file"])).toEqual({ code: 0, out: "", err: "", files: { file: out } });
   });
 
-  test("the environment names the language, and --lang overrules it", async () => {
+  test("the environment sets the language, and --lang overrides it", async () => {
     const env = { LANG: "zh_TW.UTF-8" };
     expect(await run(["rules", "--json"], { env })).toEqual(await run(["rules", "--json", "--lang", "zh-TW"]));
     expect(await run(["rules", "--lang", "en"], { env })).toEqual(await run(["rules"]));
@@ -105,7 +105,7 @@ describe("formats of rules", () => {
     expect(await run(["rules", "--no-color"], { columns: 80, env: { LANG: "C" } })).toMatchObject({ out });
   });
 
-  test("colour comes on a terminal alone, if it is wanted", async () => {
+  test("colour is used only on a terminal, and only if enabled", async () => {
     const terminal = { columns: 80, env: { LANG: "C.UTF-8" } };
     const plain = await run(["rules"]);
     expect((await run(["rules"], terminal)).out).toContain("\u001b[1m");
@@ -113,7 +113,7 @@ describe("formats of rules", () => {
     expect(await run(["rules"], { ...terminal, env: { ...terminal.env, NO_COLOR: "1" } })).toEqual(plain);
   });
 
-  test("a narrow terminal wraps what is said, under itself", async () => {
+  test("a narrow terminal wraps lines with a hanging indent", async () => {
     const { out } = await run(["rules", "--no-color"], { columns: 50, env: { LANG: "C.UTF-8" } });
     const said = out.split("\n").filter((line) => !line.startsWith('"'));
     for (const line of said) expect(line.length, line).toBeLessThanOrEqual(50);
@@ -132,7 +132,7 @@ test.each([
   expect(await problems(line.split(" "))).toEqual([problem]);
 });
 
-test("a term prints just what belongs to it, by any name", async () => {
+test("a term prints only its own entries, under any of its names", async () => {
   const { out } = await run(["rules", "epoch"]);
   expect(out).toMatch(
     /^Four kinds of epoch .*\n {2}acceptedEpoch .*\n {2}currentEpoch .*\n {2}peerEpoch .*\n {2}electionEpoch /,

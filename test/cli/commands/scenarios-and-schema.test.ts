@@ -18,7 +18,7 @@ describe("scenarios", () => {
     for (const line of listed) expect(line).toMatch(/^\S+ {2,}\S.{10,}$/);
   });
 
-  test("as JSON, too", async () => {
+  test("lists every scenario as JSON", async () => {
     const listed: unknown = JSON.parse((await run(["scenarios", "--json"])).out);
     expect(listed).toEqual(
       scenarios.map(({ name, protocol }) => ({ name, protocol, title: expect.stringMatching(/^\S.{10,}$/) })),
@@ -33,7 +33,7 @@ describe("scenarios", () => {
 });
 
 describe("schema", () => {
-  test.each(["cluster", "trace"])("of a %s is JSON Schema", async (format) => {
+  test.each(["cluster", "trace"])("prints a JSON Schema for a %s", async (format) => {
     const { code, out, err } = await run(["schema", format]);
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(JSON.parse(out)).toMatchObject({ $schema: expect.stringMatching(/^https?:\/\/json-schema\.org\//) });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
 import { run } from "../fake-io.ts";
 
-test("the list begins with five scenarios to begin with, and has every scenario once", async () => {
+test("the list begins with five starter scenarios, and has every scenario once", async () => {
   const { out } = await run(["scenarios"]);
   const [first = "", ...others] = out.split("\n\n");
   const namesIn = (text: string) => [...text.matchAll(/^(\S+) {2,}/gm)].map(([, name]) => name);
@@ -12,14 +12,16 @@ test("the list begins with five scenarios to begin with, and has every scenario 
   expect(names.toSorted()).toEqual(builtinScenarios().map(({ name }) => name));
 });
 
-test("as JSON it is in the order of the names", async () => {
+test("the JSON list is sorted by name", async () => {
   const listed = JSON.parse((await run(["scenarios", "--json"])).out) as { name: string }[];
   expect(listed.map(({ name }) => name)).toEqual(builtinScenarios().map(({ name }) => name));
 });
 
 const zooKeepers = builtinScenarios().filter(({ protocol }) => protocol === "zookeeper");
 
-test.each(zooKeepers)("the title of $name goes before the result, and names servers as the board does", ({ title }) => {
+test.each(zooKeepers)("the title of $name has no colon or full stop, and names servers as the board does", ({
+  title,
+}) => {
   for (const text of Object.values(title)) {
     expect(text).not.toMatch(/\b(leader|server|服务器|伺服器)s? ?\d/i);
     expect(text).not.toMatch(/[:：.。]$|: |：/);

@@ -57,12 +57,12 @@ const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
 };
 
 describe.each(Object.entries(schemas))("schema %s", (name, schema) => {
-  test("says what it is of", () => {
+  test("describes what the schema is for", () => {
     const id = `urn:zk-elect:${name}:1`;
     expect(schema).toMatchObject({ $id: id, $schema: "https://json-schema.org/draft/2020-12/schema" });
   });
 
-  test.each(lines[name as keyof Documents])("knows every field of %s", async (line) => {
+  test.each(lines[name as keyof Documents])("covers every field of %s", async (line) => {
     expect(problemWith(await printed(line), schema)).toBeUndefined();
   });
 });

@@ -19,7 +19,7 @@ const told = (events: readonly Event[]) => events.slice(1).filter(({ type }) => 
 test.each([
   "zookeeper",
   ...Object.keys(protocols),
-])("%s: to cut every link of the leader is to part it from all others", async (protocol) => {
+])("%s: cutting every link of the leader is the same as partitioning it", async (protocol) => {
   const cluster = (step: object) => ({ servers: 5, leader: 5, steps: [step, { heal: true }] });
   const cut = await eventsOf(cluster({ cut: [{ from: 5 }, { to: 5 }] }), "--protocol", protocol);
   const parted = await eventsOf(cluster({ partition: [[1, 2, 3, 4], [5]] }), "--protocol", protocol);
@@ -27,7 +27,7 @@ test.each([
   expect(told(cut).some(({ type, to }) => type === "state" && to === "LEADING")).toBe(true);
 });
 
-test("a vote that comes late on slow links loses, and is told so", async () => {
+test("a vote that slow links delay loses, and the explanation says so", async () => {
   const description = { servers: 5, network: { slow: [{ from: 5, latency: 400 }] }, expect: { leader: 4 } };
   const files = { "c.json": JSON.stringify(description) };
   expect((await run(["simulate", "c.json"], { files })).out).toContain("Messages from S5 take 400 ms.");
@@ -53,7 +53,7 @@ test("a follower that does not hear its leader gives up by itself", async () => 
   expect(first).toMatchObject({ t: 10_000, to: "LOOKING", reason: "leader-silent" });
 });
 
-test("who has decided and does not hear a server tells it nothing: no step waits for that", async () => {
+test("a step does not wait for a decided server to answer a server that it cannot hear", async () => {
   const network = { slow: [{ between: [1, 2], loss: 0.1 }], cut: [{ from: 3, to: 4 }] };
   const events = await eventsOf({ servers: 5, steps: [{ start: [1, 2, 3, 4] }], network });
   expect(events.at(-1)).toMatchObject({ type: "result", leader: 4 });
@@ -75,7 +75,7 @@ test("what-if and traces keep the links", async () => {
   expect((await run(["table"], { stdin: trace })).out).toContain("Messages from S5 take 400 ms.");
 });
 
-test("a node that chooses itself again and again, and is not joined, keeps no step from its end", async () => {
+test("a step settles even if a node keeps electing itself without being joined", async () => {
   const cut = [{ from: 5, to: 4 }, { from: 2 }, { from: 1 }];
   const steps = [{ start: [1, 2, 3, 4, 5] }, { cut }];
   const events = await eventsOf({ servers: 5, steps, protocol: "elasticsearch" });

@@ -15,7 +15,7 @@ async function lastOf(text: string, ...options: string[]) {
   return JSON.parse(out.trim().split("\n").at(-1) ?? "");
 }
 
-test("a majority with empty disks loses what was committed, and that is told", async () => {
+test("wiping a majority loses committed writes, and the loss is reported", async () => {
   const files = { "c.json": replaced([2, 3]) };
   expect((await lastOf(files["c.json"])).servers.map(({ lastZxid }: { lastZxid: string }) => lastZxid)).not.toContain(
     "0x8",
@@ -29,14 +29,14 @@ test("a majority with empty disks loses what was committed, and that is told", a
   expect((await run(["explain", "c.json", "--full"], { files })).out).toContain("a majority keeps its disks");
 });
 
-test("a single one gets everything again", async () => {
+test("a single wiped server gets all its data back", async () => {
   const text = JSON.stringify({ servers, leader: 3, steps: [{ fail: [1] }, { wipe: [1] }, { restart: [1] }] });
   const { out } = await run(["simulate", "c.json"], { files: { "c.json": text } });
   expect(out).not.toContain("lost");
   expect(out).toContain("S1 lacked writes 1 to 8 and got them from S3");
 });
 
-test("protocols that keep a log lose it, too; others ignore that", async () => {
+test("wipe erases the log in protocols that keep one, and other protocols ignore it", async () => {
   const files = { "c.json": replaced([2, 3]) };
   const { out, err } = await run(["compare", "c.json", "--json"], { files });
   const written = JSON.parse(out).rows.map((one: { protocol: string; write: string }) => [one.protocol, one.write]);
@@ -49,7 +49,7 @@ test("protocols that keep a log lose it, too; others ignore that", async () => {
   expect(err).toContain("curator and znode-race ignore zxid, wipe");
 });
 
-test("only of who is down the disk can be replaced", async () => {
+test("only a server that is down can be wiped", async () => {
   const text = JSON.stringify({ servers: 3, steps: [{ start: [1, 2] }, { wipe: [3] }, { wipe: [1] }] });
   expect(await problems(["simulate", "c.json"], { files: { "c.json": text } })).toEqual([
     expect.stringContaining("steps[2].wipe[0]: server 1 has not crashed; it is up"),

@@ -28,7 +28,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
   const { out: ndjson } = await run(["simulate", name, "--json"]);
   const { out: json } = await run(["simulate", name, "--format", "json"]);
 
-  test("comes out as its description expects", async () => {
+  test("ends with the result that the scenario expects", async () => {
     expect(await run(["simulate", name])).toMatchObject({ code: 0, err: "" });
     expect(ndjson.trimEnd().split("\n").at(-1)).toMatch(/^\{"type":"result",.*"expect":"met"/);
   });
@@ -52,23 +52,23 @@ test("without a scenario the five-server restart is run", async () => {
   expect(await run(["simulate"])).toEqual(await run(["simulate", "five-server-restart"]));
 });
 
-describe("from flags", () => {
-  test("leader 3 and server 5 fail", async () => {
+describe("a scenario from flags", () => {
+  test("can fail leader 3 and server 5", async () => {
     const argv = ["simulate", "--servers", "5", "--zxid", "8,8,8,7,7", "--leader", "3", "--fail", "3,5"];
     expect(await resultOf(argv)).toMatchObject({ leader: 2, rounds: 2 });
   });
 
-  test("one after another", async () => {
+  test("can start servers one after another", async () => {
     expect(await resultOf(["simulate", "--servers", "5", "--start", "1,2,3,4,5"])).toMatchObject({ leader: 3 });
     expect(await resultOf(["simulate", "--servers", "5", "--start", "1+2+3+4,5"])).toMatchObject({ leader: 4 });
   });
 
-  test("epochs and zxids of named servers", async () => {
+  test("can set epochs and zxids for explicit sids", async () => {
     const argv = ["--servers", "1,2,4", "--epoch", "1,1,2", "--zxid", "0x100000008,0x100000008,0x200000001"];
     expect(await resultOf(["simulate", ...argv])).toMatchObject({ leader: 4 });
   });
 
-  test("zxids of 64 bits, exactly", async () => {
+  test("keeps 64-bit zxids exact", async () => {
     const argv = ["--servers", "3", "--zxid", "9007199254740993,9007199254740992,0"];
     expect(await resultOf(["simulate", ...argv])).toMatchObject({
       leader: 1,
@@ -76,14 +76,14 @@ describe("from flags", () => {
     });
   });
 
-  test("change a scenario of a file, which then expects nothing", async () => {
+  test("can modify a scenario file, which drops its expectation", async () => {
     const files = { "cluster.yaml": "servers: 3\nleader: 3\nsteps: [{ fail: [3] }]\nexpect: { leader: 2 }\n" };
     const changed = await resultOf(["simulate", "cluster.yaml", "--zxid", "9,8,9"], { files });
     expect(changed).toMatchObject({ leader: 1 });
     expect(changed).not.toHaveProperty("expect");
   });
 
-  test("what is wrong in the file keeps its place", async () => {
+  test("still reports errors in the file at their locations", async () => {
     const files = { "cluster.yaml": "servers: 3\nleader: 9\n" };
     expect(await problems(["simulate", "cluster.yaml", "--zxid", "9,8"], { files })).toEqual([
       "--zxid: 2 values for 3 servers (1 to 3); expected one value for all, or one per server",
@@ -141,13 +141,13 @@ test.each([
   ["S1(myid=1, zxid=8)，S2(myid=2, zxid=9)，S3(myid=3, zxid=7)，谁会成为 Leader？"],
   ["servers: { 1: 8, 2: 9, 3: 7 }"],
   ["sid,zxid\n1,8\n2,9\n3,7"],
-])("servers may stand in place of a name: %j", async (text) => {
+])("an inline list of servers can replace the scenario name: %j", async (text) => {
   const first = async (command: string) => (await run([command, text])).out.split("\n")[0];
   expect(await first("simulate")).toBe("S1, S2 and S3 start: S2 becomes the leader.");
   expect(await first("explain")).toMatch(/^S2 leads/);
 });
 
-test("what is wrong with such servers is told as of a file, without its lines", async () => {
+test("errors in an inline scenario are reported as for a file, without line numbers", async () => {
   expect((await run(["simulate", "S1 (1, 8), S2 (2, 9) foo"])).err).toBe(
     'zk-elect: expected participant, observer, leader, follower, up or down, found "foo"\n',
   );

@@ -17,12 +17,12 @@ const members = (name: string) => `zk-elect: note: members read from ${name}/zoo
 describe("a configuration among the logs", () => {
   const names = ["zookeeper-1.log", "zoo-1.cfg", "zookeeper-2.log"];
 
-  test("says who the members are", async () => {
+  test("supplies the members", async () => {
     const { code, err } = await runIn(join(folder, "leader-crash"), ["trace", ...names, "--list"]);
     expect([code, err]).toEqual([0, "zk-elect: note: members read from zoo-1.cfg\n"]);
   });
 
-  test("of another ensemble leaves them to the logs", async () => {
+  test("is not used if another configuration disagrees with it", async () => {
     const files = Object.fromEntries(
       names.map((name) => [name, readFileSync(join(folder, "leader-crash", name), "utf8")]),
     );
@@ -32,14 +32,14 @@ describe("a configuration among the logs", () => {
     expect(err).toContain("the configurations list different members");
   });
 
-  test("alone is no log", async () => {
+  test("is rejected if no log is given", async () => {
     const { code, err } = await runIn(join(folder, "leader-crash"), ["trace", "zoo-1.cfg"]);
     expect([code, err]).toEqual([2, expect.stringContaining("is not a ZooKeeper server log")]);
   });
 });
 
-describe("a list", () => {
-  test("goes into a page or a spreadsheet, too", async () => {
+describe("trace --list", () => {
+  test("can be printed as Markdown or CSV", async () => {
     const { out: page } = await trace("leader-crash", "--list", "--format", "markdown");
     expect(page.split("\n")[0]).toBe("| \\# | when | LOOKING | outcome | took |");
     expect(page).toContain("| S5 elected, counted S1, S2 and S5 | 0.317 s |");
@@ -62,14 +62,14 @@ describe("a list", () => {
     });
   });
 
-  test("of logs without an election is empty, and no failure, as other lists are", async () => {
+  test("prints nothing and succeeds for logs without an election", async () => {
     const line = "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeerMain@1] - Starting quorum peer, myid=1\n";
     const files = { "zk1.log": line };
     expect(await run(["trace", "zk1.log", "--list"], { files })).toMatchObject({ code: 0, out: "" });
     expect(await run(["trace", "zk1.log", "--list", "--json"], { files })).toMatchObject({ code: 0, out: "[]\n" });
   });
 
-  test("is of the time that is asked for", async () => {
+  test("is limited by --since and --until", async () => {
     const rows = async (...options: string[]) => {
       const { out } = await trace("leader-crash", "--list", ...options);
       return out
@@ -85,7 +85,7 @@ describe("a list", () => {
     expect(await rows("--election", "3")).toEqual(["3"]);
   });
 
-  test("is data with --json", async () => {
+  test("prints JSON with --json", async () => {
     const { out } = await trace("leader-crash", "--list", "--json", "--election", "2");
     const [election] = JSON.parse(out) as [{ start: { file: string; line: number } }];
     expect(election).toMatchObject({ number: 2, outcome: { kind: "joined", leader: 3, sids: [4] } });
@@ -97,7 +97,7 @@ describe("a list", () => {
 describe("a trace", () => {
   const headings = (text: string) => text.match(/^\d{4}-\d\d-\d\d .*/gm);
 
-  test("is of the last election and what came after it", async () => {
+  test("covers the last election and what followed it by default", async () => {
     const { out, err } = await trace("rejoin-established", "--format", "table", "--messages");
     expect(headings(out)).toEqual(["2026-11-22 09:53:45,068", "2026-11-22 09:53:51,331  at 6263 ms"]);
     expect(err).toBe(
@@ -125,20 +125,20 @@ describe("a trace", () => {
     "members-disagree",
     "one-way",
     "wiped-majority",
-  ])("of all elections of %s is one that can be read back", async (name) => {
+  ])("of all elections in %s can be read back", async (name) => {
     const { out: input } = await trace(name, "--all");
     expect((await run(["table"], { stdin: input })).code).toBe(0);
     expect((await run(["explain"], { stdin: input })).code).toBe(0);
   });
 
-  test("comes from standard input, and goes into a file", async () => {
+  test("can be read from standard input and written to a file", async () => {
     const input = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8");
     const file = join(output, "trace.ndjson");
     expect((await runIn(output, ["trace", "-o", file], input)).out).toBe("");
     expect(readFileSync(file, "utf8").match(/^\{"type":"receive"/gm)).toHaveLength(11);
   });
 
-  test("ends quietly when nobody reads on", async () => {
+  test("ends quietly when the pipe is closed", async () => {
     const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
     const child = spawn("sh", ["-c", `"${process.execPath}" "${program}" trace rejoin-established --all | head -n 1`], {
       cwd: folder,
@@ -151,14 +151,14 @@ describe("a trace", () => {
   });
 });
 
-describe("a replay", () => {
-  test("says in one line that all agree", async () => {
+describe("trace --replay", () => {
+  test("reports agreement in one line", async () => {
     expect((await trace("article-8-8-8-7-7", "--replay")).out).toBe(
       "The protocol agrees with the logs: 1 election, 18 notifications received, 6 votes cast and 3 decisions, all as expected.\n",
     );
   });
 
-  test("leaves open what servers do after their members have changed", async () => {
+  test("does not judge actions after a membership change", async () => {
     const { code, out, err } = await trace("3.8.0-reconfig-add-server", "--replay");
     expect(code).toBe(0);
     expect(out).toContain("6 decisions, all as expected.\n1 place cannot be checked:");
@@ -170,7 +170,7 @@ describe("a replay", () => {
     expect(JSON.parse(json)).toMatchObject({ agrees: true, unknown: 1, divergences: [] });
   });
 
-  test("leaves open what logs without votes do not show", async () => {
+  test("does not judge logs that lack the votes", async () => {
     const log = readFileSync(join(folder, "article-8-8-8-7-7/zookeeper-4.log"), "utf8");
     const input = log.replace(/.* Notification: .*\n/g, "");
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
@@ -178,7 +178,7 @@ describe("a replay", () => {
     expect(out).toContain("0 decisions, all as expected.\n1 place cannot be checked: the logs lack the votes");
   });
 
-  test("names the line that differs, and ends with 1", async () => {
+  test("names the line that disagrees, and exits with 1", async () => {
     const log = readFileSync(join(folder, "article-8-8-8-7-7/zookeeper-4.log"), "utf8");
     const input = log.replace("n.sid:4, n.state:LOOKING, n.leader:1,", "n.sid:4, n.state:LOOKING, n.leader:5,");
     const { code, out } = await run(["trace", "--replay", "--lang", "zh-CN"], { stdin: input });
@@ -190,7 +190,7 @@ describe("a replay", () => {
   });
 });
 
-describe("what is wrong is said in a line", () => {
+describe("an error is reported in one line", () => {
   test.each([
     [["nothing.log"], "zk-elect: nothing.log: no such file or directory\n"],
     [["leader-crash/zoo-1.cfg"], "is not a ZooKeeper server log, or contains nothing about elections\n"],
@@ -218,24 +218,24 @@ describe("what is wrong is said in a line", () => {
   test.each([
     ["zh-CN", "这些日志里没有第 9 次选举；共有 4 次"],
     ["zh-TW", "這些日誌裡沒有第 9 次選舉；共有 4 次"],
-  ])("in %s, too", async (language, message) => {
+  ])("in the language %s", async (language, message) => {
     expect((await trace("leader-crash", "--election", "9", "--lang", language)).err).toContain(message);
   });
 
-  test("a folder without logs", async () => {
+  test("for a folder without logs", async () => {
     expect(await runIn(output, ["trace", "."])).toMatchObject({ code: 2, out: "" });
     expect(await runIn(output, ["diagnose", "."])).toMatchObject({ code: 2, out: "" });
   });
 });
 
-test("without a log, or a pipe, it asks for one", async () => {
+test("trace asks for a log if it has no argument and no pipe", async () => {
   expect(await run(["trace"], {})).toMatchObject({
     code: 2,
     err: "zk-elect: no logs given; expected files, directories or patterns, or logs on standard input\n",
   });
 });
 
-test("on a terminal it shows the last elections, unless a format or a pipe is named", async () => {
+test("on a terminal, trace shows the last elections as a board unless a format or a pipe is given", async () => {
   const files = { "zookeeper-1.log": readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8") };
   const shown = await run(["trace", "zookeeper-1.log"], { files, columns: 80 });
   expect(shown.out).toContain("most votes");
@@ -244,21 +244,21 @@ test("on a terminal it shows the last elections, unless a format or a pipe is na
   expect((await run(["trace", "zookeeper-1.log", "--json"], { files, columns: 80 })).out).toBe(out);
 });
 
-test("on a terminal it says what else there is; elsewhere it does not", async () => {
+test("trace suggests further commands only on a terminal", async () => {
   const files = { "zookeeper-1.log": readFileSync(join(folder, "no-quorum/zookeeper-1.log"), "utf8") };
   expect((await run(["trace", "zookeeper-1.log"], { files, columns: 80 })).err).toContain("zk-elect explain …");
   expect((await run(["trace", "zookeeper-1.log"], { files })).err).not.toContain("explain");
   expect((await run(["trace", "zookeeper-1.log", "--json"], { files, columns: 80 })).err).not.toContain("explain");
 });
 
-test("a zone that has several meanings is not chosen", async () => {
+test("an ambiguous time zone abbreviation is rejected", async () => {
   const { code, err } = await trace("leader-crash", "--list", "--tz", "CST");
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('Asia/Shanghai or +08:00, found "CST"') });
   expect((await trace("leader-crash", "--list", "--tz", "EST")).code).toBe(0);
 });
 
-describe("what cannot be read", () => {
-  test("does not keep the rest from being told, and is named", async () => {
+describe("an unreadable file", () => {
+  test("is named, and the other files are still traced", async () => {
     const whole = await trace("article-8-8-8-7-7", "--list");
     const { code, out, err } = await trace("nowhere.log", "article-8-8-8-7-7", "--list");
     expect({ code, out }).toEqual({ code: 2, out: whole.out });
@@ -269,7 +269,7 @@ describe("what cannot be read", () => {
     ["xz", "fd377a585a0000", "xz -dk 'a b.log'"],
     ["7z", "377abcaf271c", "7z x 'a b.log'"],
     ["zstd", "28b52ffd04", "zstd -d 'a b.log'"],
-  ])("because it is packed with %s, is said with the command that unpacks it", async (kind, magic, command) => {
+  ])("compressed with %s is reported with the command that unpacks it", async (kind, magic, command) => {
     writeFileSync(join(output, "a b.log"), Buffer.from(magic, "hex"));
     const { code, out, err } = await runIn(output, ["trace", "a b.log", "--list"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
@@ -293,11 +293,11 @@ describe("a log that is still being written", () => {
   const elections = (out: string) =>
     out.split("\n").filter((line) => line.includes('"by":"initial"') && !line.includes("inferred"));
 
-  test("is told like one that has ended, if nothing follows the pause", async () => {
+  test("gives the same trace as a finished log if nothing follows the pause", async () => {
     for (const options of [[], ["--all"]]) expect(await of(options, text, "")).toBe(await of(options, text));
   });
 
-  test("is told from the pause on, with all that follows", async () => {
+  test("is printed at the pause, and later events are streamed", async () => {
     const out = await of([], before, "", after);
     expect(elections(await of([], text))).toHaveLength(1);
     expect(elections(out)).toHaveLength(2);
@@ -332,7 +332,7 @@ describe("a part of a log, which may not name all servers", () => {
       log(note(1, 1), note(2, 2), note(1, 2), "Notification time out: 400 ms"),
       /The logs end before/,
     ],
-  ])("of a server %s: nothing is said of a majority", async (_, stdin, answer) => {
+  ])("of a server %s gives no statement about a majority", async (_, stdin, answer) => {
     for (const options of [[], ["--full"], ["--brief"]]) {
       const { out } = await run(["explain", ...options], { stdin });
       expect(out).toMatch(answer);
@@ -343,13 +343,13 @@ describe("a part of a log, which may not name all servers", () => {
     expect(table).not.toMatch(/\d of \d|✔/);
   });
 
-  test("but one from a start until every other has been reached does", async () => {
+  test("gives the majority if it runs from startup until every other server was reached", async () => {
     const stdin = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8");
     expect((await run(["explain", "--brief"], { stdin })).out).toContain("4 of 5; 3 were enough");
   });
 });
 
-test("a server for which nobody votes though it has the better vote has weight 0", async () => {
+test("a server whose better vote no other server adopts is inferred to have weight 0", async () => {
   const note = (from: number, leader: number) =>
     `Notification: my state:LOOKING; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
   const log = (sid: number, ...said: readonly (readonly [ms: number, message: string])[]) =>
@@ -380,7 +380,7 @@ describe("logs that do not belong together", () => {
     [(set: string, sid: number) => `${set}/zk${sid}.log`, "a", "b"],
     [(set: string, sid: number) => `logs/${set}-${sid}.log`, "'logs/a-*.log'", "'logs/b-*.log'"],
     [(set: string, sid: number) => `zk${sid}/${set}.log`, "'zk*/a.log'", "'zk*/b.log'"],
-  ])("of two ensembles are refused, with what to type instead: %#", async (nameOf, one, other) => {
+  ])("from two ensembles are rejected, with a command for each: %#", async (nameOf, one, other) => {
     const files = Object.fromEntries(
       [1, 2, 3].flatMap((sid) => [
         [nameOf("a", sid), text("leader-crash", sid)],
@@ -396,7 +396,7 @@ describe("logs that do not belong together", () => {
     }
   });
 
-  test("of one ensemble that are there twice are told once", async () => {
+  test("with duplicate copies are read once", async () => {
     const logs = (...sets: string[]) =>
       Object.fromEntries(
         sets.flatMap((set) => [1, 2, 3].map((sid) => [`${set}/${sid}.log`, text("leader-crash", sid)])),
@@ -406,7 +406,7 @@ describe("logs that do not belong together", () => {
     expect(await list(logs("a", "b"))).toBe(await list(logs("a")));
   });
 
-  test("of servers without an ensemble are no election", async () => {
+  test("from standalone servers have no election", async () => {
     const line = "Either no config or no quorum defined in config, running in standalone mode";
     const log = `[2024-05-06 03:12:00,100] WARN ${line} (org.apache.zookeeper.server.quorum.QuorumPeerMain)\n`;
     const files = { "zk1/zookeeper.log": log, "zk2/zookeeper.log": log };
@@ -418,7 +418,7 @@ describe("logs that do not belong together", () => {
     expect((await run(["explain"], { stdin: log })).out).toMatch(/^the server runs stand-alone \(-:1\)/);
   });
 
-  test("of two servers with one id are told, and of two leaders at once", async () => {
+  test("from two servers with the same id are reported, as are two simultaneous leaders", async () => {
     expect((await trace("duplicate-myid", "--list")).code).toBe(0);
     const lines = (sid: number) =>
       [
@@ -438,7 +438,7 @@ describe("logs that do not belong together", () => {
   });
 });
 
-test("a flood of elections that differ in nothing is summed up", async () => {
+test("a long run of identical elections is summarized", async () => {
   const once = (at: string) =>
     ["New election. My id = 1, proposed zxid=0x0", "FOLLOWING"]
       .map((message) => `2026-11-22 09:${at},000 [myid:1] - INFO  [QuorumPeer[myid=1]:X@1] - ${message}\n`)
@@ -465,7 +465,7 @@ describe("logs that end in the middle of an election", () => {
     return [table.out.split("\n")[0], story.out.split("\n")[0]];
   };
 
-  test("say that they end, and not that nobody can lead", async () => {
+  test("are reported as ending early, not as unable to elect a leader", async () => {
     const end = "The logs end before anybody is elected.";
     for (const [from, to] of [
       [0, 346],

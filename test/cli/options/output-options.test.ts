@@ -12,12 +12,12 @@ describe("colour", () => {
   const inPipe = async (options: string[], env: Record<string, string> = {}) =>
     (await run([...restart, ...options], { env })).out.includes(escapeSequence);
 
-  test("only on a terminal", async () => {
+  test("is used only on a terminal", async () => {
     expect(await onTerminal([])).toBe(true);
     expect(await inPipe([])).toBe(false);
   });
 
-  test("is all that it adds", async () => {
+  test("does not change the text", async () => {
     const { out } = await run(restart, { columns: 80, env: utf8 });
     expect(stripVTControlCharacters(out)).toBe((await run(restart)).out);
   });
@@ -33,17 +33,17 @@ describe("colour", () => {
     expect(await onTerminal(["--no-color"], env)).toBe(false);
   });
 
-  test("in a pipe when forced, and not against --no-color", async () => {
+  test("can be forced in a pipe, but --no-color wins", async () => {
     expect(await inPipe([], { FORCE_COLOR: "1" })).toBe(true);
     expect(await inPipe(["-o", "-"], { FORCE_COLOR: "1" })).toBe(true);
     expect(await inPipe(["--no-color"], { FORCE_COLOR: "1" })).toBe(false);
   });
 
-  test.each(["markdown", "csv", "ndjson", "json"])("never in %s", async (format) => {
+  test.each(["markdown", "csv", "ndjson", "json"])("is never used in %s", async (format) => {
     expect(await onTerminal(["-f", format], { FORCE_COLOR: "1" })).toBe(false);
   });
 
-  test("never in a file", async () => {
+  test("is never used in a file", async () => {
     const { files } = await run([...restart, "-o", "file"], { columns: 140, env: { ...utf8, FORCE_COLOR: "1" } });
     expect(files["file"]).toBe((await run(restart)).out);
   });
@@ -56,7 +56,7 @@ describe("width", () => {
   };
   const groups = ["simulate", "hierarchical-groups"];
 
-  test("is that of the terminal, and 80 in a pipe", async () => {
+  test("follows the terminal, and is 80 in a pipe", async () => {
     expect(widest((await run(groups, { columns: 80 })).out)).toBeLessThanOrEqual(80);
     expect(widest((await run(groups)).out)).toBeLessThanOrEqual(80);
     const wide = widest((await run(groups, { columns: 140 })).out);
@@ -69,11 +69,11 @@ describe("characters", () => {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences are ASCII too
   const ascii = /^[\x00-\x7f]*$/;
 
-  test("ASCII when asked for", async () => {
+  test("are ASCII with --ascii", async () => {
     expect((await run([...restart, "--ascii"])).out).toMatch(ascii);
   });
 
-  test("ASCII on a terminal that has no others", async () => {
+  test("are ASCII on a terminal without Unicode", async () => {
     expect((await run(restart, { columns: 80, env: { LANG: "C" } })).out).toMatch(ascii);
     expect((await run(restart, { columns: 80, env: { ...utf8, LC_ALL: "POSIX" } })).out).toMatch(ascii);
     expect((await run(restart, { columns: 80, env: utf8 })).out).not.toMatch(ascii);
@@ -93,7 +93,7 @@ test.each([
   }
 });
 
-test("the environment names the language of the words, --lang overrules it, and data has none", async () => {
+test("the environment sets the language, --lang overrides it, and data is not translated", async () => {
   const env = { LANG: "de_DE.UTF-8", LC_MESSAGES: "zh_TW.UTF-8" };
   expect((await run(["simulate", "no-quorum"], { env })).out).toContain("沒有 Leader");
   expect((await run(["simulate", "no-quorum"], { env: { ...env, LC_ALL: "zh_CN.UTF-8" } })).out).toContain(
@@ -114,7 +114,7 @@ describe("formats", () => {
     [["-f", "csv", "--json"], "ndjson"],
     [["--json", "-f", "csv"], "csv"],
     [["-f", "json", "-f", "markdown"], "markdown"],
-  ])("of %s, the last one counts", async (options, format) => {
+  ])("the last format in %s wins", async (options, format) => {
     expect(await run([...restart, ...options])).toEqual(await run([...restart, "--format", format]));
   });
 
@@ -130,15 +130,15 @@ describe("formats", () => {
   });
 });
 
-describe("a part of the story", () => {
-  test("the rounds and the servers that are asked for", async () => {
+describe("--rounds and --server", () => {
+  test("show only the selected rounds and servers", async () => {
     const { out } = await run([...restart, "--rounds", "2", "--server", "4,1"]);
     expect(out).toContain("Round 2");
     expect(out).not.toContain("Round 1");
     expect([...out.matchAll(/^│ S(\d)/gm)].map(([, sid]) => sid)).toEqual(["1", "4"]);
   });
 
-  test("a server with the largest sid there is", async () => {
+  test("accept the largest possible sid", async () => {
     const sid = String(Number.MAX_SAFE_INTEGER);
     const { code, out } = await run(["simulate", "--servers", `1,2,${sid}`, "--server", sid]);
     expect(code).toBe(0);
@@ -158,20 +158,20 @@ describe("-o", () => {
     expect(await run([...argv, "--output", "-"])).toEqual({ code: 0, out, err: "", files: {} });
   });
 
-  test("a file that cannot be made, or written", async () => {
+  test("reports a file that cannot be created or written", async () => {
     const createError = systemError("EACCES", "open");
     expect(await problems([...restart, "-o", "file"], { createError })).toEqual(["file: permission denied"]);
     const writeError = systemError("ENOSPC", "write");
     expect(await problems([...restart, "-o", "file"], { writeError })).toEqual(["file: no space left on device"]);
   });
 
-  test("a failed expectation is written all the same", async () => {
+  test("still writes the file if an expectation fails", async () => {
     const ran = await run(["simulate", "-", "-o", "file"], { stdin: "servers: 3\nexpect: { leader: 1 }\n" });
     expect(ran).toMatchObject({ code: 1, files: { file: expect.stringContaining("S3 becomes the leader") } });
   });
 });
 
-test.each([[["--help"]], [["--version"]]])("%s to a full disk", async (argv) => {
+test.each([[["--help"]], [["--version"]]])("%s reports a full disk", async (argv) => {
   const stdoutError = systemError("ENOSPC", "write");
   expect(await problems(argv, { stdoutError })).toEqual(["cannot write: no space left on device"]);
 });

@@ -28,7 +28,7 @@ async function traceOf(text: string, ...more: string[]): Promise<string> {
 }
 
 describe("a scenario of another protocol", () => {
-  test("as tables", async () => {
+  test("is printed as tables", async () => {
     const { code, out, err } = await run(["simulate", "talk.yaml"], { files });
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(out).toMatchInlineSnapshot(`
@@ -55,7 +55,7 @@ describe("a scenario of another protocol", () => {
     `);
   });
 
-  test("as a trace", async () => {
+  test("is printed as a trace", async () => {
     expect(await traceOf(talk)).toMatchInlineSnapshot(`
       "{"type":"trace","version":1,"source":"simulation","protocol":"fakeProtocol","cluster":{"title":{"en":"Two talk","zh-CN":"两台说话","zh-TW":"兩台說話"},"protocol":"fakeProtocol","leader":null,"until":"established","steps":[{"start":[1,2]},{"command":{"say":{"from":1,"to":2,"text":"hello, you"}}},{"command":{"lead":2}}],"expect":{"leader":2},"fakeProtocol":{"quiet":50},"servers":[{"sid":1,"zxid":"0x8","epoch":0,"electionEpoch":0,"role":"participant"},{"sid":2,"zxid":"0x100000007","epoch":1,"electionEpoch":0,"role":"participant"}]}}
       {"type":"step","t":0,"index":0,"action":{"start":[1,2]}}
@@ -75,7 +75,7 @@ describe("a scenario of another protocol", () => {
     `);
   });
 
-  test("as CSV", async () => {
+  test("is printed as CSV", async () => {
     const { out } = await run(["simulate", "talk.yaml", "--format", "csv"], { files });
     expect(out.split("\r\n")).toMatchInlineSnapshot(`
       [
@@ -97,7 +97,7 @@ describe("a scenario of another protocol", () => {
     `);
   });
 
-  test("explained", async () => {
+  test("is explained in text", async () => {
     const { code, out, err } = await run(["explain", "talk.yaml", "--source", "--lang", "zh-CN"], { files });
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(out).toMatchInlineSnapshot(`
@@ -115,7 +115,7 @@ describe("a scenario of another protocol", () => {
     expect((await run(["explain", "talk.yaml", "--brief"], { files })).out).toBe("2 leads.\n");
   });
 
-  test("explained as facts", async () => {
+  test("is explained as JSON facts", async () => {
     const { out } = await run(["explain", "talk.yaml", "--json"], { files });
     expect(JSON.parse(out)).toMatchObject({
       type: "explanation",
@@ -140,7 +140,7 @@ describe("a scenario of another protocol", () => {
     expect(again.out).toBe(told.out);
   });
 
-  test("comes from its trace as it was written", async () => {
+  test("is reproduced unchanged from its trace", async () => {
     const trace = await traceOf(talk);
     expect((await run(["table", "--format", "ndjson"], { stdin: trace })).out).toBe(trace);
     const { out: array } = await run(["table", "--json"], { stdin: trace });
@@ -150,7 +150,7 @@ describe("a scenario of another protocol", () => {
     expect(again).toMatchObject({ code: 0, out: trace });
   });
 
-  test("fails where it comes out otherwise than expected", async () => {
+  test("fails if the result differs from the expectation", async () => {
     const other = { "t.yaml": talk.replace("expect: { leader: 2 }", "expect: { leader: 1 }") };
     const { code, out } = await run(["simulate", "t.yaml"], { files: other });
     expect({ code, last: out.trimEnd().split("\n").at(-1) }).toEqual({
@@ -165,7 +165,7 @@ describe("a scenario of another protocol", () => {
 });
 
 describe("--protocol and --set", () => {
-  test("run a scenario of ZooKeeper's under another, of which nothing is expected then", async () => {
+  test("run a ZooKeeper scenario under another protocol, and drop its expectation", async () => {
     const { code, out, err } = await run(["simulate", "five-server-restart", "--protocol", "fakeProtocol"]);
     expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: fakeProtocol ignores epoch\n" });
     expect(out).toContain("fakeProtocol · 5 servers · S3 is the leader at the start");
@@ -175,13 +175,13 @@ describe("--protocol and --set", () => {
     );
   });
 
-  test("and back", async () => {
+  test("run another protocol's scenario under ZooKeeper", async () => {
     const { code, out, err } = await run(["simulate", "talk.yaml", "--protocol", "zookeeper"], { files });
     expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: zookeeper ignores say, lead\n" });
     expect(out).toContain("S2 becomes the leader");
   });
 
-  test("a setting of another protocol is to no avail, and said to be", async () => {
+  test("ignore a setting of another protocol, with a note", async () => {
     const set = ["--set", "raft.preVote=true", "--set", "raft.heartbeat=20", "--set", "raft.heartbeat=30"];
     const { code, out, err } = await run(["simulate", "talk.yaml", ...set], { files });
     expect({ code, err }).toEqual({
@@ -194,7 +194,7 @@ describe("--protocol and --set", () => {
     expect(await run(["simulate", "t.yaml"], { files: two })).toMatchObject({ code: 0, err: "" });
   });
 
-  test("change options", async () => {
+  test("change a protocol's options", async () => {
     const trace = await traceOf(talk, "--set", "fakeProtocol.quiet=70", "--set", "timing.tickTime=500");
     expect(JSON.parse(trace.split("\n")[0] ?? "").cluster).toMatchObject({
       fakeProtocol: { quiet: 70 },
@@ -256,7 +256,7 @@ describe("--protocol and --set", () => {
     ]);
   });
 
-  test("change no trace", async () => {
+  test("are rejected for a trace", async () => {
     const stdin = await traceOf(talk);
     expect(await problems(["explain", "--protocol", "zookeeper", "--set", "fakeProtocol.quiet=1"], { stdin })).toEqual([
       "--protocol: applies only to a scenario, but the input is a trace or a log",
@@ -265,7 +265,7 @@ describe("--protocol and --set", () => {
   });
 });
 
-describe("a description that is wrong", () => {
+describe("an invalid scenario is rejected", () => {
   test.each([
     [
       "protocol: fakeProtocol",

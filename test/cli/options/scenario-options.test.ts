@@ -28,7 +28,7 @@ test("explain takes the flags of simulate, alone and on top of a scenario or a p
   expect(await run(["explain", ...five, "--fail", "3,5"], { stdin: "" })).toMatchObject(same);
 });
 
-test("a trace has been run: flags cannot change it", async () => {
+test("scenario flags are rejected for a trace", async () => {
   const stdin = (await run(["simulate", "no-quorum", "--json"])).out;
   const onlyScenario = "applies only to a scenario, but the input is a trace or a log";
   expect(await problems(["explain", "--zxid", "8", "--fail", "1", "--fail", "2"], { stdin })).toEqual([
@@ -42,7 +42,7 @@ test("a repeated --fail is one failure after another", async () => {
   expect({ steps, leader }).toEqual({ steps: [{ fail: [3] }, { fail: [5] }], leader: 2 });
 });
 
-test.each(["simulate", "explain", "compare"])("%s: other flags of the cluster are given once", async (command) => {
+test.each(["simulate", "explain", "compare"])("%s rejects a repeated single-use flag", async (command) => {
   const twice = ["--leader", "3", "--leader", "4", "--start", "1", "--start", "2", "--loss", "0", "--loss", "0"];
   expect(await problems([command, "--servers", "5", ...twice])).toEqual([
     '--leader: is given twice, "3" and "4"; expected it once',
@@ -68,7 +68,7 @@ test("--partition splits the network", async () => {
   expect(await traced("--servers", "4", "--partition", "1,2")).toMatchObject({ leader: null });
 });
 
-test("a zxid that an article leaves out is taken as the highest, and that is said", async () => {
+test("an unknown zxid is assumed to be the highest, with a note", async () => {
   const crashed = ["--servers", "5", "--zxid", "333,666,-,999,888", "--leader", "3", "--fail", "3"];
   const { err, leader, servers } = await traced(...crashed);
   expect([leader, servers[2].zxid]).toEqual([4, "0x3e7"]);
@@ -97,11 +97,11 @@ test("a hexadecimal zxid without its prefix is read as decimal, and a note says 
   expect((await traced("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");
 });
 
-test("zxids may be parted by blanks", async () => {
+test("zxids can be separated by spaces", async () => {
   expect(await run(["simulate", "--zxid", "9 8  0x7"])).toEqual(await run(["simulate", "--zxid", "9,8,0x7"]));
 });
 
-test("--lang zh is simplified Chinese, and ZK_ELECT_LANG goes before the locale", async () => {
+test("--lang zh is simplified Chinese, and ZK_ELECT_LANG overrides the locale", async () => {
   const { out } = await run(["rules", "--lang", "zh-CN"]);
   for (const lang of ["zh", "zh_CN", "ZH-cn", "zh-Hans", "cn", "中文"])
     expect((await run(["rules", "--lang", lang])).out).toBe(out);
@@ -135,7 +135,7 @@ test.each([
   expect(shown.whatIf.after.leader).toBe(4);
 });
 
-test("what a zoo.cfg turns on and is not simulated is said", async () => {
+test("zoo.cfg features that are not simulated get a note", async () => {
   const servers = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
   const errOf = async (settings: string, ...more: string[]) =>
     (await run(["simulate", "zoo.cfg", ...more], { files: { "zoo.cfg": settings + servers } })).err;

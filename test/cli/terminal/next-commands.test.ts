@@ -36,7 +36,7 @@ describe.each(languages)("on a terminal, in %s", (lang) => {
   });
 });
 
-test("what is suggested follows from what was shown", async () => {
+test("the suggested commands depend on the election's result", async () => {
   const notes = async (line: string) => (await hintsAfter(line.split(" "))).map(({ note }) => note);
   expect(await notes("simulate")).toEqual([
     "why S2, and why not S4",
@@ -49,7 +49,7 @@ test("what is suggested follows from what was shown", async () => {
   expect(await notes("simulate no-quorum --messages")).toEqual(["why there is no leader"]);
 });
 
-test("the same from flags is the same board", async () => {
+test("the suggested flags give the same board", async () => {
   const [fromFlags] = (await hintsAfter(["simulate"])).filter(({ command }) => command.includes("--servers"));
   const board = ({ out }: { out: string }) => out.slice(out.indexOf("\n"));
   expect(board(await run(argumentsOf(String(fromFlags?.command))))).toBe(board(await run(["simulate"])));

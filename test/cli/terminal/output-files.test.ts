@@ -38,7 +38,7 @@ function textOf(name: string): string {
   return readFileSync(join(folder, name), "utf8");
 }
 
-test("a compressed file that is cut short is a problem of the file", async () => {
+test("a truncated compressed file is reported as an input error", async () => {
   const { out: trace } = await run(["simulate", "observer", "--json"]);
   for (const [command, text] of Object.entries({ simulate: "servers: 3\n", table: trace, explain: trace })) {
     const packed = gzipSync(text);
@@ -54,7 +54,7 @@ test("a compressed file that is cut short is a problem of the file", async () =>
 });
 
 describe("-o", () => {
-  test("makes a file, and nothing else", async () => {
+  test("creates the file and leaves no other files", async () => {
     expect(await inFolder(["simulate", "observer", "-o", "new"])).toEqual(done);
     expect(readdirSync(folder)).toEqual(["new"]);
     expect(textOf("new")).toBe(observer);
@@ -69,7 +69,7 @@ describe("-o", () => {
     expect(readdirSync(folder)).toEqual(["old"]);
   });
 
-  test("never is a file that is read", async () => {
+  test("never overwrites an input file", async () => {
     expect(await inFolder(["simulate", "observer", "--json", "-o", "trace"])).toEqual(done);
     const trace = textOf("trace");
     symlinkSync("trace", join(folder, "link"));
@@ -82,7 +82,7 @@ describe("-o", () => {
     }
   });
 
-  test("follows a symbolic link, even to nothing yet", async () => {
+  test("follows a symbolic link, even a dangling one", async () => {
     mkdirSync(join(folder, "there"));
     writeFileSync(join(folder, "there/old"), "old");
     for (const name of ["old", "new"]) {
@@ -95,7 +95,7 @@ describe("-o", () => {
     expect(readdirSync(join(folder, "there")).sort()).toEqual(["new", "old"]);
   });
 
-  test("is standard output as -", async () => {
+  test("writes to standard output for -", async () => {
     expect(await inFolder(["simulate", "observer", "-o", "-"])).toEqual({ ...done, out: observer });
     expect(readdirSync(folder)).toEqual([]);
   });
@@ -133,7 +133,7 @@ describe("a run that fails", () => {
   });
 });
 
-test("a file in a file is no file", async () => {
+test("a path below a regular file is an error", async () => {
   writeFileSync(join(folder, "file"), "");
   const err = "zk-elect: file/new: a part of the path is not a directory\n";
   for (const command of ["simulate", "table"]) {
@@ -141,7 +141,7 @@ test("a file in a file is no file", async () => {
   }
 });
 
-test("an output file says which formats there are, and the table of a description how it is run", async () => {
+test("a bad output extension lists the formats, and table on a scenario suggests simulate", async () => {
   expect((await run(["compare", "-o", "c.svg"])).err).toBe(
     'zk-elect: --output: unknown format "svg"; known: table, markdown, csv, json, document\n',
   );

@@ -19,14 +19,14 @@ async function shown(words: string[], hasPager = true): Promise<{ direct: string
   return seen;
 }
 
-test("what is higher than the screen goes to the pager, whole", async () => {
+test("output taller than the screen goes to the pager in full", async () => {
   expect(await shown(["simulate"])).toMatchObject({ paged: "", direct: expect.stringContaining("S2 is elected") });
   const { direct, paged } = await shown(["scenarios"]);
   expect([direct, paged.split("\n").length > 24]).toEqual(["", true]);
   expect(await shown(["scenarios"], false)).toEqual({ direct: paged, paged: "" });
 });
 
-test("a file, and a text that nobody reads page by page, do not", async () => {
+test("file output and very long output bypass the pager", async () => {
   expect((await shown(["simulate", "--servers", "60", "--json"])).paged).toBe("");
   expect((await shown(["scenarios", "-o", "names"])).paged).toBe("");
 });

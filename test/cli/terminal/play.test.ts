@@ -14,6 +14,6 @@ test("--play shows a row at a time, goes back to one, and stops", async () => {
   expect(rows.map((line) => line.trim().split(/ {2,}/)[0])).toEqual(["at first", "S3 and S5 fail", "at first"]);
 });
 
-test("--play prints all where nobody can type", async () => {
+test("--play prints everything at once without an interactive terminal", async () => {
   expect((await run(["simulate", "--play"])).out).toBe((await run(["simulate"])).out);
 });

@@ -3,7 +3,7 @@ import { ProgressLine } from "../../../src/cli/terminal/progress.ts";
 import { Output } from "../../../src/cli/terminal/write-output.ts";
 import { fakeIo } from "../fake-io.ts";
 
-test("what is written takes the line of the progress away, which does not come again", () => {
+test("output erases the progress line for good", () => {
   const ran = { code: -1, out: "", err: "", files: {} };
   const plain = fakeIo({}, ran);
   const io = { ...plain, notes: { ...plain.stderr, isTTY: true }, elapsedMs: () => 5000 };

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 const program = `${process.execPath} bin/zk-elect.cjs`;
 const hasTerminal = spawnSync("script", ["-qfc", "true", "/dev/null"]).status === 0;
 
-test.skipIf(!hasTerminal)("each Enter brings the next row", async () => {
+test.skipIf(!hasTerminal)("on a real terminal, each Enter shows the next row", async () => {
   const child = spawn("script", ["-qfc", `${program} simulate --play --lang en`, "/dev/null"], {
     env: { ...process.env, TERM: "xterm", LANG: "C.UTF-8" },
   });

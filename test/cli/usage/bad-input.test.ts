@@ -14,7 +14,7 @@ const notATrace =
 const hexOrPair = 'expected a zxid (an integer, "0x…" or "epoch:counter")';
 const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
-describe("a cluster description in YAML", () => {
+describe("an invalid YAML scenario", () => {
   test.each<[string, string, string[]]>([
     ["empty", "", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
     ["blank", "\n \n", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
@@ -75,7 +75,7 @@ describe("a cluster description in YAML", () => {
   });
 });
 
-describe("a cluster description in JSON", () => {
+describe("an invalid JSON scenario", () => {
   test.each<[string, string, string[]]>([
     ["a comma too many", '{"servers":\n[1,,]}', ['2:4: not valid JSON: expected a value, found ","']],
     ["cut short", '{"servers": 3', ['1:14: not valid JSON: expected "," or "}", found the end of the text']],
@@ -104,7 +104,7 @@ describe("a cluster description in JSON", () => {
   });
 });
 
-describe("a trace", async () => {
+describe("an invalid trace", async () => {
   const lines = (await run(["simulate", "five-server-restart", "--json"])).out.trimEnd().split("\n");
   const [header = "", second = ""] = lines;
 
@@ -146,7 +146,7 @@ describe("a trace", async () => {
   test.each([
     "servers: 3\n",
     '{\n  "servers": 3\n}\n',
-  ])("that is a scenario has a command of its own: %j", async (text) => {
+  ])("that is really a scenario gets a suggestion to run simulate: %j", async (text) => {
     expect(await problems(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
       "a.txt: is a scenario, not a trace; to run it: zk-elect simulate a.txt",
     ]);
@@ -167,37 +167,37 @@ describe("a trace", async () => {
   });
 });
 
-describe("a file", () => {
+describe("an input file", () => {
   test.each([
     ["simulate", 'no scenario or file "nowhere"; zk-elect scenarios lists the built-in ones'],
     ["table", "nowhere: no such file or directory"],
-  ])("that is not there, for %s", async (command, problem) => {
+  ])("that does not exist is reported by %s", async (command, problem) => {
     expect(await problems([command, "nowhere"])).toEqual([problem]);
   });
 
-  test("whose name is nearly that of a scenario", async () => {
+  test("named almost like a built-in scenario gets a suggestion", async () => {
     expect(await problems(["simulate", "five-server-restar"])).toEqual([
       'no scenario or file "five-server-restar"; did you mean five-server-restart?',
     ]);
   });
 
-  test.each(["simulate", "table"])("that is a directory, for %s", async (command) => {
+  test.each(["simulate", "table"])("that is a directory is rejected by %s", async (command) => {
     expect(await problems([command, "here"], { directories: ["here"] })).toEqual([
       "here: is a directory; expected a file",
     ]);
   });
 
-  test.each(["simulate", "table"])("that may not be read, for %s", async (command) => {
+  test.each(["simulate", "table"])("without read permission is reported by %s", async (command) => {
     const files = { secret: systemError("EACCES", "open") };
     expect(await problems([command, "secret"], { files })).toEqual(["secret: permission denied"]);
   });
 
-  test("that the system refuses for a reason without a name here", async () => {
+  test("that fails with an untranslated system error shows the system's message", async () => {
     const files = { odd: systemError("EODD", "read") };
     expect(await problems(["table", "odd"], { files })).toEqual(["odd: as the system puts it"]);
   });
 
-  test("with the name of a built-in scenario comes before it, a directory does not", async () => {
+  test("overrides a built-in scenario of the same name, but a directory does not", async () => {
     const files = { observer: "title: Mine\nservers: 1\n" };
     expect((await run(["simulate", "observer"], { files })).out).toMatch(/^Mine\b/);
     expect(await run(["simulate", "observer"], { directories: ["observer"] })).toEqual(

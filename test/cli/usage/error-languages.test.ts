@@ -115,7 +115,7 @@ describe("the program, asked for simplified Chinese,", () => {
     expect(err).toBe(expected.map((problem) => `zk-elect: ${problem}\n`).join(""));
   });
 
-  test("option without its value", async () => {
+  test("translates the error for an option without a value", async () => {
     const { err } = await run(["simulate", "--lang=zh-CN", "--zxid"]);
     expect(err).toBe('zk-elect: 选项 "--zxid <zxids>" 缺少值\n');
   });
@@ -143,7 +143,7 @@ describe("the language of an error", () => {
     expect(await problems(["x", ...argv], { env })).toEqual([problem]);
   });
 
-  test("is known where --lang itself is wrong", async () => {
+  test("falls back to the environment if --lang is invalid", async () => {
     const env = { LC_ALL: "zh_CN.UTF-8" };
     expect(await problems(["simulate", "--lang", "xx"], { env })).toEqual([
       `--lang: 未知语言 "xx"；可用：${languages.join("、")}`,
@@ -155,7 +155,7 @@ describe("the language of an error", () => {
     expect((await run([command, "--help"])).out).toContain("--lang <language>");
   });
 
-  test("is that of a refusal by the system, too", async () => {
+  test("also applies to system errors", async () => {
     const env = { LANG: "zh_TW.UTF-8" };
     const full = { env, stdoutError: systemError("ENOSPC", "write") };
     expect(await problems(["simulate", "observer"], full)).toEqual(["標準輸出：磁碟空間已用完"]);
@@ -164,14 +164,14 @@ describe("the language of an error", () => {
     expect(await problems(["table", "odd"], { env, files: odd })).toEqual(["odd: 系統報告：as the system puts it"]);
   });
 
-  test("is that of a bug, too", async () => {
+  test("also applies to internal errors", async () => {
     expect(await run(["scenarios", "--lang", "zh-CN"], { stdoutError: new Error("boom") })).toMatchObject({
       code: 3,
       err: "zk-elect: 内部错误：boom（设置 ZK_ELECT_DEBUG=1 可查看位置）\n",
     });
   });
 
-  test.each(["zh-CN", "zh-TW"])("is that of the hint after a bare simulate: %s", async (lang) => {
+  test.each(["zh-CN", "zh-TW"])("also applies to the hints after a bare simulate: %s", async (lang) => {
     const { err } = await run(["simulate", "--lang", lang], { columns: 80 });
     expect(err).toMatch(/^\n {2}zk-elect explain .*\s{2,}\p{Script=Han}{2}/u);
     const shown = (text: string) => text.match(/zk-elect [a-z-]+(?: [\w,-]+)*/g);
@@ -189,7 +189,7 @@ test.each(["en", "zh-CN", "zh-TW"])("hints fit a terminal of 80 columns: %s", as
   }
 });
 
-describe.each(["en", "zh-CN", "zh-TW"])("in %s nothing that is wrong can steer a terminal:", (lang) => {
+describe.each(["en", "zh-CN", "zh-TW"])("in %s, errors cannot inject control characters:", (lang) => {
   const evil = "\u001b]0;evil\u0007\u001b[31m\nzk-elect: \u202e";
   const shown = String.raw`\u001b]0;evil\u0007\u001b[31m`;
   const quoted = JSON.stringify(evil);

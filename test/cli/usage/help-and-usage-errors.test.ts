@@ -31,7 +31,9 @@ describe("help", () => {
       for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     });
 
-    test.each(Object.entries(texts.commands))("%s has a text for everything, and no other", async (command, own) => {
+    test.each(
+      Object.entries(texts.commands),
+    )("%s describes exactly its own arguments and options", async (command, own) => {
       const { out } = await run([command, "--help", "--lang", language]);
       const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>)?(.*)$/gm)];
       expect(terms.length).toBeGreaterThan(1);
@@ -48,14 +50,14 @@ describe("help", () => {
       );
     });
 
-    test("no text stands for an option that there is not", async () => {
+    test("every option description belongs to an existing option", async () => {
       const pages = await Promise.all(["", ...commands].map((command) => run(["help", command].filter(Boolean))));
       const all = pages.map(({ out }) => out).join("");
       for (const option of Object.keys(texts.options)) expect(all).toMatch(new RegExp(`^ .*--${option}\\b`, "m"));
     });
   });
 
-  test("speaks the language that is asked for, or that of the environment", async () => {
+  test("uses the language from --lang or the environment", async () => {
     const chinese = await run(["--help", "--lang", "zh-CN"]);
     expect(chinese.out).toContain("从这里开始：");
     expect(await run(["--help"], { env: { LANG: "zh_CN.UTF-8" } })).toEqual(chinese);
@@ -63,7 +65,7 @@ describe("help", () => {
     expect((await run(["simulate", "-h"], { env: { LANG: "zh_TW.UTF-8" } })).out).toContain("選項：");
   });
 
-  test("knows the language before the command, too", async () => {
+  test("accepts --lang before the command", async () => {
     for (const asked of [["--lang", "zh-CN"], ["--lang=zh-CN"]]) {
       expect(await run([...asked, "scenarios"])).toEqual(await run(["scenarios", "--lang", "zh-CN"]));
     }
@@ -75,7 +77,7 @@ describe("help", () => {
     expect(wide.out.split("\n").length).toBeLessThan((await run(["--help"])).out.split("\n").length);
   });
 
-  test("says no more than it is asked: with --help nothing is run", async () => {
+  test("does not run the command", async () => {
     const { code, out } = await run(["simulate", "no-such-scenario", "--help"]);
     expect({ code, out }).toEqual({ code: 0, out: (await run(["help", "simulate"])).out });
   });
@@ -220,7 +222,7 @@ describe("wrong usage", () => {
     expect(await problems(line.split(" "))).toEqual([problem]);
   });
 
-  test("names every flag that is wrong, a line each", async () => {
+  test("reports every invalid flag on its own line", async () => {
     expect(await problems(["simulate", "--servers", "5", "--leader", "9", "--fail", "7"])).toEqual([
       "--leader: no server 9; servers are 1 to 5",
       "--fail: no server 7; servers are 1 to 5",
@@ -228,7 +230,7 @@ describe("wrong usage", () => {
   });
 });
 
-test("a file that stands behind an option, or in place of a command, is named with what reads it", async () => {
+test("a file given after an option or as a command gets a suggestion for the right command", async () => {
   const files = { "my.yaml": "servers: 3\n", "zk.log": "" };
   for (const option of ["-f", "--format", "--file", "-i", "--config"]) {
     expect(await problems(["simulate", option, "my.yaml"], { files })).toEqual([
@@ -247,7 +249,7 @@ test("a file that stands behind an option, or in place of a command, is named wi
   }
 });
 
-test("the options of every command are known to all others", async () => {
+test("the option table for suggestions matches the options of every command", async () => {
   for (const [command, options] of Object.entries(optionNamesByCommand)) {
     const { out } = await run(["help", command]);
     const own = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name);
@@ -258,7 +260,7 @@ test("the options of every command are known to all others", async () => {
 describe("a bug", () => {
   const boom = () => Object.assign(new Error("boom\n\u001b[31m"), { stack: "Error: boom\n    at somewhere" });
 
-  test("is one line and code 3", async () => {
+  test("is reported in one line, with exit code 3", async () => {
     expect(await run(["scenarios"], { stdoutError: boom() })).toMatchObject({
       code: 3,
       err: "zk-elect: internal error: boom \\u001b[31m (ZK_ELECT_DEBUG=1 shows where)\n",
@@ -271,7 +273,7 @@ describe("a bug", () => {
     expect(err.split("\n").slice(1)).toEqual(["Error: boom", "    at somewhere", ""]);
   });
 
-  test("is not what bad input is, which never has a stack", async () => {
+  test("is distinct from bad input, which never shows a stack", async () => {
     expect(await problems(["simulate", "nowhere.yaml"], { env: { ZK_ELECT_DEBUG: "1" } })).toEqual([
       'no scenario or file "nowhere.yaml"; zk-elect scenarios lists the built-in ones',
     ]);

@@ -14,7 +14,7 @@ test.each([
   ["explain --rounds 2", "explain --round 2"],
   ["simulate no-quorum --protocols raft", "simulate no-quorum --protocol raft"],
   ["compare --protocol raft,zookeeper", "compare --protocols zookeeper,raft"],
-])("%s is %s", same);
+])("%s is equivalent to %s", same);
 
 test.each([
   ["simulate --color=never", "simulate --no-color"],
@@ -40,7 +40,7 @@ test.each([
   ["simulate --messages --server zk1,S2", "simulate --messages --server 1,2"],
   ["--help simulate", "simulate --help"],
   ["simulate --servers 3 --leader zk3 --fail zk-3", "simulate --servers 3 --leader 3 --fail 3"],
-])("%s is %s, as other programs have it", same);
+])("%s, in the style of other tools, is equivalent to %s", same);
 
 test("--color asks for colours in a pipe, too", async () => {
   const coloured = await run(["simulate", "--color"]);
@@ -53,9 +53,9 @@ test.each([
   ["--ascii --lang zh-CN --no-color simulate", "simulate --ascii --lang zh-CN"],
   ["--no-color simulate", "simulate"],
   ["--ascii schema", "schema"],
-])("%s is %s: what means the same everywhere may come first", same);
+])("%s is equivalent to %s: global options can precede the command", same);
 
-test("--quiet leaves out notes, and no error", async () => {
+test("--quiet hides notes but not errors", async () => {
   const argv = ["simulate", "--servers", "2", "--zxid", "-,5"];
   expect((await run(argv)).err).not.toBe("");
   for (const quiet of [
@@ -70,14 +70,14 @@ test("--quiet leaves out notes, and no error", async () => {
   });
 });
 
-test("--server alone shows a server of an example, and a note says so", async () => {
+test("--server without a scenario filters the default example, with a note", async () => {
   expect((await run(["simulate", "--server", "5"])).err).toBe(
     "zk-elect: note: --server 5 shows S5 in the default example; to define your own ensemble, use --servers\n",
   );
   expect((await run(["simulate", "five-server-restart", "--server", "5"])).err).toBe("");
 });
 
-test("a word behind -- is no option", async () => {
+test("an argument after -- is not an option", async () => {
   const { out } = await run(["completion", "words", "--", "simulate", "--roun"]);
   expect(out).toBe("--rounds\n");
 });
@@ -91,7 +91,7 @@ test("several servers and rounds are explained", async () => {
   expect(both.split("\n").length).toBeGreaterThan(one.split("\n").length);
 });
 
-test("whatever the order of options, and however each has its value, they mean the same", async () => {
+test("the order of options and the style of their values do not change the result", async () => {
   const options: readonly (readonly [name: string, value: string])[] = [
     ["--servers", "5"],
     ["--zxid", "8,8,8,7,7"],
