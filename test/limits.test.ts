@@ -1,7 +1,7 @@
 /** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { patience as maxBytesBeforeText } from "../src/app/files/binary-stream-guard.ts";
+import { maxBytesWithoutText } from "../src/app/files/binary-stream-guard.ts";
 import { maxRuns } from "../src/app/run/compare.ts";
 import { maxPathDepth as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
@@ -73,7 +73,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "servers told apart in one file": [maxWriters],
   "election lines read ahead to find members and clock skew": [windowOfOne, windowOfAll],
   "size of a configuration file": [maxConfig],
-  "bytes before the first text": [maxBytesBeforeText],
+  "bytes before the first text": [maxBytesWithoutText],
   "unpacked size": [alwaysAllowedBytes, maxRatio],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],

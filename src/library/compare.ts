@@ -34,7 +34,7 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
   const { protocols, runs } = options;
   const format = validateFormat(options.format ?? "text", formats);
   const style = createStyle(options);
-  const names = protocols === undefined ? comparableProtocolNames : protocolsNamed(protocols);
+  const names = protocols === undefined ? comparableProtocolNames : parseProtocols(protocols);
   if (runs !== undefined) checkRuns(runs);
   const cluster = resolveCluster(scenario, options);
   const description = { data: serializeCluster(cluster), faults: [], place: pathToLocation };
@@ -50,7 +50,7 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
 }
 
 /** Parses and validates protocol names, given as an array or as a comma-separated string. */
-function protocolsNamed(protocols: string | readonly string[]): readonly string[] {
+function parseProtocols(protocols: string | readonly string[]): readonly string[] {
   const names = [protocols].flat().flatMap((name) => String(name).split(","));
   const unknown = names.filter((name) => !comparableProtocolNames.includes(name));
   if (names.length === 0) throw new InputError([{ path: "protocols", fault: ["emptyFile"] }]);

@@ -90,10 +90,10 @@ function sourceOf(subject: Subject, options: ScenarioOptions): Source {
   if (!isRun(subject)) return { kind: "cluster", cluster: resolveCluster(subject, options) };
   const { header, events, result } = subject;
   const lines = [header, ...events, result].map((line, at) => ({ line, place: at + 1 }));
-  return { kind: "trace", name: "trace", protocol: header.protocol, lines: inOne(lines) };
+  return { kind: "trace", name: "trace", protocol: header.protocol, lines: singleBatch(lines) };
 }
 
-async function* inOne<T>(batch: T): AsyncGenerator<T> {
+async function* singleBatch<T>(batch: T): AsyncGenerator<T> {
   yield batch;
 }
 

@@ -93,31 +93,31 @@ export function resolveCluster(scenario: Scenario, { protocol, set = [] }: Scena
   const settings = normalizeSettings(set);
   const isChanged = protocol !== undefined || settings.length > 0;
   if (isCluster(scenario) && !isChanged) return scenario;
-  const base = typeof scenario === "string" ? described(scenario) : plain(scenario);
+  const base = typeof scenario === "string" ? loadBuiltin(scenario) : toDescription(scenario);
   return normalize(applyProtocolOptions(base, { ...(protocol !== undefined && { protocol }), set: settings }));
 }
 
-function described(name: string): Description {
+function loadBuiltin(name: string): Description {
   const found = builtinDescription(name);
   if (found) return found;
   throw new InputError([{ fault: unknownScenarioErrorCode(name) }]);
 }
 
-function plain(scenario: ClusterDescription | Cluster): Description {
+function toDescription(scenario: ClusterDescription | Cluster): Description {
   if (isCluster(scenario)) return { data: serializeCluster(scenario), faults: [], place: pathToLocation };
   if (isValueTooDeep(scenario)) throw new InputError([{ fault: ["deepJson", maxDepth] }]);
-  return canonicalize({ data: defined(scenario, mostNested), faults: [], place: pathToLocation });
+  return canonicalize({ data: omitUndefined(scenario, maxCleanedDepth), faults: [], place: pathToLocation });
 }
 
 /** Maximum depth at which undefined fields are removed. Valid scenarios are shallower. */
-const mostNested = 10;
+const maxCleanedDepth = 10;
 
 /** Returns a deep copy without the fields whose value is undefined, which callers use for omitted fields. */
-function defined(value: unknown, levels: number): unknown {
+function omitUndefined(value: unknown, levels: number): unknown {
   if (typeof value !== "object" || value === null || levels === 0) return value;
-  if (Array.isArray(value)) return value.map((item) => defined(item, levels - 1));
+  if (Array.isArray(value)) return value.map((item) => omitUndefined(item, levels - 1));
   const given = Object.entries(value).filter(([, field]) => field !== undefined);
-  return Object.fromEntries(given.map(([name, field]) => [name, defined(field, levels - 1)]));
+  return Object.fromEntries(given.map(([name, field]) => [name, omitUndefined(field, levels - 1)]));
 }
 
 /** Returns whether a scenario is an already validated cluster, with all defaults filled in. */

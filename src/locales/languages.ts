@@ -6,38 +6,38 @@ import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
 /** A module that exports one language's messages. A simplified Chinese module also exports the traditional version. */
-interface Spoken<Texts> {
+interface MessageModule<Texts> {
   readonly texts: Texts;
   readonly traditional?: Texts;
 }
 
-interface Line<Code> {
+interface LanguageEntry<Code> {
   /** Matches the language's names in `--lang` and POSIX locales, without a charset or modifier. The last match wins. */
   readonly called: RegExp;
   /** The language's messages. If absent, the fallback's messages are used, converted to `script`. */
-  readonly texts?: Spoken<en.SharedMessages>;
+  readonly texts?: MessageModule<en.SharedMessages>;
   readonly fallback?: Code;
   readonly script?: "traditional";
 }
 
-const languageLines = lines({
+const languageTable = defineLanguages({
   en: { called: /^en([-_][a-z]{2})?$/i, texts: en },
   "zh-CN": { called: /^zh([-_]Hans)?([-_](CN|SG|TW|HK|MO))?$/i, texts: zhCN, fallback: "en" },
   "zh-TW": { called: /^zh([-_]Hant([-_]\w+)?|[-_](TW|HK|MO))$/i, fallback: "zh-CN", script: "traditional" },
 });
 
 /** A supported language, as a BCP 47 tag. */
-export type Language = keyof typeof languageLines;
+export type Language = keyof typeof languageTable;
 
-export const languages = Object.keys(languageLines) as readonly Language[];
+export const languages = Object.keys(languageTable) as readonly Language[];
 
-function lines<Code extends string>(all: Readonly<Record<Code, Line<NoInfer<Code>>>>) {
+function defineLanguages<Code extends string>(all: Readonly<Record<Code, LanguageEntry<NoInfer<Code>>>>) {
   return all;
 }
 
 /** Returns the language that a name refers to, or undefined. For example, `zh` and `zh_CN` both give zh-CN. */
 export function parseLanguageName(name: string): Language | undefined {
-  return languages.findLast((language) => languageLines[language].called.test(name));
+  return languages.findLast((language) => languageTable[language].called.test(name));
 }
 
 /** Returns the language of a POSIX locale such as `zh_TW.UTF-8`, or English if it is not supported. */
@@ -49,7 +49,7 @@ export function languageOfLocale(locale: string): Language {
 
 /** Returns the messages that all protocols share, in the given language. */
 export function sharedMessagesOf(language: Language): en.SharedMessages {
-  return speak(language, (code) => languageLines[code].texts, en);
+  return resolveMessages(language, (code) => languageTable[code].texts, en);
 }
 
 /**
@@ -58,19 +58,19 @@ export function sharedMessagesOf(language: Language): en.SharedMessages {
  * @param words one module per language; English is required
  */
 export function createMessageLookup<Texts>(
-  words: { readonly en: Spoken<Texts> } & { readonly [Code in Language]?: Spoken<Texts> },
+  words: { readonly en: MessageModule<Texts> } & { readonly [Code in Language]?: MessageModule<Texts> },
 ): (language: Language) => Texts {
-  return (language) => speak(language, (code) => words[code], words.en);
+  return (language) => resolveMessages(language, (code) => words[code], words.en);
 }
 
-function speak<Texts>(
+function resolveMessages<Texts>(
   language: Language,
-  wordsIn: (code: Language) => Spoken<Texts> | undefined,
-  english: Spoken<Texts>,
+  wordsIn: (code: Language) => MessageModule<Texts> | undefined,
+  english: MessageModule<Texts>,
 ): Texts {
-  const { fallback, script } = languageLines[language];
+  const { fallback, script } = languageTable[language];
   const own = wordsIn(language);
   if (own) return own.texts;
   if (fallback === undefined) return english.texts;
-  return (script && wordsIn(fallback)?.[script]) ?? speak(fallback, wordsIn, english);
+  return (script && wordsIn(fallback)?.[script]) ?? resolveMessages(fallback, wordsIn, english);
 }

@@ -23,19 +23,19 @@ function readingMs({ caption }: Film["scenes"][number]): number {
  * Parses the URL fragment, which stores the current view so that it can be linked:
  * `#show=partition&scene=5&server=4&lang=zh-CN`.
  */
-function fromAddress(): URLSearchParams {
+function readUrlState(): URLSearchParams {
   return new URLSearchParams(location.hash.slice(1));
 }
 
 /** An animation with more steps than this opens at a table of contents, unless the URL names a scene. */
-const mostSteps = 12;
+const maxStepsWithoutContents = 12;
 
 /** The root component: plays an election scene by scene, with lessons and what-if controls. */
 export function Page({ data }: { readonly data: PageData }) {
-  const [language, setLanguage] = useState(fromAddress().get("lang") ?? data.language);
-  const [at, setAt] = useState(Math.max(0, Number(fromAddress().get("scene") ?? 1) - 1));
-  const [server, setServer] = useState<string | undefined>(fromAddress().get("server") ?? undefined);
-  const [isListed, setListed] = useState(!fromAddress().has("scene"));
+  const [language, setLanguage] = useState(readUrlState().get("lang") ?? data.language);
+  const [at, setAt] = useState(Math.max(0, Number(readUrlState().get("scene") ?? 1) - 1));
+  const [server, setServer] = useState<string | undefined>(readUrlState().get("server") ?? undefined);
+  const [isListed, setListed] = useState(!readUrlState().has("scene"));
   const [isPlaying, setPlaying] = useState(false);
   const [isAsking, setAsking] = useState(false);
   /** The index of the scene at which a quiz question is open, or -1. */
@@ -46,7 +46,7 @@ export function Page({ data }: { readonly data: PageData }) {
   );
   const [changes, setChanges] = useState<readonly Change[]>([]);
   const [shown, setShown] = useState(() => firstShown(data));
-  const [part, setPart] = useState<"text" | "film" | "questions">(fromAddress().has("scene") ? "film" : "text");
+  const [part, setPart] = useState<"text" | "film" | "questions">(readUrlState().has("scene") ? "film" : "text");
   const { width, height } = useSize();
 
   const lesson = typeof shown === "number" ? (data.lessons?.[language] ?? [])[shown - 1] : undefined;
@@ -94,7 +94,7 @@ export function Page({ data }: { readonly data: PageData }) {
   const begins = (film?.scenes ?? []).flatMap(({ begins: label }, number) =>
     label === undefined ? [] : [{ label, number }],
   );
-  const hasContents = isListed && begins.length > mostSteps && !lesson;
+  const hasContents = isListed && begins.length > maxStepsWithoutContents && !lesson;
 
   useEffect(() => {
     if (hasContents) return;
@@ -259,7 +259,7 @@ export function Page({ data }: { readonly data: PageData }) {
 
 /** Returns the scenario or lesson to open: the one in the URL, or else the page's default. */
 function firstShown({ scenarios, lessons, lesson }: PageData): string | number | undefined {
-  const named = fromAddress().get("show") ?? "";
+  const named = readUrlState().get("show") ?? "";
   if (scenarios?.some(({ name }) => name === named)) return named;
   const [all = []] = Object.values(lessons ?? {});
   return all[Number(named) - 1] ? Number(named) : (lesson ?? scenarios?.[0]?.name);

@@ -9,7 +9,7 @@ export interface Question {
 }
 
 /** Maximum number of choices in a question. */
-const mostChoices = 5;
+const maxChoices = 5;
 
 /** Creates a question about the next scene, or returns undefined if that scene has nothing to predict. */
 export function createSceneQuestion(
@@ -24,12 +24,12 @@ export function createSceneQuestion(
   if (!next || !message || name === undefined || message.kind === "sent") return undefined;
   if (message.kind === "counted") {
     const able = film.columns.filter((_, column) => next.cells[column]?.text === next.cells[about]?.text);
-    return able.length > 1 ? { text: words.askLeader, choices: able.slice(0, mostChoices), answer: name } : undefined;
+    return able.length > 1 ? { text: words.askLeader, choices: able.slice(0, maxChoices), answer: name } : undefined;
   }
   const [own, answer] = [scene.cells[about]?.text, next.cells[about]?.text];
   if (own === undefined || answer === undefined) return undefined;
   const votes = message.from.map((column) => scene.cells[column]?.text ?? message.text);
   const choices = [...new Set([own, ...votes, message.text, answer])].sort();
   const text = words.askVote.replace("{name}", name).replace("{own}", own).replace("{vote}", message.text);
-  return choices.length > 1 && choices.length <= mostChoices ? { text, choices, answer } : undefined;
+  return choices.length > 1 && choices.length <= maxChoices ? { text, choices, answer } : undefined;
 }

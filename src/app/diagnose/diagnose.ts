@@ -103,7 +103,7 @@ async function diagnoseFiles(
     if (warning.kind === "excerpt") excerpts.add(warning.file);
     if (warning.kind === "broken-archive") cut.add(warning.file);
     if (warning.kind === "nothing") silent.add(warning.file);
-    else if (!isFound(warning)) notes.warn(warning);
+    else if (!duplicatesFinding(warning)) notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
   const { sources, inputFiles, pods, withInputs, faults, dataFileErrors, unusable } = await classifyFiles(
@@ -129,9 +129,9 @@ async function diagnoseFiles(
   );
   const isOver = ({ ms }: { readonly ms: number }) => since !== undefined && isBefore(ms, since, zone);
   const isLater = (ms: number) => until !== undefined && !isBefore(ms, until, zone);
-  const isTold = ({ kind, last }: Finding, lasts: () => boolean) =>
+  const isReported = ({ kind, last }: Finding, lasts: () => boolean) =>
     !ignored.has(kind) && (!(last?.ms && isOver({ ms: last.ms })) || lasts());
-  const chosen = new Chosen((ms) => !isOver({ ms }) && !isLater(ms));
+  const chosen = new PeriodCheck((ms) => !isOver({ ms }) && !isLater(ms));
   const diagnoses: Diagnosis[] = [];
   for (const [at, logs] of ensembles.entries()) {
     const diagnoser = diagnosers[at] as Collector;
@@ -139,7 +139,7 @@ async function diagnoseFiles(
     const own = new Set(logs.known.files);
     const tally = new ReplayTally(({ start, end }) => !(end && isOver(end)) && !isLater(start.ms));
     await readElections(logs, tally, ({ record, claimant }) => {
-      const shown = byOneClock(record, skew);
+      const shown = correctSkew(record, skew);
       chosen.add(shown);
       if (!isLater(shown.ms)) diagnoser.add(shown, claimant > 0);
     });
@@ -151,8 +151,8 @@ async function diagnoseFiles(
       if (!silent.has(file)) {
         if (until !== undefined) continue;
         await diagnoser.addTail(file, tail, zone, cut.has(file));
-        const beside = readClientLog(file, keepClientLines(tail.text), tail.isWhole);
-        if (beside && beside.trouble !== "none") diagnoser.addClient(beside);
+        const clientLog = readClientLog(file, keepClientLines(tail.text), tail.isWhole);
+        if (clientLog && clientLog.trouble !== "none") diagnoser.addClient(clientLog);
         continue;
       }
       const client = readClientLog(file, tail.text, tail.isWhole);
@@ -162,10 +162,10 @@ async function diagnoseFiles(
         others.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
     }
     chosen.end(diagnoser.endMs);
-    diagnoses.push(diagnoser.diagnose(tally.elections, isTold));
+    diagnoses.push(diagnoser.diagnose(tally.elections, isReported));
   }
   chosen.check();
-  const groups = hasStream ? undefined : groupsIn(diagnoses, files);
+  const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);
   if (groups) {
     // The files turned out to belong to several ensembles, which their first records did not show. Diagnose each group
     // again.
@@ -180,7 +180,11 @@ async function diagnoseFiles(
     diagnoses,
     ensembles.map(({ known }) => known.files),
   );
-  if (dataFileErrors.length > 0 && diagnosis.findings.length === 0 && isDataAlone(diagnosis, dataFileErrors.length))
+  if (
+    dataFileErrors.length > 0 &&
+    diagnosis.findings.length === 0 &&
+    hasOnlyDataFiles(diagnosis, dataFileErrors.length)
+  )
     return {
       diagnosis: { ...diagnosis, looked: { ...diagnosis.looked, dataFiles: 0 } },
       others: [...others, ...dataFileErrors],
@@ -195,7 +199,7 @@ async function diagnoseFiles(
     return name === undefined ? ["notLog"] : ["unfilledVariable", name];
   };
   return {
-    diagnosis: withUnread(diagnosis, others),
+    diagnosis: doubtIfFilesUnread(diagnosis, others),
     others: [...others, ...Array.from(idle, (file) => ({ file, fault: faultOf(file) }))],
     faults,
   };
@@ -210,7 +214,7 @@ async function readScenario(text: string, file: string): Promise<unknown> {
  * Changes a healthy verdict to undecided if it rests on neither logs nor status output, and some files were not
  * understood.
  */
-function withUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
+function doubtIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
   const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
   if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0 || files.length === 0) return diagnosis;
@@ -225,7 +229,7 @@ function hasNoDiagnosableInput({
 }
 
 /** Returns whether the input consists only of `count` snapshots and transaction logs, without even the epoch files. */
-function isDataAlone({ looked }: Diagnosis, count: number): boolean {
+function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
@@ -233,7 +237,7 @@ function isDataAlone({ looked }: Diagnosis, count: number): boolean {
  * Returns the files grouped by ensemble if the verdict is undecided because they mix several ensembles. Returns
  * undefined otherwise, and for standard input, which cannot be read again.
  */
-function groupsIn([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
+function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
   const { verdict } = first;
   const groups = verdict.kind === "undecided" && verdict.doubt.why === "mixed" ? verdict.doubt.groups : undefined;
@@ -244,7 +248,7 @@ function groupsIn([first, ...more]: readonly Diagnosis[], files: readonly string
 }
 
 /** Checks that the logs overlap the period selected by `--since` and `--until`. */
-class Chosen {
+class PeriodCheck {
   readonly #isIn: (ms: number) => boolean;
   #isAny = false;
   #first: LogRecord | undefined;
@@ -273,12 +277,12 @@ class Chosen {
 }
 
 /** Returns the record with its timestamp corrected for its server's clock skew. */
-function byOneClock(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
+function correctSkew(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
   const aheadMs = skew.get(record.sid) ?? 0;
   return aheadMs === 0 ? record : { ...record, ms: record.ms - aheadMs };
 }
 
 /** Returns whether a warning duplicates a finding of the diagnosis, so that it need not be printed. */
-function isFound({ kind }: LogWarning): boolean {
+function duplicatesFinding({ kind }: LogWarning): boolean {
   return kind === "same-server";
 }

@@ -64,7 +64,7 @@ export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseS
 }
 
 /** Number of bytes that are read to detect a file's type. */
-const fewBytes = 1 << 13;
+const sniffBytes = 1 << 13;
 
 /**
  * Detects a file's archive type from its first bytes. If the input is a pipe and not an archive, the returned `io`
@@ -80,15 +80,15 @@ export async function sniffArchive(
 }> {
   const raw = io.raw(file);
   if (raw.length !== undefined) {
-    for await (const head of withMinFirstChunk(raw.part(0, fewBytes), fewBytes)) {
+    for await (const head of withMinFirstChunk(raw.part(0, sniffBytes), sniffBytes)) {
       const changes = detectTtyChanges(head, raw.length);
       if (!changes) return { kind: await archiveKindOf(head), raw, io };
-      for await (const before of withMinFirstChunk(undoTtyChanges(raw.part(0, fewBytes), changes), fewBytes))
+      for await (const before of withMinFirstChunk(undoTtyChanges(raw.part(0, sniffBytes), changes), sniffBytes))
         return { kind: await archiveKindOf(before), raw: undoTtyChanges(raw.part(0), changes), io };
     }
     return { kind: undefined, raw, io };
   }
-  const { head, all } = await headOf(raw.part(0));
+  const { head, all } = await peekStream(raw.part(0));
   const kind = await archiveKindOf(head);
   if (kind) return { kind, raw: all, io };
   const bytes = () => guardAgainstBinary(gunzipBounded(file, all));
@@ -107,11 +107,11 @@ export async function sniffArchive(
  * Peeks at the start of a pipe, and returns it with a stream of all the bytes. For text, it waits only for the first
  * line.
  */
-async function headOf(pieces: AsyncIterable<Uint8Array>) {
+async function peekStream(pieces: AsyncIterable<Uint8Array>) {
   const rest = pieces[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   let head = Buffer.alloc(0);
-  while (head.length < fewBytes && (isCompressed(head) || !head.includes("\n"))) {
+  while (head.length < sniffBytes && (isCompressed(head) || !head.includes("\n"))) {
     const next = await rest.next();
     if (next.done) break;
     first.push(new Uint8Array(next.value));

@@ -10,7 +10,7 @@ import { findFilesRecursively, isLog, isSampleName } from "./find-logs.ts";
 import type { Io } from "./io.ts";
 
 /** Length of the prefix that identifies a log, in UTF-16 code units: enough for a timestamp and the first message. */
-const fewUnits = 200;
+const logPrefixLength = 200;
 
 interface Log {
   readonly path: string;
@@ -32,7 +32,7 @@ export class ArchiveDuplicateFinder {
       const beginning = () => io.beginning(path);
       if (isLog(path, beginning)) {
         const begin = beginning();
-        this.#logs.push({ path, begin: begin.slice(0, fewUnits) });
+        this.#logs.push({ path, begin: begin.slice(0, logPrefixLength) });
         this.#servers.add(serverOf(begin));
       } else if (isConfig(path, beginning)) {
         const sid = sidFromName(path, false);

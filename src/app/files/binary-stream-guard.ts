@@ -5,7 +5,7 @@ import { NotTextError } from "./io.ts";
  * Number of bytes to read from a stream before giving up on finding text. It is large because a truncated log can start
  * with zeros.
  */
-export const patience = 64 << 20;
+export const maxBytesWithoutText = 64 << 20;
 
 /**
  * Passes through the bytes of a stream that may never end, such as a device or a pipe.
@@ -18,7 +18,7 @@ export async function* guardAgainstBinary(pieces: AsyncIterable<Uint8Array>): As
   for await (const piece of pieces) {
     isText ||= looksLikeText(piece);
     read += piece.length;
-    if (!isText && read > patience) throw new NotTextError();
+    if (!isText && read > maxBytesWithoutText) throw new NotTextError();
     yield piece;
   }
 }

@@ -23,15 +23,15 @@ export type CompanionFileFilter = (name: string, beginning: () => string) => boo
  *
  * @throws InputError if an argument is a URL, a directory without logs, or a likely typo
  */
-export function findLogs(args: readonly string[], io: Io, isBeside: CompanionFileFilter = () => false): string[] {
+export function findLogs(args: readonly string[], io: Io, isCompanion: CompanionFileFilter = () => false): string[] {
   const files = new Map<string, string>();
   for (const arg of args) {
     const address = urlErrorCode(arg);
     if (address && !io.find(arg)) throw new InputError([{ file: arg, fault: address }]);
-    const found = guarded(arg, () => filesOf(arg, io, isBeside));
+    const found = withFileError(arg, () => filesOf(arg, io, isCompanion));
     if (found.length === 0) throw new InputError([{ file: arg, fault: ["noLogFiles"] }]);
     for (const file of found) {
-      const id = file === "-" ? file : guarded(file, () => io.realPath(file));
+      const id = file === "-" ? file : withFileError(file, () => io.realPath(file));
       if (!files.has(id)) files.set(id, file);
     }
   }
@@ -42,20 +42,23 @@ export function findLogs(args: readonly string[], io: Io, isBeside: CompanionFil
 export function findLogsCollectingErrors(
   args: readonly string[],
   io: Io,
-  isBeside: CompanionFileFilter = () => false,
+  isCompanion: CompanionFileFilter = () => false,
 ): { readonly files: readonly string[]; readonly faults: readonly LocatedError[] } {
   const faults: LocatedError[] = [];
   const found = new Map<string, string[]>();
   for (const arg of args) {
     try {
-      found.set(arg, findLogs([arg], io, isBeside));
+      found.set(arg, findLogs([arg], io, isCompanion));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
     }
   }
   // Only several arguments can name a file twice, so one directory need not be searched again.
-  return { files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isBeside), faults };
+  return {
+    files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
+    faults,
+  };
 }
 
 /** Returns whether a file is a server log, judging by its name or its first bytes. */
@@ -114,7 +117,7 @@ function isPackedLogs(name: string): boolean {
   );
 }
 
-function filesOf(named: string, io: Io, isBeside: CompanionFileFilter): string[] {
+function filesOf(named: string, io: Io, isCompanion: CompanionFileFilter): string[] {
   if (named === "-" && io.archive?.(named) !== "open") return [named];
   const arg = toForwardSlashes(named, io);
   const found = io.find(arg);
@@ -124,7 +127,7 @@ function filesOf(named: string, io: Io, isBeside: CompanionFileFilter): string[]
       const beginning = () => io.beginning(path);
       const isOne = isLog(path, beginning);
       hasLog ||= isOne;
-      return isOne || io.archive?.(path) === "closed" || isPackedLogs(name) || isBeside(name, beginning);
+      return isOne || io.archive?.(path) === "closed" || isPackedLogs(name) || isCompanion(name, beginning);
     });
     const inUse = all.filter((file) => !isSampleName(file));
     const taken = inUse.length > 0 ? inUse : all;
@@ -139,28 +142,28 @@ function filesOf(named: string, io: Io, isBeside: CompanionFileFilter): string[]
   }
   if (found === "file") return [arg];
   if (!/[*?]/.test(arg)) {
-    const near = nameNear(arg, io);
+    const near = findSimilarName(arg, io);
     if (near !== undefined) throw new InputError([{ file: arg, fault: ["noFileNear", near] }]);
     return [arg];
   }
   const matching = findMatchingFiles(arg, io);
   if (matching.length === 0) return [arg];
-  return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isBeside) : [file]));
+  return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isCompanion) : [file]));
 }
 
 /** Returns the files that match a glob pattern. */
 export function findMatchingFiles(pattern: string, io: Io): string[] {
-  return fitting(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
+  return expandGlob(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
 }
 
 /** Suggests a similar name from the same folder for a file that does not exist. */
-function nameNear(file: string, io: Io): string | undefined {
+function findSimilarName(file: string, io: Io): string | undefined {
   const [, folder = "", name = ""] = /^(.*\/)?([^/]+)\/?$/.exec(file) ?? [];
-  const beside = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
-  if (io.find(beside) !== "directory") return undefined;
+  const parent = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
+  if (io.find(parent) !== "directory") return undefined;
   // Do not suggest a name that differs only in digits, because it belongs to another server.
   const alike = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
-  const names = entries(beside, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
+  const names = entries(parent, io).flatMap((entry) => (alike(entry.name) ? [] : entry.name));
   const near = findClosestWord(name, names);
   return near === undefined ? undefined : quote(`${folder}${near}`);
 }
@@ -172,34 +175,36 @@ export function findFilesRecursively(
   isWanted: (name: string, path: string) => boolean,
 ): string[] {
   return entries(directory, io).flatMap(({ name, kind }) => {
-    const path = inside(directory, name);
+    const path = joinPath(directory, name);
     if (kind === "directory") return findFilesRecursively(path, io, isWanted);
     return isWanted(name, path) ? [path] : [];
   });
 }
 
 /** Returns the files below a directory ("" for the current one) that match the remaining segments of a glob pattern. */
-function fitting(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
+function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
   if (!/[*?]/.test(segment)) {
-    const path = inside(directory, segment);
+    const path = joinPath(directory, segment);
     if (rest.length === 0) return io.find(path) === "file" || io.archive?.(path) === "open" ? [path] : [];
-    return io.find(path) === "directory" ? fitting(path, rest, io) : [];
+    return io.find(path) === "directory" ? expandGlob(path, rest, io) : [];
   }
   const among = entries(directory === "" ? "." : directory, io);
   if (segment === "**") {
     const deeper = among.filter(({ kind }) => kind === "directory");
-    const here = rest.length > 0 ? fitting(directory, rest, io) : fitting(directory, ["*"], io);
-    return [...here, ...deeper.flatMap(({ name }) => fitting(inside(directory, name), ["**", ...rest], io))];
+    const here = rest.length > 0 ? expandGlob(directory, rest, io) : expandGlob(directory, ["*"], io);
+    return [...here, ...deeper.flatMap(({ name }) => expandGlob(joinPath(directory, name), ["**", ...rest], io))];
   }
-  const fits = matcher(segment);
+  const fits = globToRegExp(segment);
   const isWanted = ({ name, kind }: (typeof among)[number]) =>
-    rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(inside(directory, name)) === "open";
+    rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(joinPath(directory, name)) === "open";
   return among
     .filter((entry) => fits.test(entry.name) && isWanted(entry))
-    .flatMap(({ name }) => (rest.length > 0 ? fitting(inside(directory, name), rest, io) : [inside(directory, name)]));
+    .flatMap(({ name }) =>
+      rest.length > 0 ? expandGlob(joinPath(directory, name), rest, io) : [joinPath(directory, name)],
+    );
 }
 
-function matcher(segment: string): RegExp {
+function globToRegExp(segment: string): RegExp {
   const literal = segment.replace(/[.+^${}()|[\]\\]/g, "\\$&");
   return new RegExp(`^${literal.replace(/\*+/g, ".*").replace(/\?/g, ".")}$`, "su");
 }
@@ -209,11 +214,11 @@ function entries(directory: string, io: Io): ReturnType<Io["list"]> {
   return visible.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function inside(directory: string, name: string): string {
+function joinPath(directory: string, name: string): string {
   return directory === "" || directory.endsWith("/") ? `${directory}${name}` : `${directory}/${name}`;
 }
 
-function guarded<T>(file: string, look: () => T): T {
+function withFileError<T>(file: string, look: () => T): T {
   try {
     return look();
   } catch (error) {

@@ -35,7 +35,7 @@ export async function mountArchives(names: readonly string[], given: Io, warn: W
   const archives: Archives = new Map();
   const room = new MemoryBudget();
   let io = given;
-  let beside: ArchiveDuplicateFinder | undefined;
+  let duplicates: ArchiveDuplicateFinder | undefined;
   const { named, found } = findArchiveCandidates(names, given);
   for (const file of new Set([...named, ...found])) {
     try {
@@ -47,29 +47,29 @@ export async function mountArchives(names: readonly string[], given: Io, warn: W
       if (begin.kind) {
         const { openArchive } = await import("../../archives/open.ts");
         const { contents, isBroken } = await openArchive(file, begin.raw, begin.kind, room);
-        if (!names.includes(file) && isProgram(contents)) continue;
-        if (isBroken) tellBroken(file, contents, warn);
+        if (!names.includes(file) && isDistribution(contents)) continue;
+        if (isBroken) handleBrokenArchive(file, contents, warn);
         if (!named.has(file)) {
-          beside ??= new ArchiveDuplicateFinder(names, given);
-          const { copies, older } = beside.repeatedIn(file, contents);
+          duplicates ??= new ArchiveDuplicateFinder(names, given);
+          const { copies, older } = duplicates.repeatedIn(file, contents);
           if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
           contents.remove([...copies, ...older]);
         }
         archives.set(file, contents);
-        await openWithin(file, contents, archives, room, warn);
+        await mountNestedArchives(file, contents, archives, room, warn);
       } else if (isArchiveName(file)) archives.set(file, "file");
     } catch (error) {
       archives.set(file, error instanceof InputError ? error : fileError(file, error));
     }
   }
-  return archives.size === 0 ? io : { ...io, ...filesWith(archives, io) };
+  return archives.size === 0 ? io : { ...io, ...createArchiveIo(archives, io) };
 }
 
 /**
  * Mounts the archives inside an archive, such as one per server. Deeper nesting is reported as an error when it is
  * read.
  */
-async function openWithin(
+async function mountNestedArchives(
   outer: string,
   outside: Archive,
   archives: Archives,
@@ -83,8 +83,8 @@ async function openWithin(
     if (!kind) continue;
     try {
       const { contents, isBroken } = await openArchive(file, outside.bytes(path), kind, room, outside.command);
-      if (isBroken) tellBroken(file, contents, warn);
-      if (isProgram(contents)) outside.remove([path]);
+      if (isBroken) handleBrokenArchive(file, contents, warn);
+      if (isDistribution(contents)) outside.remove([path]);
       else archives.set(file, contents);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -92,7 +92,7 @@ async function openWithin(
   }
 }
 
-function tellBroken(file: string, contents: Archive, warn: Warn): void {
+function handleBrokenArchive(file: string, contents: Archive, warn: Warn): void {
   warn({ file, kind: "broken-archive", args: [] });
   // Keep truncated logs, but drop other truncated files, because half a configuration is misleading.
   contents.remove(contents.cut.filter((path) => !isLog(path, () => contents.beginning(path))));
@@ -101,7 +101,7 @@ function tellBroken(file: string, contents: Archive, warn: Warn): void {
 /**
  * Returns whether an archive is a software distribution, such as ZooKeeper's own, with no zoo.cfg, myid or log in it.
  */
-function isProgram(contents: Archive): boolean {
+function isDistribution(contents: Archive): boolean {
   const { paths } = contents;
   if (!paths.some((path) => /\.jar$|(?:^|\/)zoo_sample\.cfg$/.test(path))) return false;
   return !paths.some((path) => {
@@ -110,7 +110,7 @@ function isProgram(contents: Archive): boolean {
 }
 
 /** Returns replacements for the file methods of `Io` that also work inside the archives. */
-function filesWith(archives: Archives, io: Io): Partial<Io> {
+function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
   /** Splits a path into the archive that contains it and the path inside that archive. */
   const placeOf = (path: string) => {
     const plain = stripTrailingSlash(path);
@@ -127,7 +127,7 @@ function filesWith(archives: Archives, io: Io): Partial<Io> {
     const place = placeOf(path);
     if (!place) return path === "-" ? io.stdinBytes() : io.readBytes(path);
     const { archive, inner } = place;
-    return archive instanceof InputError ? refused(archive) : archive.read(inner, path);
+    return archive instanceof InputError ? throwOnRead(archive) : archive.read(inner, path);
   };
   return {
     archive: (path) => {
@@ -164,6 +164,6 @@ function filesWith(archives: Archives, io: Io): Partial<Io> {
 }
 
 // biome-ignore lint/correctness/useYield: it throws where a stream of bytes would begin
-async function* refused(error: InputError): AsyncGenerator<Uint8Array> {
+async function* throwOnRead(error: InputError): AsyncGenerator<Uint8Array> {
   throw error;
 }

@@ -30,7 +30,7 @@ export async function detectTrace(
   }
   return {
     isTrace: startsLikeTrace(head),
-    text: joined(head, chunks),
+    text: prepend(head, chunks),
   };
 }
 
@@ -60,7 +60,7 @@ export async function openTrace(
     for (let next = await batches.next(); !next.done; next = await batches.next()) {
       const [first] = next.value;
       if (!first || !isHeader(first.line)) continue;
-      return { kind: "trace", name, protocol: first.line.protocol, lines: joined(next.value, batches) };
+      return { kind: "trace", name, protocol: first.line.protocol, lines: prepend(next.value, batches) };
     }
   } catch (error) {
     throw addFileToError(name, error);
@@ -68,7 +68,7 @@ export async function openTrace(
   throw new Error("a trace was read to its end without a header");
 }
 
-async function* joined<T>(head: T, rest: AsyncIterator<T>): AsyncGenerator<T> {
+async function* prepend<T>(head: T, rest: AsyncIterator<T>): AsyncGenerator<T> {
   try {
     yield head;
     for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;

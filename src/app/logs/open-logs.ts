@@ -114,13 +114,13 @@ export async function openEnsembles(
     );
     return reading.keepsUnnamed
       ? records
-      : withNames(filterDepartureRecords(dropDuplicateStarts(records)), source.file, reading.warn);
+      : dropUnknownServers(filterDepartureRecords(dropDuplicateStarts(records)), source.file, reading.warn);
   });
   const timeline = new Timeline(logs, reading.warn);
   const records = await timeline.open();
   // A single file is always treated as one ensemble.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
-  if (!groups) return [opened(timeline, records, files, knownOf(0, [files], undefined))];
+  if (!groups) return [buildOpenLogs(timeline, records, files, knownOf(0, [files], undefined))];
   const placeOf = (file: string) => {
     const known = groups.findIndex((group) => group.includes(file));
     return known < 0 ? (findClosestGroup(file, groups) ?? 0) : known;
@@ -131,12 +131,12 @@ export async function openEnsembles(
       const part = timeline.part(group.map((file) => files.indexOf(file)));
       const first = await part.open();
       const others = records.filter(({ file }) => !group.includes(file));
-      return opened(part, first, group, knownOf(at, all, { own: first, others }));
+      return buildOpenLogs(part, first, group, knownOf(at, all, { own: first, others }));
     }),
   );
 }
 
-function opened(
+function buildOpenLogs(
   timeline: Timeline,
   records: readonly LogRecord[],
   files: readonly string[],
@@ -151,31 +151,31 @@ function opened(
     skew: timeline.skew,
     timing,
   };
-  const alone = members.hasAny ? [] : records.filter(({ entry }) => isAlone(entry));
-  return { timeline, known, waits: waitsOf(records), logged: members.logged, alone };
+  const alone = members.hasAny ? [] : records.filter(({ entry }) => isStandalone(entry));
+  return { timeline, known, waits: findElectionTimeouts(records), logged: members.logged, alone };
 }
 
 /** Drops the records whose server is unknown, and warns about them. Records about standalone mode are kept. */
-async function* withNames(
+async function* dropUnknownServers(
   batches: AsyncGenerator<LogRecord[]>,
   file: string,
   warn: ReadOptions["warn"],
 ): AsyncGenerator<LogRecord[]> {
   let dropped = 0;
   for await (const records of batches) {
-    const kept = records.filter(({ sid, entry }) => sid !== unknownSid || isAlone(entry));
+    const kept = records.filter(({ sid, entry }) => sid !== unknownSid || isStandalone(entry));
     dropped += records.length - kept.length;
     if (kept.length > 0 || records.length === 0) yield kept;
   }
   if (dropped > 0) warn({ file, kind: "no-server", args: [dropped] });
 }
 
-function isAlone(entry: LogRecord["entry"]): boolean {
+function isStandalone(entry: LogRecord["entry"]): boolean {
   return entry.kind === "failure" && entry.signature === "stand-alone";
 }
 
 /** Returns the election timeouts that the servers logged, or else ZooKeeper's defaults. */
-function waitsOf(records: readonly LogRecord[]): ElectionTimeouts {
+function findElectionTimeouts(records: readonly LogRecord[]): ElectionTimeouts {
   const { minNotificationInterval, maxNotificationInterval, finalizeWait } = defaultTiming;
   const waits = { minNotificationInterval, maxNotificationInterval, finalizeWait };
   for (const { entry } of records) {

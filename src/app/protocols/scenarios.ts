@@ -63,20 +63,20 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
 }
 
 /** Binds the last parameter of a function from `scenario/` to the extensions of all registered protocols. */
-function known<Arguments extends unknown[], Result>(
+function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {
   return (...given) => read(...given, protocolExtensions);
 }
 
-export const normalize = known(normalizing.normalize);
-export const normalizeForAnyProtocol = known(normalizing.normalizeForAnyProtocol);
-export const checkProtocolSupport = known(normalizing.checkProtocolSupport);
-export const applyChanges = known(changes.applyChanges);
-export const applySettings = known(settings.applySettings);
-export const findProtocolSettings = known(settings.findProtocolSettings);
-export const findIgnoredFields = known(ignored.findIgnoredFields);
-export const resolveProtocolOptions = known(protocol.resolveProtocolOptions);
+export const normalize = withExtensions(normalizing.normalize);
+export const normalizeForAnyProtocol = withExtensions(normalizing.normalizeForAnyProtocol);
+export const checkProtocolSupport = withExtensions(normalizing.checkProtocolSupport);
+export const applyChanges = withExtensions(changes.applyChanges);
+export const applySettings = withExtensions(settings.applySettings);
+export const findProtocolSettings = withExtensions(settings.findProtocolSettings);
+export const findIgnoredFields = withExtensions(ignored.findIgnoredFields);
+export const resolveProtocolOptions = withExtensions(protocol.resolveProtocolOptions);
 
 /** The values of `--protocol` and `--set`. */
 export interface ProtocolOptions {

@@ -25,7 +25,7 @@ export async function loadPageRenderer(): Promise<PageRenderer> {
 }
 
 /** Page data longer than this many characters is compressed. */
-const longData = 60_000;
+const maxPlainDataLength = 60_000;
 
 interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
   /** Compresses a string with gzip and returns it as base64. */
@@ -39,7 +39,7 @@ function pageHtml(
   const words = Object.fromEntries(languages.map((code) => [code, pageMessagesOf(code)]));
   const data: PageData = { language, films, words, ...more };
   const text = JSON.stringify(data);
-  const isLong = text.length > longData;
+  const isLong = text.length > maxPlainDataLength;
   const canRun = more.description !== undefined || more.scenarios !== undefined;
   const title = films[language]?.title ?? "zk-elect";
   // The content security policy blocks all network access, whatever the trace contains.
@@ -55,14 +55,14 @@ function pageHtml(
 </head>
 <body>
 <div id="page"><noscript>${escapeXml(films[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
-<script type="application/json" id="data"${isLong ? " data-packed" : ""}>${isLong ? pack(text) : inScript(text)}</script>
-${canRun ? `<script>${inScript(engine)}</script>\n` : ""}<script>${inScript(player)}</script>
+<script type="application/json" id="data"${isLong ? " data-packed" : ""}>${isLong ? pack(text) : escapeScript(text)}</script>
+${canRun ? `<script>${escapeScript(engine)}</script>\n` : ""}<script>${escapeScript(player)}</script>
 </body>
 </html>
 `;
 }
 
 /** Escapes a string so that it cannot close or break the `<script>` element that contains it. */
-function inScript(text: string): string {
+function escapeScript(text: string): string {
   return text.replace(/<(?=\/|!--|script)/gi, "\\u003c");
 }

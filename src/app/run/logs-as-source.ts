@@ -65,9 +65,9 @@ export async function openLogsAsSource(
   listener.end();
   if (shown < elections) listener.notify({ kind: "last-election-only", elections });
   const name = names.join(" ");
-  return { source: { kind: "trace", name, protocol: "zookeeper", lines: placed(lines) } };
+  return { source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines) } };
 }
 
-async function* placed(lines: readonly AnyLine[]) {
+async function* numberLines(lines: readonly AnyLine[]) {
   yield lines.map((line, at) => ({ line, place: at + 1 }));
 }

@@ -24,7 +24,7 @@ export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
-interface Narrowed {
+interface QuestionFilter {
   /** Keep only questions of these kinds. */
   readonly kinds?: readonly Question["kind"][];
   /** Keep only questions that offer this mistake as a choice. */
@@ -51,7 +51,7 @@ export async function createQuiz(
   most: number,
   { language, ascii }: { readonly language: Language; readonly ascii: boolean },
   election: readonly string[] | undefined,
-  { kinds, mistake, asked }: Narrowed = {},
+  { kinds, mistake, asked }: QuestionFilter = {},
 ): Promise<Quiz> {
   const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
   if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
@@ -67,7 +67,7 @@ export async function createQuiz(
 }
 
 /** Maximum number of questions per random election. More would be repetitive. */
-const mostOfOne = 2;
+const maxPerElection = 2;
 
 /** Yields an endless series of questions about random elections. The same seed gives the same series. */
 export async function* generateRandomQuiz(
@@ -80,7 +80,7 @@ export async function* generateRandomQuiz(
     const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
     const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },
-      mostOfOne,
+      maxPerElection,
       look,
       flagsToArgv(flags, {}),
       {

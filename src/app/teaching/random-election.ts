@@ -2,7 +2,7 @@ import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
 
 /** The number of distinct zxids to choose from. It is small so that ties are common. */
-const writesApart = 3;
+const distinctZxids = 3;
 
 /**
  * Generates a random scenario for a quiz, with varying zxids and sometimes varying epochs. Either a leader fails, or
@@ -24,12 +24,12 @@ export function generateRandomElection(seed: number): ScenarioFlags {
   const count = hasEpochs ? among([3, 4]) : among([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + below(90);
-  const zxids = sids.map(() => lowest + below(writesApart));
+  const zxids = sids.map(() => lowest + below(distinctZxids));
   const servers = String(count);
   if (!hasEpochs && next() < 0.6) {
     const leader = among(sids);
     // An established leader always has the newest zxid.
-    zxids[leader - 1] = lowest + writesApart - 1;
+    zxids[leader - 1] = lowest + distinctZxids - 1;
     const others = shuffled(sids.filter((sid) => sid !== leader));
     const failed = [leader, ...others.slice(0, below(count > 3 ? 2 : 1))].sort((a, b) => a - b);
     return {

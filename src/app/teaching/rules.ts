@@ -39,7 +39,7 @@ export interface RulesDocument extends Partial<RulesData> {
   readonly source?: ReturnType<typeof buildSourceTourData>;
 }
 
-interface Told {
+interface RulesOutput {
   readonly blocks: readonly Block[];
   readonly data: Omit<RulesDocument, "type" | "version" | "language">;
 }
@@ -55,7 +55,7 @@ export function formatRules(
   language: Language,
   style: () => Style,
 ): string {
-  const { blocks, data } = told(subject, language);
+  const { blocks, data } = buildRulesOutput(subject, language);
   if (format === "json" || format === "document") {
     const document: RulesDocument = { type: "rules", version: 1, language, ...data };
     return `${JSON.stringify(format === "json" ? omitTypeAndVersion(document) : document, undefined, 2)}\n`;
@@ -63,7 +63,7 @@ export function formatRules(
   return renderBlocks(blocks, format, style());
 }
 
-function told(subject: RulesSubject, language: Language): Told {
+function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutput {
   const rules = rulesMessagesOf(language);
   if (subject === "page") return { blocks: renderRulesPage(rules), data: buildRulesData(rules) };
   if (subject === "source") {
@@ -74,7 +74,7 @@ function told(subject: RulesSubject, language: Language): Told {
 }
 
 /** Builds the list of all misunderstandings, starting with those on the overview page. */
-function allMyths(language: Language): Told {
+function allMyths(language: Language): RulesOutput {
   const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
   const common = buildRulesData(rules).misunderstandings;
   const entries = listMyths(texts);

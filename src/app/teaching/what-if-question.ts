@@ -23,8 +23,8 @@ export interface WhatIfAttempt {
 type Tools = Pick<ExplainTools, "style">;
 
 /** Maximum number of servers to try. Each try simulates the election about ten times. */
-const mostRivals = 3;
-const mostServers = 50;
+const maxRivals = 3;
+const maxServers = 50;
 
 /**
  * Creates a question about the losing server with the highest sid that a single change makes the leader, if one is
@@ -35,9 +35,9 @@ export async function createWhatIfQuestion(
   leader: number | null,
   tools: Tools,
 ): Promise<WhatIfQuestion | undefined> {
-  if (cluster.servers.length > mostServers) return undefined;
+  if (cluster.servers.length > maxServers) return undefined;
   const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
-  for (const { sid } of rivals.reverse().slice(0, mostRivals)) {
+  for (const { sid } of rivals.reverse().slice(0, maxRivals)) {
     const { whyNot } = (await ask(cluster, { whyNot: sid }, tools)) as {
       whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
     };

@@ -78,7 +78,7 @@ async function run(
   let comparison: ReturnType<typeof compareProtocols>;
   try {
     comparison = compareProtocols(systems, cluster, options.runs, (name, done) =>
-      progress.tell(() => running(name, done, options.runs ?? 1)),
+      progress.update(() => running(name, done, options.runs ?? 1)),
     );
   } finally {
     progress.clear();

@@ -1,26 +1,26 @@
 /** Tunes V8's garbage collector while long logs are read. By default, V8 uses twice the memory and is no faster. */
 
 /** Total input size, in bytes, above which the tuning starts. Smaller input needs little memory anyway. */
-const manyBytes = 4 << 20;
+const tuningThresholdBytes = 4 << 20;
 /** Size in bytes at which V8's young generation stops growing. */
-const youngBytes = 16_000_000;
+const maxYoungBytes = 16_000_000;
 
 type V8 = typeof import("node:v8");
 
 let v8: V8 | undefined;
-let read = 0;
-let isHeld = false;
+let bytesRead = 0;
+let isCapped = false;
 
 /** Passes chunks through unchanged. Once enough bytes have been read, it tunes V8 for short-lived objects. */
 export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const piece of pieces) {
-    if (read + piece.length > manyBytes) {
+    if (bytesRead + piece.length > tuningThresholdBytes) {
       // Loading node:v8 takes several milliseconds, which short input should not pay.
       v8 ??= await import("node:v8");
-      if (read > manyBytes) holdYoung(v8);
+      if (bytesRead > tuningThresholdBytes) capYoungGeneration(v8);
       else collectSooner(v8);
     }
-    read += piece.length;
+    bytesRead += piece.length;
     yield piece;
   }
 }
@@ -32,10 +32,10 @@ function collectSooner({ setFlagsFromString }: V8): void {
 }
 
 /** Stops V8's young generation from growing once it is large enough. */
-function holdYoung({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
-  if (isHeld) return;
+function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
+  if (isCapped) return;
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
-  if (!young || young.space_size < youngBytes) return;
-  isHeld = true;
+  if (!young || young.space_size < maxYoungBytes) return;
+  isCapped = true;
   setFlagsFromString("--semi-space-growth-factor=1");
 }

@@ -1,5 +1,5 @@
 /** Time without data after which a stream counts as idle, in ms. A producer that is merely busy is usually faster. */
-const pauseMs = 1500;
+const idleMs = 1500;
 
 /**
  * Passes chunks through and adds an empty chunk whenever the stream is idle, so that readers can report on a live log.
@@ -9,7 +9,7 @@ export async function* markIdlePeriods(pieces: AsyncIterable<Uint8Array>): Async
   try {
     for (;;) {
       const next = rest.next();
-      if (await isLate(next)) yield new Uint8Array(0);
+      if (await timesOut(next)) yield new Uint8Array(0);
       const { done, value } = await next;
       if (done) return;
       yield value;
@@ -19,10 +19,10 @@ export async function* markIdlePeriods(pieces: AsyncIterable<Uint8Array>): Async
   }
 }
 
-async function isLate(next: Promise<unknown>): Promise<boolean> {
+async function timesOut(next: Promise<unknown>): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<boolean>((resolve) => {
-    timer = setTimeout(resolve, pauseMs, true);
+    timer = setTimeout(resolve, idleMs, true);
   });
   try {
     return await Promise.race([next.then(() => false), late]);

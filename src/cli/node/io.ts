@@ -14,22 +14,22 @@ import { createOutputFile, writeAll } from "./write-file.ts";
 /** Creates the `Platform` for Node.js, backed by the process's streams and the real file system. */
 export function createNodeIo(): Platform {
   return {
-    stdout: terminal(),
-    stderr: deaf(sink(2, () => process.stderr)),
-    stdinIsPiped: !isNothing(0) && !isTerminal(0),
+    stdout: createStdout(),
+    stderr: ignoreWriteErrors(createSink(2, () => process.stderr)),
+    stdinIsPiped: !isClosedOrNull(0) && !isTerminal(0),
     stdinBegins,
     elapsedMs: () => performance.now(),
     recall,
     remember,
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
-    program: calledBy(process.argv[1] ?? ""),
+    program: programName(process.argv[1] ?? ""),
     env: process.env,
-    stdin: () => (isTerminal(0) ? typed() : decodeStream(gunzipBounded("-", process.stdin))),
+    stdin: () => (isTerminal(0) ? readTerminal() : decodeStream(gunzipBounded("-", process.stdin))),
     read: (file) => decodeStream(gunzipBounded(file, readFileBytes(file))),
     stdinBytes: () => limitHeapGrowth(guardAgainstBinary(gunzipBounded("-", markIdlePeriods(process.stdin)))),
     readBytes: (file) => {
       const bytes = gunzipBounded(file, readFileBytes(file));
-      return limitHeapGrowth(hasEnd(file) ? bytes : guardAgainstBinary(bytes));
+      return limitHeapGrowth(isFinitePath(file) ? bytes : guardAgainstBinary(bytes));
     },
     raw,
     beginning,
@@ -57,18 +57,18 @@ function stdinBegins(ms: number): ReturnType<Platform["stdinBegins"]> {
 }
 
 /** Yields terminal input as soon as it is typed. It skips encoding detection, which would wait for more bytes. */
-async function* typed(): AsyncGenerator<string> {
+async function* readTerminal(): AsyncGenerator<string> {
   process.stdin.setEncoding("utf8");
   for await (const text of process.stdin) yield String(text);
 }
 
-function calledBy(script: string): string {
+function programName(script: string): string {
   const name = path.basename(script);
   return /\.[cm]?js$/.test(name) ? `node ${path.relative("", script)}` : "zk-elect";
 }
 
 /** Returns whether a file descriptor is closed or is /dev/null, as is common under services and schedulers. */
-function isNothing(fd: number): boolean {
+function isClosedOrNull(fd: number): boolean {
   try {
     return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;
   } catch {
@@ -129,7 +129,7 @@ function realPath(file: string): string {
 }
 
 /** Returns false for a pipe or device, which may produce data forever, and true for any other path. */
-function hasEnd(file: string): boolean {
+function isFinitePath(file: string): boolean {
   const found = fs.statSync(file, { throwIfNoEntry: false });
   return !found || found.isFile() || found.isDirectory();
 }
@@ -139,11 +139,11 @@ function isRegular(file: string): boolean {
 }
 
 /** Maximum length of a file name on common file systems, in bytes. */
-const longestName = 255;
+const maxNameBytes = 255;
 
 function find(file: string): "file" | "directory" | undefined {
   // An inline scenario can be longer than any file name, which would make `stat` fail.
-  if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > longestName)) return undefined;
+  if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;
   return found.isDirectory() ? "directory" : "file";
@@ -153,13 +153,13 @@ function find(file: string): "file" | "directory" | undefined {
  * Creates a sink for standard output or standard error. It uses Node's stream only to get a terminal's width, because
  * opening the stream makes a pipe non-blocking. A width of 0, as under `script` or in a container, counts as unknown.
  */
-function sink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
+function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);
   return { write: (text) => writeAll(fd, text), isTTY, columns: isTTY ? stream().columns || undefined : undefined };
 }
 
-function terminal(): Terminal {
-  const out = sink(1, () => process.stdout);
+function createStdout(): Terminal {
+  const out = createSink(1, () => process.stdout);
   return out.isTTY ? { ...out, rows: process.stdout.rows || undefined, page } : out;
 }
 
@@ -184,7 +184,7 @@ async function page(text: string): Promise<boolean> {
 }
 
 /** Wraps a sink so that write errors are ignored. A failure of standard error cannot be reported anywhere. */
-function deaf(to: Sink): Sink {
+function ignoreWriteErrors(to: Sink): Sink {
   const write = (text: string) => {
     try {
       to.write(text);

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
 /** Mask for the access mode in a file's open flags: O_WRONLY or O_RDWR. */
-const writing = 0o3;
+const writeModeMask = 0o3;
 
 /**
  * Returns whether a process other than an ancestor has standard input open for writing, as `a` does in `a | zk-elect`.
@@ -13,14 +13,14 @@ export function hasPipeWriter(): boolean {
   if (!pipe?.startsWith("pipe:")) return false;
   const starters = new Set<string>();
   for (let pid: string | undefined = String(process.pid); pid && pid !== "0"; pid = parentOf(pid)) starters.add(pid);
-  return entries("/proc").some((pid) => /^\d+$/.test(pid) && !starters.has(pid) && writesInto(pipe, pid));
+  return entries("/proc").some((pid) => /^\d+$/.test(pid) && !starters.has(pid) && isWriterOf(pipe, pid));
 }
 
-function writesInto(pipe: string, pid: string): boolean {
+function isWriterOf(pipe: string, pid: string): boolean {
   return entries(`/proc/${pid}/fd`).some((fd) => {
     if (linkOf(pid, fd) !== pipe) return false;
     const flags = /^flags:\s*(\d+)/m.exec(textOf(`/proc/${pid}/fdinfo/${fd}`))?.[1] ?? "0";
-    return (Number.parseInt(flags, 8) & writing) !== 0;
+    return (Number.parseInt(flags, 8) & writeModeMask) !== 0;
   });
 }
 

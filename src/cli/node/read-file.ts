@@ -2,13 +2,13 @@
 import * as fs from "node:fs";
 
 /** Size of the first chunk, in bytes. It is large because the file type is detected from it. */
-const firstBytes = 1 << 20;
+const firstChunkBytes = 1 << 20;
 /** Size of later chunks, in bytes: small enough to stay in the CPU cache while they are searched. */
-const pieceBytes = 1 << 18;
+const chunkBytes = 1 << 18;
 /** Number of chunks to read before yielding to the event loop, so that signals are handled. */
-const piecesInTurn = 32;
+const chunksPerTick = 32;
 /** Chunks read so far from all files. The count is shared so that many short files also yield to the event loop. */
-let piecesRead = 0;
+let chunksRead = 0;
 
 /**
  * Yields a file's bytes in one reused buffer. A growing file is read only up to its size at the start. Regular files
@@ -20,16 +20,16 @@ export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   const fd = handle?.fd ?? fs.openSync(file, "r");
   try {
     let left = handle ? Number.POSITIVE_INFINITY : found.size;
-    const buffer = Buffer.allocUnsafe(Math.min(firstBytes, Math.max(left, 1)));
+    const buffer = Buffer.allocUnsafe(Math.min(firstChunkBytes, Math.max(left, 1)));
     for (let count = 0; left > 0; count++) {
-      const wanted = Math.min(left, count === 0 ? firstBytes : pieceBytes);
+      const wanted = Math.min(left, count === 0 ? firstChunkBytes : chunkBytes);
       const length = handle
         ? (await handle.read(buffer, 0, wanted, null)).bytesRead
         : fs.readSync(fd, buffer, 0, wanted, null);
       if (length === 0) return;
       left -= length;
       yield buffer.subarray(0, length);
-      if (++piecesRead % piecesInTurn === 0) await new Promise((resolve) => setImmediate(resolve));
+      if (++chunksRead % chunksPerTick === 0) await new Promise((resolve) => setImmediate(resolve));
     }
   } finally {
     if (handle) await handle.close();
@@ -38,14 +38,14 @@ export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
 }
 
 /** Chunk size for reading a byte range. It is small because many ranges may be read concurrently. */
-const partBytes = 1 << 17;
+const rangeChunkBytes = 1 << 17;
 
 /** Yields a byte range of a regular file, in one reused buffer. `to` is exclusive. */
 export async function* readFileRange(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
   if (to <= from) return;
   const opened = await fs.promises.open(file);
   try {
-    const buffer = Buffer.allocUnsafe(Math.min(partBytes, to - from));
+    const buffer = Buffer.allocUnsafe(Math.min(rangeChunkBytes, to - from));
     for (let at = from; at < to; ) {
       const { bytesRead } = await opened.read(buffer, 0, Math.min(buffer.length, to - at), at);
       if (bytesRead === 0) return;

@@ -23,13 +23,13 @@ export function writeAll(fd: number, text: string): void {
 export function createOutputFile(file: string): OutputFile {
   // Only a regular file can be replaced atomically. A device or pipe is written directly.
   const found = fs.statSync(file, { throwIfNoEntry: false });
-  return found && !found.isFile() ? createDirect(file) : createBeside(targetOf(file), found?.mode);
+  return found && !found.isFile() ? createDirect(file) : createAtomic(resolveSymlink(file), found?.mode);
 }
 
 /** Follows symbolic links, even dangling ones, so that writing replaces the target and keeps the link. */
-function targetOf(file: string): string {
+function resolveSymlink(file: string): string {
   const isLink = fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
-  return isLink ? targetOf(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;
+  return isLink ? resolveSymlink(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;
 }
 
 function createDirect(file: string): OutputFile {
@@ -43,7 +43,7 @@ function createDirect(file: string): OutputFile {
  *
  * @param mode the permissions of the existing file, if there is one
  */
-function createBeside(target: string, mode: number | undefined): OutputFile {
+function createAtomic(target: string, mode: number | undefined): OutputFile {
   const folder = path.dirname(target);
   const gathered = openTemporary(folder);
   fs.rmSync(gathered.name);

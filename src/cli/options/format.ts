@@ -29,21 +29,21 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
 }
 
 /** Format names that other tools, such as kubectl, accept after `-o`. They are rejected as output file names. */
-const ofOthers: readonly string[] = ["yaml", "wide"];
+const foreignFormats: readonly string[] = ["yaml", "wide"];
 
 /** Extensions of image and document formats that zk-elect cannot write. */
-const madeElsewhere =
+const unsupportedExtension =
   /\.(png|jpe?g|gif|webp|bmp|tiff?|eps|ps|pdf|docx?|pptx?|xlsx?|od[tps]|rtf|tex|tikz|dot|gv|puml|drawio)$/i;
 
 /** Returns an error if an output file name is really a format name, or has an unsupported extension. */
-function formatFault(name: string, known: readonly string[]): ErrorCode | undefined {
+function checkOutputName(name: string, known: readonly string[]): ErrorCode | undefined {
   const format = [name, ...(formatsByExtension[name] ?? [])].find((one) => known.includes(one));
   if (format !== undefined) return ["formatAsFile", name, format];
-  const [, ending] = madeElsewhere.exec(name) ?? [];
+  const [, ending] = unsupportedExtension.exec(name) ?? [];
   if (ending !== undefined && /^(?:png|jpe?g|gif|webp)$/i.test(ending) && known.includes("svg"))
     return ["pixels", ending];
   if (ending !== undefined && known.length > 0) return ["unknownOf", "format", quote(ending), known];
-  return Object.hasOwn(formatsByExtension, name) || ofOthers.includes(name)
+  return Object.hasOwn(formatsByExtension, name) || foreignFormats.includes(name)
     ? unknownNameErrorCode("format", name, known)
     : undefined;
 }
@@ -56,7 +56,7 @@ function formatFault(name: string, known: readonly string[]): ErrorCode | undefi
 export function inferFormatFromFileName(command: Command): void {
   const { output, format } = command.opts<{ output?: string; format?: string }>();
   const known = command.options.find((option) => option.attributeName() === "format")?.argChoices;
-  const fault = output === undefined ? undefined : formatFault(output, known ?? []);
+  const fault = output === undefined ? undefined : checkOutputName(output, known ?? []);
   if (fault) throw new InputError([{ path: "--output", fault }]);
   const [, ending = ""] = /\.(\w+)$/.exec(output ?? "") ?? [];
   const meant = formatsByExtension[ending.toLowerCase()];

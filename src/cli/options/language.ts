@@ -7,7 +7,7 @@ import { quote } from "../../errors/quote.ts";
 import { type Language, languageOfLocale, languages, parseLanguageName } from "../../locales/languages.ts";
 
 /** Informal language names that `--lang` accepts, in addition to locale names. */
-const otherNames: Readonly<Record<string, string>> = {
+const informalNames: Readonly<Record<string, string>> = {
   ...{ cn: "zh-CN", chinese: "zh-CN", 中文: "zh-CN", 简体: "zh-CN", 简体中文: "zh-CN", tw: "zh-TW", hk: "zh-TW" },
   ...{ 繁體: "zh-TW", 繁體中文: "zh-TW", 正體中文: "zh-TW", english: "en", 英文: "en" },
 };
@@ -16,7 +16,7 @@ const otherNames: Readonly<Record<string, string>> = {
 export function langOption(): Option {
   return new Option("--lang <language>").choices(languages).argParser((text: string) => {
     // Also accept a locale name such as zh_CN.UTF-8.
-    const language = parseLanguageName(withoutCharset(text));
+    const language = parseLanguageName(normalizeLanguageName(text));
     if (language) return language;
     // Any two-letter code is close to every other, so list all languages instead of suggesting one.
     const isShort = text.length <= 2;
@@ -40,11 +40,11 @@ export function languageFromArgv(argv: readonly string[], env: Io["env"]): Langu
     if (word === "--lang") return options[at + 1] ?? [];
     return word.startsWith("--lang=") ? word.slice("--lang=".length) : [];
   });
-  return resolveLanguage(parseLanguageName(withoutCharset(asked.at(-1) ?? "")), env);
+  return resolveLanguage(parseLanguageName(normalizeLanguageName(asked.at(-1) ?? "")), env);
 }
 
 /** Strips a locale's charset and resolves informal names: `zh_CN.UTF-8` gives `zh_CN`, and `cn` gives `zh-CN`. */
-function withoutCharset(text: string): string {
+function normalizeLanguageName(text: string): string {
   const name = text.replace(/[.@].*/s, "");
-  return otherNames[name.toLowerCase()] ?? name;
+  return informalNames[name.toLowerCase()] ?? name;
 }

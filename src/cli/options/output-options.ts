@@ -154,13 +154,13 @@ export function resolveStyle(
   return {
     messages: tableMessagesOf(language),
     width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
-    ascii: options.ascii === true || (terminal && !speaksUnicode(io.env)),
+    ascii: options.ascii === true || (terminal && !supportsUnicode(io.env)),
     chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),
   };
 }
 
 /** Returns false for a dumb terminal, or if the locale is set and does not use UTF-8. */
-function speaksUnicode(env: Io["env"]): boolean {
+function supportsUnicode(env: Io["env"]): boolean {
   const locale = env["LC_ALL"] || env["LC_CTYPE"] || env["LANG"];
   return env["TERM"] !== "dumb" && (!locale || /utf-?8/i.test(locale));
 }

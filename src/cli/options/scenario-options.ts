@@ -4,7 +4,7 @@ import { quote } from "../../errors/quote.ts";
 import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
 
 /** Flags that may be given only once, each with its value placeholder for the help. */
-const single = {
+const singleUseFlags = {
   servers: "<n|sids>",
   zxid: "<zxids>",
   epoch: "<epochs>",
@@ -17,17 +17,17 @@ const single = {
   loss: "<p>",
 } as const;
 
-type Single = keyof typeof single;
+type SingleUseFlag = keyof typeof singleUseFlags;
 
 /** The parsed scenario flags: all values given for each single-use flag, and the step flags in command-line order. */
-export type ScenarioOptions = { readonly [Flag in Single]?: readonly string[] } & {
+export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];
 };
 
 /** Adds the flags that define or modify a scenario, such as `--servers` and `--fail`, to a command. */
 export function addScenarioOptions(command: Command): Command {
   const gather = (text: string, before: readonly string[] = []) => [...before, text];
-  for (const [name, value] of Object.entries(single)) {
+  for (const [name, value] of Object.entries(singleUseFlags)) {
     command.addOption(new Option(`--${name} ${value}`).argParser(gather));
     if (name === "start") for (const flag of ["fail", "restart", "pause", "resume"]) command.option(`--${flag} <sids>`);
     if (name === "partition") command.option("--heal").option("--write <n>").option("--wipe <sids>");
@@ -49,7 +49,7 @@ export function addScenarioOptions(command: Command): Command {
 export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   const flags: Record<string, string> = {};
   const faults: LocatedError[] = [];
-  for (const name of Object.keys(single) as Single[]) {
+  for (const name of Object.keys(singleUseFlags) as SingleUseFlag[]) {
     const [first, second] = options[name] ?? [];
     if (first === undefined) continue;
     if (second !== undefined) faults.push({ path: `--${name}`, fault: ["flagTwice", quote(first), quote(second)] });

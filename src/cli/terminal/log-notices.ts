@@ -52,7 +52,7 @@ export class LogNotices implements LogListener {
   async *#counted(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
       this.#bytes += chunk.length;
-      this.progress.tell(() => this.messages.reading(Math.round(this.#bytes / 1e6)));
+      this.progress.update(() => this.messages.reading(Math.round(this.#bytes / 1e6)));
       yield chunk;
     }
   }

@@ -43,7 +43,7 @@ export function summarizeEnding(
 }
 
 /** The arguments that the suggested commands copy from the current command. */
-interface Typed {
+interface CopiedArguments {
   /** The arguments that name the scenario; undefined if it came through a pipe. */
   readonly words: readonly string[] | undefined;
   readonly lang: Language | undefined;
@@ -59,12 +59,12 @@ interface Shown {
 }
 
 export function printSimulateHints(
-  typed: Typed,
+  typed: CopiedArguments,
   { leader, rival }: ElectionEnding,
   { isZooKeeper, messages, fromFlags }: Shown,
   context: CommandContext,
 ): void {
-  hint(typed, context, (words, texts) => {
+  printSuggestions(typed, context, (words, texts) => {
     const flags = fromFlags && flagsFromCluster(fromFlags);
     return [
       [["explain", ...words], texts.why(leader, isZooKeeper ? rival : undefined)],
@@ -79,13 +79,13 @@ export function printSimulateHints(
  * @param shown the command that draws the election, and whether `--full` was given
  */
 export function printExplainHints(
-  typed: Typed,
+  typed: CopiedArguments,
   ending: ElectionEnding | undefined,
   { picture, full = false }: { readonly picture: "simulate" | "table"; readonly full?: boolean | undefined },
   context: CommandContext,
 ): void {
   const { rival, absent } = ending ?? {};
-  hint(typed, context, (words, texts) => [
+  printSuggestions(typed, context, (words, texts) => [
     rival !== undefined && [["explain", ...words, "--why-not", String(rival)], texts.whyNot(rival)],
     absent !== undefined && [["explain", ...words, "--what-if", `${absent}.up`], texts.whatIf(absent)],
     full ? [["rules", "recvset"], texts.term] : ending && [["explain", ...words, "--full"], texts.full],
@@ -97,8 +97,8 @@ type Suggestion = readonly [words: readonly string[], note: string] | false | un
 
 const maxSuggestions = 3;
 
-function hint(
-  { words, lang, output }: Typed,
+function printSuggestions(
+  { words, lang, output }: CopiedArguments,
   { io, language }: CommandContext,
   suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {

@@ -18,7 +18,7 @@ export function formatNotice(notice: Notice, language: Language): string {
   const messages = noticeMessagesOf(language);
   switch (notice.kind) {
     case "read-as":
-      return messages.toldAs(notice.args[0] === "simulate" ? formatShellCommand(notice.args) : notice.args.join(" "));
+      return messages.readAs(notice.args[0] === "simulate" ? formatShellCommand(notice.args) : notice.args.join(" "));
     case "assumed-vote-order":
       return messages.votesAs(notice.vote, notice.order);
     case "unsimulated-settings":

@@ -7,7 +7,7 @@ import type { Language } from "../../locales/languages.ts";
  * number jumps to that row, and `q` quits.
  */
 export async function playBoard(text: string, language: Language, { stdin, stdout }: Io): Promise<void> {
-  const parts = partsOf(text);
+  const parts = splitBoard(text);
   let next = 1;
   const show = (part: string) => stdout.write(`${part}\n`);
   show(parts[0] ?? "");
@@ -30,15 +30,15 @@ export async function playBoard(text: string, language: Language, { stdin, stdou
 }
 
 /** Matches ANSI colour escape sequences. */
-const colour = /\p{Cc}\[[\d;]*m/gu;
+const colourEscape = /\p{Cc}\[[\d;]*m/gu;
 
 /**
  * Splits a rendered board into the parts to show in turn: everything up to the column headings, each row, and each
  * paragraph below.
  */
-function partsOf(text: string): string[] {
+function splitBoard(text: string): string[] {
   const lines = text.trimEnd().split("\n");
-  const plain = lines.map((line) => line.replace(colour, ""));
+  const plain = lines.map((line) => line.replace(colourEscape, ""));
   const head = plain.findIndex((line) => /^ +S\d+/.test(line));
   if (head < 0) return [text.trimEnd()];
   const labels = plain[head]?.search(/\S/) ?? 0;
@@ -47,7 +47,7 @@ function partsOf(text: string): string[] {
   const rows: string[] = [];
   for (const line of board) {
     // A line with no cells is the continuation of a wrapped row label.
-    const isMore = rows.length > 0 && line.replace(colour, "").length <= labels;
+    const isMore = rows.length > 0 && line.replace(colourEscape, "").length <= labels;
     if (isMore) rows.push(`${rows.pop()}\n${line}`);
     else rows.push(line);
   }

@@ -15,7 +15,7 @@ export class ProgressLine {
   }
 
   /** Updates the line, at most once every 200 ms. `text` is called only if the line is redrawn. */
-  tell(text: () => string): void {
+  update(text: () => string): void {
     if (!this.#io.notes.isTTY || this.#isOver) return;
     const now = this.#io.elapsedMs();
     if (now < this.#next) return;

@@ -6,7 +6,7 @@ import { isStdout } from "../options/output-options.ts";
 /** Output is buffered up to this many UTF-16 code units before it is written. */
 const chunkSize = 1 << 16;
 /** Maximum output that is buffered for the pager, in UTF-16 code units. Longer output is written directly. */
-const pagedSize = 1 << 20;
+const maxPagedSize = 1 << 20;
 
 /** A command's buffered output: standard output, or a file that appears only when it is complete. */
 export class Output {
@@ -31,7 +31,7 @@ export class Output {
 
   write(text: string): void {
     this.#gathered += text;
-    if (this.#gathered.length < (this.#terminal ? pagedSize : chunkSize)) return;
+    if (this.#gathered.length < (this.#terminal ? maxPagedSize : chunkSize)) return;
     this.flush();
   }
 

@@ -47,9 +47,9 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
     case "protocol":
       return comparableProtocolNames;
     case "protocols":
-      return listed(comparableProtocolNames, begun);
+      return completeListItem(comparableProtocolNames, begun);
     case "ignore":
-      return listed(findingKinds, begun);
+      return completeListItem(findingKinds, begun);
     case "set":
       return listSettingCompletions();
     default:
@@ -58,7 +58,7 @@ async function valuesOf(option: Option, begun: string): Promise<readonly string[
 }
 
 /** Completes the last item of a comma-separated list, leaving out the items that are already in it. */
-function listed(names: readonly string[], begun: string): string[] {
+function completeListItem(names: readonly string[], begun: string): string[] {
   const given = begun.split(",").slice(0, -1);
   return names.filter((name) => !given.includes(name)).map((name) => [...given, name].join(","));
 }

@@ -3,13 +3,13 @@ import type { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 
 /** Matches the typographic dashes that editors and chat tools substitute for `--`. */
-const otherDashes = /^(?:[\u2013\u2014\uff0d]{1,2}|\u2014-|-\u2014)(?=[a-z])/;
+const typographicDashes = /^(?:[\u2013\u2014\uff0d]{1,2}|\u2014-|-\u2014)(?=[a-z])/;
 
 const quietWords: readonly string[] = ["-q", "--quiet"];
 const helpWords: readonly string[] = ["-h", "--help"];
 
 /** Joins `--color never` into the single argument `--color=never`. */
-function joinedColours(words: readonly string[]): readonly string[] {
+function joinColorValues(words: readonly string[]): readonly string[] {
   const isWhen = (at: number) =>
     /^--colou?r$/.test(words[at - 1] ?? "") && /^(?:always|never|auto)$/.test(words[at] ?? "");
   return words.flatMap((word, at) => (isWhen(at) ? [] : isWhen(at + 1) ? `${word}=${words[at + 1]}` : word));
@@ -19,7 +19,7 @@ function joinedColours(words: readonly string[]): readonly string[] {
  * Translates git-style `--color` and `--no-pager` to environment variables or `--no-color`. Other arguments pass
  * through.
  */
-function asElsewhere(word: string): { readonly words: readonly string[]; readonly env?: Io["env"] } {
+function translateGitStyleOption(word: string): { readonly words: readonly string[]; readonly env?: Io["env"] } {
   if (word === "--no-pager") return { words: [], env: { ZK_ELECT_PAGER: "" } };
   const [, no, when = "always"] = /^--(no-)?colou?r(?:=(always|never|auto))?$/.exec(word) ?? [];
   if (!/^--(?:no-)?colou?r(?:=|$)/.test(word) || !/^(?:always|never|auto)$/.test(when)) return { words: [word] };
@@ -30,7 +30,7 @@ function asElsewhere(word: string): { readonly words: readonly string[]; readonl
 /**
  * Returns how many arguments a global option occupies, including its value, or 0 if the word is not a global option.
  */
-function lengthOfGlobal(word: string): number {
+function globalOptionLength(word: string): number {
   if (word === "--lang") return 2;
   return word.startsWith("--lang=") || word === "--no-color" || word === "--ascii" ? 1 : 0;
 }
@@ -46,18 +46,20 @@ export function moveCommandFirst(typed: readonly string[]): {
   readonly isQuiet: boolean;
   readonly env: Io["env"];
 } {
-  const words = joinedColours(typed);
+  const words = joinColorValues(typed);
   const end = words.includes("--") ? words.indexOf("--") : words.length;
   const spoken = words.filter((word, at) => at > end || !quietWords.includes(word));
   const last = spoken.includes("--") ? spoken.indexOf("--") : spoken.length;
-  const read = spoken.map((word, at) => (at < last ? asElsewhere(word.replace(otherDashes, "--")) : { words: [word] }));
+  const read = spoken.map((word, at) =>
+    at < last ? translateGitStyleOption(word.replace(typographicDashes, "--")) : { words: [word] },
+  );
   const argv = read.flatMap(({ words }) => words);
   const env: Io["env"] = Object.assign({}, ...read.map((one) => one.env));
   const isQuiet = spoken.length < words.length;
   const [help = "", asked = "-", ...others] = argv;
   if (helpWords.includes(help) && !asked.startsWith("-")) return { argv: [asked, help, ...others], isQuiet, env };
   let length = 0;
-  for (let next = -1; next !== 0 && length < argv.length; length += next) next = lengthOfGlobal(argv[length] ?? "");
+  for (let next = -1; next !== 0 && length < argv.length; length += next) next = globalOptionLength(argv[length] ?? "");
   if (length === 0 || length > argv.length) return { argv, isQuiet, env };
   const [command = "help", ...rest] = argv.slice(length);
   return { argv: [command, ...argv.slice(0, length), ...rest], isQuiet, env };
@@ -70,7 +72,7 @@ const synonyms: readonly (readonly string[])[] = [
 ];
 
 /** Options that are silently dropped for a command that does not define them. */
-const harmless: readonly string[] = ["--ascii", "--no-color"];
+const ignorableOptions: readonly string[] = ["--ascii", "--no-color"];
 
 /** Other common ways to ask for the version. */
 const versionWords: readonly string[] = ["-v", "version"];
@@ -100,6 +102,6 @@ export function resolveOptionAliases(argv: readonly string[], { commands }: Comm
     if (/^-[a-z]{2}/.test(name) && isOwn(`-${name}`)) return `-${word}`;
     const other = synonyms.find((names) => names.includes(name))?.find(isOwn);
     if (other !== undefined) return [other, ...value].join("=");
-    return harmless.includes(word) && at < end ? [] : word;
+    return ignorableOptions.includes(word) && at < end ? [] : word;
   });
 }

@@ -20,12 +20,12 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
   // With only one or two words, prefer the typo suggestion if there is one.
   if (!isUnknown || (known !== error && words.length < 3)) return known;
-  const command = await answering(words, io);
+  const command = await findCommandFor(words, io);
   if (!command) return known;
   return new InputError([{ fault: ["questionAsCommand", quote(words.join(" ")), formatShellCommand(command)] }]);
 }
 
-async function answering(words: readonly string[], io: Io): Promise<string[] | undefined> {
+async function findCommandFor(words: readonly string[], io: Io): Promise<string[] | undefined> {
   if (words.length === 0) return undefined;
   const text = words.join(" ");
   const { parseProtocolNames } = await import("../../app/protocols/protocol-names.ts");

@@ -9,8 +9,8 @@ import { quote } from "../../errors/quote.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 
-const story = `servers zxid epoch observers leader start fail restart pause resume partition heal write wipe latency loss seed`;
-const shown = "format json output lang ascii no-color";
+const scenarioOptions = `servers zxid epoch observers leader start fail restart pause resume partition heal write wipe latency loss seed`;
+const outputOptions = "format json output lang ascii no-color";
 
 /**
  * The option names of each command, except `--help`. They are duplicated here because loading every command would slow
@@ -18,15 +18,15 @@ const shown = "format json output lang ascii no-color";
  */
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
-    simulate: `${story} ${shown} set protocol messages step full rounds server phases play`,
-    explain: `${story} ${shown} set protocol why-not what-if server round full step brief source`,
-    table: `${shown} messages step full rounds server phases`,
-    trace: `${shown} messages step full rounds server phases all config election list replay since until tz`,
-    diagnose: `${shown} ignore since until tz`,
-    compare: `${story} ${shown} set protocols runs`,
-    quiz: `${story} ${shown} answers questions random`,
-    learn: `${shown} no-save`,
-    rules: `${shown} myths source`,
+    simulate: `${scenarioOptions} ${outputOptions} set protocol messages step full rounds server phases play`,
+    explain: `${scenarioOptions} ${outputOptions} set protocol why-not what-if server round full step brief source`,
+    table: `${outputOptions} messages step full rounds server phases`,
+    trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
+    diagnose: `${outputOptions} ignore since until tz`,
+    compare: `${scenarioOptions} ${outputOptions} set protocols runs`,
+    quiz: `${scenarioOptions} ${outputOptions} answers questions random`,
+    learn: `${outputOptions} no-save`,
+    rules: `${outputOptions} myths source`,
     scenarios: "format json output lang",
     schema: "json output lang",
     help: "lang",
@@ -42,23 +42,23 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
 export function addSuggestion(error: unknown, argv: readonly string[], io: Io): unknown {
   const fault =
     error instanceof InputError
-      ? (formatFault(error, argv, io) ?? (mayBeApart(error) ? valuesApart(argv) : undefined))
+      ? (detectFileAsFormat(error, argv, io) ?? (mayBeSeparatedValues(error) ? detectSeparatedValues(argv) : undefined))
       : error instanceof CommanderError
-        ? usageFault(error, argv, io)
+        ? suggestForUsageError(error, argv, io)
         : undefined;
   return fault ? new InputError([{ fault }]) : error;
 }
 
 /** Detects `-f FILE`. Other tools use `-f` for the input file, but here it means `--format`. */
-function formatFault({ faults }: InputError, argv: readonly string[], io: Io): ErrorCode | undefined {
+function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io: Io): ErrorCode | undefined {
   const [first] = faults;
   if (first?.path !== "--format") return undefined;
   const file = argv.find((_, at) => /^(?:-f|--format)$/.test(argv[at - 1] ?? ""));
-  return file !== undefined && isFile(file, io) ? fileAlone(file, argv) : undefined;
+  return file !== undefined && isFile(file, io) ? suggestFileArgument(file, argv) : undefined;
 }
 
 /** Patterns for the options that take a list, each with a pattern for one value. */
-const lists: readonly (readonly [option: RegExp, value: RegExp])[] = [
+const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
     /^--(?:servers?|zxid|epoch|observers|start|fail|restart|pause|resume|wipe|partition)$/,
     /^(?:S?\d|0x)[\da-f:x,+/]*$/i,
@@ -67,9 +67,9 @@ const lists: readonly (readonly [option: RegExp, value: RegExp])[] = [
 ];
 
 /** Detects list values separated by spaces, as in `--fail 3 5`, and suggests the joined form. */
-function valuesApart(argv: readonly string[]): ErrorCode | undefined {
+function detectSeparatedValues(argv: readonly string[]): ErrorCode | undefined {
   for (const [at, option] of argv.entries()) {
-    const [, form] = lists.find(([name]) => name.test(option)) ?? [];
+    const [, form] = listOptions.find(([name]) => name.test(option)) ?? [];
     const behind = argv.slice(at + 1);
     const end = behind.findIndex((word) => !form?.test(word));
     const values = end === -1 ? behind : behind.slice(0, end);
@@ -81,14 +81,14 @@ function valuesApart(argv: readonly string[]): ErrorCode | undefined {
 }
 
 /** Returns whether an error could be caused by list values that were separated by spaces. */
-function mayBeApart({ faults: [first] }: InputError): boolean {
+function mayBeSeparatedValues({ faults: [first] }: InputError): boolean {
   return (
     /^(?:noScenarioNumber|tooManyArguments)$/.test(first?.fault[0] ?? "") ||
     /^--(?:protocols?|answers)\b/.test(first?.path ?? "")
   );
 }
 
-function usageFault(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {
+function suggestForUsageError(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {
   const [name = ""] = argv;
   if (error.code === "commander.unknownCommand") {
     const isScenario = builtinScenarios().some((scenario) => scenario.name === name);
@@ -99,7 +99,7 @@ function usageFault(error: CommanderError, argv: readonly string[], io: Io): Err
     const isLog = isLogName(name) || (!isScenario && io.find(name) === "directory");
     return ["inputAsCommand", quote(name), formatShellCommand([isLog ? "diagnose" : "simulate", ...argv])];
   }
-  if (error.code === "commander.excessArguments") return valuesApart(argv);
+  if (error.code === "commander.excessArguments") return detectSeparatedValues(argv);
   if (error.code !== "commander.unknownOption") return undefined;
   const [, option = ""] = /'(.*)'(?:\n\(Did you mean .*)?$/s.exec(error.message) ?? [];
   const long = option.replace(/^--|=.*/gs, "");
@@ -110,13 +110,13 @@ function usageFault(error: CommanderError, argv: readonly string[], io: Io): Err
     return ["commandFirst", formatShellCommand([command, ...argv.filter((word) => word !== command)])];
   }
   const file = argv[argv.indexOf(option) + 1];
-  if (file !== undefined && isFile(file, io) && !owners.includes(name) && ofFiles.test(option))
-    return fileAlone(file, argv);
+  if (file !== undefined && isFile(file, io) && !owners.includes(name) && inputFileOption.test(option))
+    return suggestFileArgument(file, argv);
   if (owners.includes(name)) return ["flagWithValue", quote(`--${long}`), quote(option.replace(/^[^=]*=/, ""))];
-  const setting = settingOf(option, argv);
+  const setting = toSetOption(option, argv);
   if (setting !== undefined && optionNamesByCommand[name]?.includes("set"))
     return ["unknownNear", "option", quote(option), [setting]];
-  const field = Object.hasOwn(fieldsOfFiles, long) ? fieldsOfFiles[long] : undefined;
+  const field = Object.hasOwn(scenarioOnlyFields, long) ? scenarioOnlyFields[long] : undefined;
   if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
   // Compute our own suggestion, because Commander's similarity measure counts the leading dashes.
@@ -128,7 +128,7 @@ function usageFault(error: CommanderError, argv: readonly string[], io: Io): Err
 }
 
 /** Scenario fields that users try as options, each with a built-in scenario that shows the field. */
-const fieldsOfFiles: Readonly<Record<string, readonly [field: string, example: string]>> = {
+const scenarioOnlyFields: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],
   expect: ["expect", "late-joiner"],
   until: ["until", "late-joiner"],
@@ -139,16 +139,16 @@ const fieldsOfFiles: Readonly<Record<string, readonly [field: string, example: s
 };
 
 /** Converts an option such as `--release 3.9.3` or `--timing.tickTime=500` to the equivalent `--set`. */
-function settingOf(option: string, argv: readonly string[]): string | undefined {
+function toSetOption(option: string, argv: readonly string[]): string | undefined {
   const [, field, value = argv[argv.indexOf(option) + 1]] =
     /^--(release|[a-z][\w-]*\.\w+)(?:=(.*))?$/i.exec(option) ?? [];
   return field === undefined || value === undefined ? undefined : `--set ${field}=${value}`;
 }
 
 /** Matches the option names that other tools use for the input file. */
-const ofFiles = /^--?(?:f\w*|i|in|input|c|config|conf|scenario|cluster|from)$/;
+const inputFileOption = /^--?(?:f\w*|i|in|input|c|config|conf|scenario|cluster|from)$/;
 
-function fileAlone(file: string, [name = ""]: readonly string[]): ErrorCode {
+function suggestFileArgument(file: string, [name = ""]: readonly string[]): ErrorCode {
   return ["fileBehindOption", formatShellCommand([name, file])];
 }
 

@@ -5,12 +5,13 @@ import { flagExample } from "../shared/flag-example.ts";
 import { list, plural, pluralForm, servers } from "./grammar.ts";
 import { phrases } from "./message-parts.ts";
 
-const say = (phrase: MessagePart) => formatByCode(phrases, phrase);
+const formatPart = (phrase: MessagePart) => formatByCode(phrases, phrase);
 const sidsText = (sids: SidSummary) =>
   "from" in sids ? `${sids.from} to ${sids.to}` : `${sids.first.join(", ")}${sids.more ? ", …" : ""}`;
 const havingServers = (sids: readonly number[]) =>
   `${pluralForm(sids, "server", "servers")} ${list(sids)} ${pluralForm(sids, "has", "have")}`;
-const near = (words: readonly string[]) => `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
+const didYouMean = (words: readonly string[]) =>
+  `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
 
 /** English messages for every input error, keyed by error code. */
 export const en: ErrorMessages = {
@@ -43,12 +44,12 @@ export const en: ErrorMessages = {
   notText: "is not a text file",
   isDocument: (kind) => `is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,
   tooLong: (max) => `has more than ${max} characters, too many for a scenario`,
-  refused: (reason) => say(reason),
-  notWritten: (reason) => `standard output: ${say(reason)}`,
-  cannotWrite: (reason) => `cannot write: ${say(reason)}`,
+  refused: (reason) => formatPart(reason),
+  notWritten: (reason) => `standard output: ${formatPart(reason)}`,
+  cannotWrite: (reason) => `cannot write: ${formatPart(reason)}`,
 
   // JSON and YAML.
-  badJson: (expected, found) => `not valid JSON: expected ${say(expected)}, found ${say(found)}`,
+  badJson: (expected, found) => `not valid JSON: expected ${formatPart(expected)}, found ${formatPart(found)}`,
   badJsonText: "not valid JSON: a string is unterminated or has an invalid escape",
   deepJson: (max) => `not valid JSON: more than ${max} levels deep`,
   moreFiles: (count) => `and ${count} more files with the same problem`,
@@ -63,7 +64,7 @@ export const en: ErrorMessages = {
   yamlQuote: "a quoted string has no closing quote",
   yamlBracket: (bracket) => `a closing ${bracket} is missing before this`,
   yamlSign: (sign) => `a value that begins with ${sign} must be quoted`,
-  yamlUnexpected: (found) => `not valid YAML: ${say(found)} is not expected here`,
+  yamlUnexpected: (found) => `not valid YAML: ${formatPart(found)} is not expected here`,
   severalFields: "several fields on one line; expected one field per line, or { sid: 1, zxid: 8 }",
   yamlComma: "a comma is missing before this",
   aliasesForTooMuch: "not valid YAML: too many nested aliases",
@@ -80,11 +81,11 @@ export const en: ErrorMessages = {
   unknown: (kind, word) => `unknown ${kind} ${word}`,
   unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
   fieldOf: (field, owner) => `unknown field ${field}; it belongs in ${owner}`,
-  unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${near(words)}`,
+  unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
   electsBy: (system, protocol) => `unknown protocol ${system}; that system elects like ${protocol}, so use ${protocol}`,
   missing: "missing",
-  missingField: (expected) => `missing; expected ${say(expected)}`,
-  expected: (what, found) => `expected ${say(what)}, found ${say(found)}`,
+  missingField: (expected) => `missing; expected ${formatPart(expected)}`,
+  expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
   tooManyItems: (max, found) => `expected at most ${max} items, found ${found}`,
   tooManySteps: (max, found) => `expected at most ${max} steps, found ${found}`,
   noAction: (known) => `the step has no action; known: ${known.join(", ")}`,
@@ -114,7 +115,7 @@ export const en: ErrorMessages = {
     `${list(containers)} have server lists that differ for ${servers(sids)}; use the same list everywhere`,
   podsUnlisted: (replicas, listed) =>
     `replicas is ${replicas}, but the server list names ${listed} of these pods; make the two numbers match`,
-  sidTaken: (sid, by) => `sid ${sid} is taken by ${say(by)}`,
+  sidTaken: (sid, by) => `sid ${sid} is taken by ${formatPart(by)}`,
   onlyObservers: "every server is an observer; expected at least one participant",
   observerWith: (sid, field) => `server ${sid} is an observer; only participants have a ${field}`,
   groupless: (sids) =>
@@ -164,7 +165,7 @@ export const en: ErrorMessages = {
   // Steps and the initial leader.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
-    `${say(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,
+    `${formatPart(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,
   alreadyUp: (sid) => `server ${sid} is already up`,
   alreadyDown: (sid) => `server ${sid} is already down`,
   alreadyPaused: (sid) => `server ${sid} is already paused`,
@@ -186,7 +187,7 @@ export const en: ErrorMessages = {
   leaderObserves: (sid) => `server ${sid} is an observer and cannot lead`,
   leaderWeightless: (sid) => `server ${sid} has weight 0 and cannot lead`,
   leaderStarts: (sid, by) =>
-    `server ${sid} is the initial leader, so it is already up, but ${say(by)} starts it; remove ${say(by)} or the leader`,
+    `server ${sid} is the initial leader, so it is already up, but ${formatPart(by)} starts it; remove ${formatPart(by)} or the leader`,
   unclearSentence: (found) =>
     `${found} is not understood; reword it, or use flags. An example of flags, unrelated to your text: ${flagExample}`,
   whichUnsaid: (found) => `${found} does not say which servers; name them by their ids`,
@@ -213,9 +214,9 @@ export const en: ErrorMessages = {
   noScenarioNumber: (name, option) => `no scenario or file ${name}; did you mean ${option}?`,
   fieldAsOption: (option, field, example) =>
     `unknown option ${option}; ${field} is a field of a scenario file; for an example, run: zk-elect scenarios ${example}`,
-  noScenarioNear: (name, meant) => `no scenario or file ${name}; ${near(meant)}`,
+  noScenarioNear: (name, meant) => `no scenario or file ${name}; ${didYouMean(meant)}`,
   noBuiltin: (name) => `no built-in scenario ${name}; zk-elect scenarios lists them`,
-  noBuiltinNear: (name, meant) => `no built-in scenario ${name}; ${near([meant])}`,
+  noBuiltinNear: (name, meant) => `no built-in scenario ${name}; ${didYouMean([meant])}`,
   noTrace: "no trace; name a file, or pipe one in: zk-elect simulate --json | zk-elect table",
   otherThanTrace: (kind, command) =>
     `is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
@@ -241,7 +242,7 @@ export const en: ErrorMessages = {
   longPipe: (megabytes) => `is an archive of more than ${megabytes} MB; save it to a file and pass the file name`,
   noLogFiles: "contains no logs: no file is named like a log (*.log, *.out, optionally .gz) or starts like one",
   notServerLog: "is not a ZooKeeper server log, or contains nothing about elections",
-  noFileNear: (meant) => `no such file or directory; ${near([meant])}`,
+  noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
   noElectionThen: (of) => `no election in that period; the logs have ${of === 0 ? "none" : of} (see --list)`,
   noLinesThen: (first, last) => `no log lines in that period; the logs cover ${first} to ${last}`,

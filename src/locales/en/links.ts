@@ -11,10 +11,10 @@ export function formatLink({ from, to, both }: LinkName): string {
 }
 
 /** Maximum number of links to list by name. Longer lists are only counted. */
-const most = 4;
+const maxNamedLinks = 4;
 
 export function formatLinks(links: readonly LinkName[]): string {
-  return links.length > most ? `on ${links.length} links` : list(links.map(formatLink));
+  return links.length > maxNamedLinks ? `on ${links.length} links` : list(links.map(formatLink));
 }
 
 function slowText({ links, latency, loss }: SlowLinks): string {

@@ -8,7 +8,7 @@ export type FormattedAction =
   | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
   | { readonly kind: "none" };
 
-const more = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
+const repeatCount = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
 
 /** Warning kinds that are printed as "note", because they describe how a log was read and not a defect in it. */
 export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
@@ -24,8 +24,8 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
     Number(count) > 1
       ? `${count} lines in this log are truncated; complete lines may show more`
       : "an incomplete line was skipped; the log may be truncated or still being written",
-  "long-line": (count) => `a line is longer than 64 KiB; only its beginning was read${more(Number(count))}`,
-  "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${more(Number(count))}`,
+  "long-line": (count) => `a line is longer than 64 KiB; only its beginning was read${repeatCount(Number(count))}`,
+  "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${repeatCount(Number(count))}`,
   "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the order of the lines is kept`,
   "no-server": (count) =>
     `cannot tell which server wrote this log; skipped ${plural(Number(count), "line")}; name the file after the server, such as zookeeper-1.log`,
@@ -37,7 +37,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : `assumed to be S${sid}, based only on the name (${name})`,
   "same-server": (sid, other) => `this log and ${other} both claim to be from S${sid} at the same time`,
   "unknown-notification": (count) =>
-    `skipped a notification in an unknown format${more(Number(count))}; please report it`,
+    `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
   guessed: (at) =>
     `unknown log layout; lines are recognized by ZooKeeper's message text${at === undefined ? "" : `, and "${at}" is assumed to be a timestamp`}`,
   "no-time": () => "the lines have no timestamps; they are read in file order",
@@ -115,11 +115,11 @@ export const en = {
   unknown: (count: number) =>
     `${plural(count, "place")} cannot be checked: the logs lack the votes that the server received, or do not show which members it knew after a membership change.`,
   divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
-    `S${sid} ${act(found, "does")}; the protocol ${expected.kind === "none" ? "does not" : `expects it to ${act(expected, "to")}`}`,
+    `S${sid} ${formatAction(found, "does")}; the protocol ${expected.kind === "none" ? "does not" : `expects it to ${formatAction(expected, "to")}`}`,
   because: (line: string) => `last received before this: ${line}`,
 };
 
-function act(text: FormattedAction, form: "does" | "to"): string {
+function formatAction(text: FormattedAction, form: "does" | "to"): string {
   const s = form === "does" ? "s" : "";
   switch (text.kind) {
     case "vote":

@@ -40,7 +40,7 @@ export const en = {
   /** Lists the table columns or server fields that were ignored. The names are already quoted. */
   unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
   /** Shows the command or flags that a scenario written in sentences was converted to. */
-  toldAs: (command: string) => `note: read as: ${command}`,
+  readAs: (command: string) => `note: read as: ${command}`,
   /** Reports which field order was assumed for votes given as three unlabelled numbers. */
   votesAs: (vote: string, order: string) =>
     `note: ${vote} is read as ${order}; to use another order, write the field names above the votes`,

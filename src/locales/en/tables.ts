@@ -50,7 +50,7 @@ function votedText(voted: Support, { need }: Support): string {
 }
 
 /** Returns the phrase for each point at which the servers can crash during the previous step. */
-function momentsAfter(sids: readonly number[]): CrashPointMessages {
+function crashPointMessages(sids: readonly number[]): CrashPointMessages {
   const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
     "epoch-accepted": `${have} written acceptedEpoch`,
@@ -64,7 +64,7 @@ function momentsAfter(sids: readonly number[]): CrashPointMessages {
 function stepText(action: StepAction): string {
   if (action.start) return does(action.start, "start");
   if (action.fail)
-    return `${does(action.fail, "fail")}${formatCrashPoint(action.at, momentsAfter(extractNumbers(action.fail)))}`;
+    return `${does(action.fail, "fail")}${formatCrashPoint(action.at, crashPointMessages(extractNumbers(action.fail)))}`;
   if (action.restart) return does(action.restart, "restart");
   if (action.pause) return does(action.pause, "pause");
   if (action.resume) return does(action.resume, "resume");
@@ -89,7 +89,7 @@ function writeText(write: unknown): string {
   return `${text}; before the next step only ${servers(reach)} ${pluralForm(reach, "gets", "get")} ${them}`;
 }
 
-const because: Record<StateReason, string> = {
+const stateReasons: Record<StateReason, string> = {
   start: "started",
   restart: "restarted",
   crash: "crashed",
@@ -149,7 +149,8 @@ export const en = {
    * @param detail the reason as a log states it
    */
   because: (reason: StateReason, afterMs: Span, detail = "") => {
-    const why = reason === "left" && detail === "" ? [] : [`${because[reason] ?? reason}${detail && `: ${detail}`}`];
+    const why =
+      reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `: ${detail}`}`];
     return [...why, ...(afterMs[1] > 0 ? [`after ${span(afterMs)} ms`] : [])].join(", ");
   },
   stillLooking: "still LOOKING",

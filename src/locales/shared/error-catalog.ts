@@ -2,10 +2,10 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 
 /** A language-independent message: a code followed by its arguments. */
-type Told = readonly [kind: string, ...data: unknown[]];
+type CodedMessage = readonly [kind: string, ...data: unknown[]];
 
 /** Maps each code to its translation: a string if the code has no arguments, otherwise a function of them. */
-export type MessagesByCode<Union extends Told> = {
+export type MessagesByCode<Union extends CodedMessage> = {
   readonly [Each in Union as Each[0]]: Each extends readonly [string]
     ? string
     : Each extends readonly [string, ...infer Data]
@@ -19,7 +19,7 @@ export type ErrorMessages = MessagesByCode<ErrorCode>;
 export type MessagePartCatalog = MessagesByCode<MessagePart>;
 
 /** Looks up a code in a message catalogue and formats it with its arguments. */
-export function formatByCode<Union extends Told>(texts: MessagesByCode<Union>, [kind, ...data]: Union): string {
+export function formatByCode<Union extends CodedMessage>(texts: MessagesByCode<Union>, [kind, ...data]: Union): string {
   const text = texts[kind as keyof typeof texts] as string | ((...data: readonly unknown[]) => string);
   return typeof text === "string" ? text : text(...data);
 }

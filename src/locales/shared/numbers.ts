@@ -28,9 +28,9 @@ export function isEnough({ have, need }: { readonly have: number; readonly need:
 
 const quarterMs = 900_000;
 /** The largest difference between time zones (UTC-12 and UTC+14), in quarter hours. */
-const mostQuarters = 104;
+const maxQuarters = 104;
 /** The largest drift expected between synchronized clocks, in ms. */
-const nearMs = 5000;
+const maxDriftMs = 5000;
 
 /**
  * Formats a clock offset as a time zone difference, such as "5 h 30 min". Zones differ by whole quarter hours, so any
@@ -38,7 +38,7 @@ const nearMs = 5000;
  */
 export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);
-  if (quarters === 0 || quarters > mostQuarters || Math.abs(Math.abs(ms) - quarters * quarterMs) > nearMs)
+  if (quarters === 0 || quarters > maxQuarters || Math.abs(Math.abs(ms) - quarters * quarterMs) > maxDriftMs)
     return undefined;
   const [hours, minutes] = [Math.floor(quarters / 4), (quarters % 4) * 15];
   return [...(hours > 0 ? [`${hours} h`] : []), ...(minutes > 0 ? [`${minutes} min`] : [])].join(" ");

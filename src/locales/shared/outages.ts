@@ -32,10 +32,10 @@ export interface RevivedOutages {
 
 /** Separates outages with a duration of their own (`timed`) from those that waited for a scenario step (`revived`). */
 export function splitOutages(outages: readonly Outage[]) {
-  return { timed: outages.filter(({ revival }) => !revival), revived: revivedIn(outages) };
+  return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
 }
 
-function revivedIn(outages: readonly Outage[]): RevivedOutages | undefined {
+function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | undefined {
   const all = outages.flatMap(({ revival }) => revival ?? []);
   const [first, second] = all;
   if (!first) return undefined;

@@ -5,12 +5,12 @@ import { flagExample } from "../shared/flag-example.ts";
 import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.ts";
 import { phrasesZhCN } from "./message-parts.ts";
 
-const say = (phrase: MessagePart) => formatByCode(phrasesZhCN, phrase);
-const mustBe = (what: MessagePart) => `应为${padAfterChinese(say(what))}`;
-const found = (what: MessagePart) => `实际是${padAfterChinese(say(what))}`;
+const formatPart = (phrase: MessagePart) => formatByCode(phrasesZhCN, phrase);
+const mustBe = (what: MessagePart) => `应为${padAfterChinese(formatPart(what))}`;
+const found = (what: MessagePart) => `实际是${padAfterChinese(formatPart(what))}`;
 const sidsText = (sids: SidSummary) =>
   "from" in sids ? `${sids.from} 到 ${sids.to}` : `${list(sids.first)}${sids.more ? "……" : ""}`;
-const near = (words: readonly string[]) => `是否想写 ${list(words)}？`;
+const didYouMean = (words: readonly string[]) => `是否想写 ${list(words)}？`;
 
 const unknown: Record<UnknownNameKind, string> = {
   command: "未知命令",
@@ -55,9 +55,9 @@ export const zhCN: ErrorMessages = {
   notText: "不是文本文件",
   isDocument: (kind) => `是 ${kind} 文档，不是纯文本；请另存为纯文本，表格存为 CSV`,
   tooLong: (max) => `超过 ${max} 个字符，作为场景描述太长`,
-  refused: (reason) => say(reason),
-  notWritten: (reason) => `标准输出：${say(reason)}`,
-  cannotWrite: (reason) => `无法写入：${say(reason)}`,
+  refused: (reason) => formatPart(reason),
+  notWritten: (reason) => `标准输出：${formatPart(reason)}`,
+  cannotWrite: (reason) => `无法写入：${formatPart(reason)}`,
 
   badJson: (what, seen) => `不是有效的 JSON：${mustBe(what)}，${found(seen)}`,
   badJsonText: "不是有效的 JSON：字符串没有结束，或含有错误的转义",
@@ -74,7 +74,7 @@ export const zhCN: ErrorMessages = {
   yamlQuote: "文字以引号开头，但没有以引号结尾",
   yamlBracket: (bracket) => `此处之前缺少右括号 ${bracket}`,
   yamlSign: (sign) => `以 ${sign} 开头的文字要加引号`,
-  yamlUnexpected: (found) => `不是有效的 YAML：此处不应有 ${say(found)}`,
+  yamlUnexpected: (found) => `不是有效的 YAML：此处不应有 ${formatPart(found)}`,
   severalFields: "一行中有多个字段；应每行一个，或写成 { sid: 1, zxid: 8 }",
   yamlComma: "此处之前缺少逗号",
   aliasesForTooMuch: "不是有效的 YAML：别名嵌套太多",
@@ -90,7 +90,7 @@ export const zhCN: ErrorMessages = {
   unknown: (kind, word) => `${unknown[kind]} ${word}`,
   unknownOf: (kind, word, known) => `${unknown[kind]} ${word}；可用：${list(known)}`,
   fieldOf: (field, owner) => `${unknown.field} ${field}；应写在 ${owner} 里`,
-  unknownNear: (kind, word, words) => `${unknown[kind]} ${word}；${near(words)}`,
+  unknownNear: (kind, word, words) => `${unknown[kind]} ${word}；${didYouMean(words)}`,
   electsBy: (system, protocol) => `没有协议 ${system}；它按 ${protocol} 选举，请写 ${protocol}`,
   missing: "缺少该字段",
   missingField: (what) => `缺少该字段，${mustBe(what)}`,
@@ -123,7 +123,7 @@ export const zhCN: ErrorMessages = {
   listsDiffer: (containers, sids) =>
     `${list(containers)} 的服务器列表不一致，差别在 ${servers(sids)}；请改成相同的列表`,
   podsUnlisted: (replicas, listed) => `replicas 是 ${replicas}，而服务器列表里只有其中 ${listed} 个 Pod；请改成一致`,
-  sidTaken: (sid, by) => `sid ${sid} 已被${padWithinChinese(say(by))}使用`,
+  sidTaken: (sid, by) => `sid ${sid} 已被${padWithinChinese(formatPart(by))}使用`,
   onlyObservers: "所有服务器都是观察者，至少要有一个参与者",
   observerWith: (sid, field) => `服务器 ${sid} 是观察者，只有参与者才有 ${field}`,
   groupless: (sids) => `服务器 ${list(sids)} 没有 group；只要有一台写了 group，所有参与者都要写`,
@@ -162,7 +162,7 @@ export const zhCN: ErrorMessages = {
 
   listedTwice: (sid) => `服务器 ${sid} 在这个列表里出现了两次`,
   startUnclear: (found) =>
-    `${say(found)} 可能指同时启动，也可能指依次启动；同时：start: [1, 2]；依次：每台写一个 start 步骤`,
+    `${formatPart(found)} 可能指同时启动，也可能指依次启动；同时：start: [1, 2]；依次：每台写一个 start 步骤`,
   alreadyUp: (sid) => `服务器 ${sid} 已在运行`,
   alreadyDown: (sid) => `服务器 ${sid} 已经宕机`,
   alreadyPaused: (sid) => `服务器 ${sid} 已经暂停`,
@@ -182,7 +182,7 @@ export const zhCN: ErrorMessages = {
   leaderObserves: (sid) => `服务器 ${sid} 是观察者，不能当 Leader`,
   leaderWeightless: (sid) => `服务器 ${sid} 的权重为 0，不能当 Leader`,
   leaderStarts: (sid, by) =>
-    `服务器 ${sid} 在第一个步骤之前已是 Leader，${padBeforeChinese(say(by))}却又启动它；请去掉${padWithinChinese(say(by))}或 Leader`,
+    `服务器 ${sid} 在第一个步骤之前已是 Leader，${padBeforeChinese(formatPart(by))}却又启动它；请去掉${padWithinChinese(formatPart(by))}或 Leader`,
   unclearSentence: (found) =>
     `没有读懂${found}；请换一种说法，或改用选项。选项的写法示例（与本题无关）：${flagExample}`,
   whichUnsaid: (found) => `${found}没有说明是哪几台服务器；请写明它们的编号`,
@@ -207,9 +207,9 @@ export const zhCN: ErrorMessages = {
   noScenarioNumber: (name, option) => `没有场景或文件 ${name}；是否想写 ${option}？`,
   fieldAsOption: (option, field, example) =>
     `未知选项 ${option}；${field} 是场景文件里的字段，写法见 zk-elect scenarios ${example}`,
-  noScenarioNear: (name, meant) => `没有场景或文件 ${name}；${near(meant)}`,
+  noScenarioNear: (name, meant) => `没有场景或文件 ${name}；${didYouMean(meant)}`,
   noBuiltin: (name) => `没有内置场景 ${name}；zk-elect scenarios 列出全部`,
-  noBuiltinNear: (name, meant) => `没有内置场景 ${name}；${near([meant])}`,
+  noBuiltinNear: (name, meant) => `没有内置场景 ${name}；${didYouMean([meant])}`,
   noTrace: "没有 trace；请给出文件，或通过管道输入：zk-elect simulate --json | zk-elect table",
   otherThanTrace: (kind, command) =>
     `不是 trace，而是${kind === "log" ? "服务器日志；查看其中的选举" : "场景描述；运行它"}：${command}`,
@@ -233,7 +233,7 @@ export const zhCN: ErrorMessages = {
   longPipe: (megabytes) => `是超过 ${megabytes} MB 的压缩包；请先存成文件，再指定该文件`,
   noLogFiles: "其中没有日志：没有文件以日志命名（*.log、*.out，也可以是 .gz），也没有文件开头像日志",
   notServerLog: "不是 ZooKeeper 服务器的日志，或其中没有与选举有关的内容",
-  noFileNear: (meant) => `没有这个文件或目录；${near([meant])}`,
+  noFileNear: (meant) => `没有这个文件或目录；${didYouMean([meant])}`,
   noLogs: "没有给出日志；应为文件、目录或通配模式，或从标准输入读取",
   noElectionThen: (of) => `那段时间里没有选举；这些日志${of === 0 ? "一次也没有" : `共有 ${of} 次`}（--list 列出全部）`,
   noLinesThen: (first, last) => `这些日志没有那段时间的内容；时间范围是 ${first} 到 ${last}`,

@@ -11,11 +11,11 @@ export function linkText({ from, to, both }: LinkName): string {
 }
 
 /** Maximum number of links to list by name. Longer lists are only counted. */
-const most = 4;
+const maxNamedLinks = 4;
 
 /** Lists or counts links. A final digit gets a trailing space, because Chinese text follows. */
 export function linksText(links: readonly LinkName[]): string {
-  return links.length > most ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");
+  return links.length > maxNamedLinks ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");
 }
 
 function slowText({ links, latency, loss }: SlowLinks): string {

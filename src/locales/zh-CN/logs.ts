@@ -2,7 +2,7 @@ import { type FormattedAction, informationalWarningKinds, type LogMessages } fro
 import { formatZoneDifference } from "../shared/numbers.ts";
 import { padBeforeChinese, servers } from "./grammar.ts";
 
-const more = (count: string | number | undefined) => (Number(count) > 1 ? `（此日志中共 ${count} 次）` : "");
+const repeatCount = (count: string | number | undefined) => (Number(count) > 1 ? `（此日志中共 ${count} 次）` : "");
 
 const warnings: Record<
   Parameters<LogMessages["warning"]>[0]["kind"],
@@ -12,8 +12,8 @@ const warnings: Record<
     Number(count) > 1
       ? `此日志中有 ${count} 行被截断；给出完整的行，才能看出更多`
       : "只有半行，没有读取；日志可能被截断，或仍在写入",
-  "long-line": (count) => `有一行超过 64 KiB，只读了开头${more(count)}`,
-  "not-utf8": (count) => `不是有效的 UTF-8，无法识别的字符以问号代替${more(count)}`,
+  "long-line": (count) => `有一行超过 64 KiB，只读了开头${repeatCount(count)}`,
+  "not-utf8": (count) => `不是有效的 UTF-8，无法识别的字符以问号代替${repeatCount(count)}`,
   "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,
   "no-server": (count) =>
     `不知道这份日志是哪台服务器写的，其中 ${count} 行略去；请以服务器命名文件，例如 zookeeper-1.log`,
@@ -21,7 +21,7 @@ const warnings: Record<
   "assumed-server": (sid, name) =>
     name === undefined ? `仅凭日志行上方的文字，把这些行当作 S${sid} 的` : `仅凭名称（${name}）当作 S${sid}`,
   "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
-  "unknown-notification": (count) => `通知的写法无法识别，略去${more(count)}；请向我们报告`,
+  "unknown-notification": (count) => `通知的写法无法识别，略去${repeatCount(count)}；请向我们报告`,
   guessed: (at) => `格式未知；按 ZooKeeper 的日志消息识别各行${at === undefined ? "" : `，以“${at}”为时间`}`,
   "no-time": () => "各行没有时间戳；按行的顺序处理",
   repeated: () => "日志从此处起又重复一遍；重复的内容只处理一次",
@@ -78,11 +78,11 @@ export const zhCN: LogMessages = {
   unknown: (count) =>
     `另有 ${count} 处无法判断：日志里没有服务器收到的选票，或者那时集群成员已经变更，日志没有说明它所知的成员是哪些。`,
   divergence: (sid, expected, found) =>
-    `S${sid} ${act(found)}；按协议${expected.kind === "none" ? "不该如此" : `应当${act(expected)}`}`,
+    `S${sid} ${formatAction(found)}；按协议${expected.kind === "none" ? "不该如此" : `应当${formatAction(expected)}`}`,
   because: (line) => `此前最后收到：${line}`,
 };
 
-function act(text: FormattedAction): string {
+function formatAction(text: FormattedAction): string {
   switch (text.kind) {
     case "vote":
       return `在选举轮次 ${text.election} 中投 ${text.vote}`;

@@ -23,7 +23,7 @@ export const zhCN: NoticeMessages = {
   zk-elect diagnose …      哪里有问题，如何解决
   zk-elect trace … --json  供其他程序读取的 trace
 `,
-  toldAs: (command) => `注意：读作 ${command}`,
+  readAs: (command) => `注意：读作 ${command}`,
   votesAs: (vote, order) => `注意：${vote} 按 ${order} 读取；如果不是这样，请在选票上方按顺序写出各项名称`,
   unread: (columns) => `注意：没有使用 ${columns.join("、")}`,
   lettered: (names, sids) =>

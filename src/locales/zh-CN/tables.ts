@@ -13,7 +13,7 @@ function votedText(voted: Support, { need }: Support): string {
   return `${who}投给它${voted.have > need ? `，${need} 票即过半` : ""}`;
 }
 
-const moments = {
+const crashPointMessages = {
   "epoch-accepted": "写入 acceptedEpoch 后立即",
   "transactions-written": "写入收到的事务后立即",
   "epoch-written": "写入 currentEpoch 后立即",
@@ -23,7 +23,8 @@ const moments = {
 /** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
   if (action.start) return `${servers(extractNumbers(action.start))} 启动`;
-  if (action.fail) return `${servers(extractNumbers(action.fail))} ${formatCrashPoint(action.at, moments)}宕机`;
+  if (action.fail)
+    return `${servers(extractNumbers(action.fail))} ${formatCrashPoint(action.at, crashPointMessages)}宕机`;
   if (action.restart) return `${servers(extractNumbers(action.restart))} 重新启动`;
   if (action.pause) return `${servers(extractNumbers(action.pause))} 暂停`;
   if (action.resume) return `${servers(extractNumbers(action.resume))} 继续运行`;
@@ -48,7 +49,7 @@ function writeText(write: unknown): string {
     : `${text}，在下一步之前只有 ${servers(reach)} 收到`;
 }
 
-const because: Record<StateReason, string> = {
+const stateReasons: Record<StateReason, string> = {
   start: "刚启动",
   restart: "重新启动",
   crash: "宕机",
@@ -97,7 +98,8 @@ export const zhCN: TableCatalog = {
   election: (epoch, also = "") => `选举轮次 ${epoch}${also && "（electionEpoch，日志中的 n.round）"}`,
   looking: "LOOKING",
   because: (reason, afterMs, detail = "") => {
-    const why = reason === "left" && detail === "" ? [] : [`${because[reason] ?? reason}${detail && `：${detail}`}`];
+    const why =
+      reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `：${detail}`}`];
     return [...why, ...(afterMs[1] > 0 ? [`${formatSpan(afterMs, " 至 ")} ms 之后`] : [])].join("，");
   },
   stillLooking: "仍在 LOOKING",

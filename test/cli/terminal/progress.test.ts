@@ -8,11 +8,11 @@ test("output erases the progress line for good", () => {
   const plain = fakeIo({}, ran);
   const io = { ...plain, notes: { ...plain.stderr, isTTY: true }, elapsedMs: () => 5000 };
   const progress = new ProgressLine(io);
-  progress.tell(() => "reading: 1 MB");
+  progress.update(() => "reading: 1 MB");
   const output = new Output(io, undefined, () => progress.end());
   output.write("a short line\n");
   expect(ran.err).toBe("\rzk-elect: reading: 1 MB\u001b[K");
   output.flush();
-  progress.tell(() => "reading: 2 MB");
+  progress.update(() => "reading: 2 MB");
   expect(ran).toMatchObject({ out: "a short line\n", err: "\rzk-elect: reading: 1 MB\u001b[K\r\u001b[K" });
 });
