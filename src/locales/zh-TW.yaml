@@ -1,8 +1,8 @@
-# Traditional Chinese is made from the simplified texts when the program is built (src/build/traditional.mjs). OpenCC
-# knows characters and everyday words; here stands what it does not know, or says otherwise than this program does.
-# The longest entry that begins first wins, so a whole phrase can stand here too.
+# The build generates traditional Chinese from the simplified messages with OpenCC (src/build/traditional.mjs).
+# This file lists the terms that OpenCC does not know, or converts differently than this program wants.
+# The earliest match wins, and then the longest, so an entry can also be a whole phrase.
 
-# The field's words
+# Technical terms
 服务器: 伺服器
 集群: 叢集
 事务: 交易
@@ -31,7 +31,7 @@
 64 位: 64 位元
 32 位: 32 位元
 
-# What servers do, and what becomes of them
+# Server actions and states
 在线: 在線
 宕机: 當機
 重启: 重新啟動
@@ -54,7 +54,7 @@
 更小: 較小
 队尾: 佇列尾端
 
-# Files, commands and texts
+# Files, commands and text
 配置: 設定
 配置文件: 設定檔
 压缩文件: 壓縮檔
@@ -88,11 +88,11 @@ HashiCorp 库: HashiCorp 函式庫
 区别: 差別
 时长: 時間長度
 
-# How they are counted
+# Measure words
 条通知: 則通知
 条消息: 則訊息
 
-# Characters that OpenCC takes for others
+# Characters that OpenCC converts wrongly
 只: 只
 钟: 鐘
 “: 「
@@ -100,7 +100,7 @@ HashiCorp 库: HashiCorp 函式庫
 ‘: 『
 ’: 』
 
-# Words that run into one of those above: 影响应答 is 影响 and 应答, not 响应
+# Words that prevent false matches of the entries above: 影响应答 is 影响 and 应答, not 响应
 影响: 影響
 现在: 現在
 存在: 存在

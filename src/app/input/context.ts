@@ -1,4 +1,4 @@
-/** What the use cases get from their caller. They report notices as data; the caller decides how to print them. */
+/** The context that use cases get from their caller. They report notices as data; the caller decides how to print them. */
 
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { ScenarioNotice } from "../../scenario/warnings/index.ts";

@@ -21,7 +21,7 @@ import { applyProtocolOptions, findScenarioName, normalize, unknownScenarioError
 import type { Context, Notify } from "./context.ts";
 import { findIgnoredFieldNotices } from "./ignored-fields.ts";
 
-/** What `simulate` runs when nothing is named. */
+/** The built-in scenario that is used if no input is given. */
 export const defaultScenario = "five-server-restart";
 
 /** Loads the cluster that a file, `-` or a built-in name describes, changed by the flags. Without a name, the flags describe it. */

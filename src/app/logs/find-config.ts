@@ -13,7 +13,7 @@ import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
 import type { LogNotice } from "./log-listener.ts";
 import type { KnownEnsemble } from "./open-logs.ts";
 
-/** What configuration files say about the ensemble. */
+/** The ensemble as its configuration files describe it. */
 interface Ensemble extends KnownEnsemble {
   /** Which configuration was used, or why none was. */
   readonly notice?: LogNotice;

@@ -3,7 +3,7 @@ import type { Context } from "../../app/input/context.ts";
 import type { Language } from "../../locales/languages.ts";
 import { resolveLanguage } from "../options/language.ts";
 import { formatNotice } from "./notices.ts";
-/** What a command gets besides its arguments. */
+/** The I/O, the language and the notice callback that every command receives. */
 export interface CommandContext extends Context {
   /** The language from `--lang`, or else from the environment. */
   readonly language: Language;

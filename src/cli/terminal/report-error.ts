@@ -8,7 +8,7 @@ import type { Language } from "../../locales/languages.ts";
 import { translateCommanderError } from "../usage/commander-errors.ts";
 import { formatLocatedError } from "./notices.ts";
 
-/** Exit codes of the contract. */
+/** The documented exit codes. Scripts depend on them, so they must not change. */
 export const exitCode = { done: 0, negative: 1, badInput: 2, bug: 3, undecided: 4 } as const;
 
 /** Prints an error, one line per problem, and returns the exit code. */
