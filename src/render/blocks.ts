@@ -1,15 +1,15 @@
 import type { Board } from "./board/board.ts";
 import type { HeaderJoiner } from "./board/columns.ts";
 
-/** What became of a vote, for colour: it won, it lost or changed nothing, it agrees. */
+/** The outcome of a vote, which determines its colour: it won, it lost or had no effect, or it agrees. */
 export type Tone = "won" | "lost" | "agreed";
 
-/** A line of a table cell. */
+/** One line of text in a table cell. */
 export interface CellLine {
   readonly text: string;
-  /** What to write where the full text does not fit. */
+  /** A shorter text to use if the full text does not fit. */
   readonly short?: string;
-  /** Where the text may be broken, if it must be: the end of its first part. */
+  /** The preferred position at which to break the text if it does not fit. */
   readonly breakAt?: number;
   readonly tone?: Tone | "changed" | "quorum";
 }
@@ -19,11 +19,12 @@ export type Cell = readonly CellLine[];
 export interface Table {
   readonly head: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
-  /** The column whose lines may stand side by side, or wrap. */
+  /** Index of the column that adapts to the available width, by placing its lines side by side or wrapping them. */
   readonly flexible: number | undefined;
   /**
-   * A column that can join another one, above its lines, where there is no room for both; `head` then stands above. Where lines of that
-   * one begin with a mark or a blank, it is `marked`.
+   * How to narrow the table if it does not fit: `column` is merged into the top of column `into`, under the heading
+   * `head`. Set `marked` if the lines of `into` start with a marker or a space, so that the merged lines are aligned
+   * with them.
    */
   readonly joins?: {
     readonly column: number;
@@ -33,11 +34,11 @@ export interface Table {
   };
 }
 
-/** What is to be shown, before it is decided how: the same for the terminal and for Markdown. */
+/** A unit of output that is independent of its format. Blocks are rendered as terminal text or as Markdown. */
 export type Block =
   | { readonly kind: "title" | "heading" | "subheading"; readonly text: string; readonly note?: string }
   | { readonly kind: "line"; readonly text: string; readonly tone?: "strong" | "quiet" | "bad" }
-  /** A paragraph under a heading; one with a label hangs beside it. A `whole` one is never broken: it is quoted. */
+  /** An indented paragraph with an optional label on its left. A `whole` entry is a quotation and is never wrapped. */
   | {
       readonly kind: "entry";
       readonly label?: string;
@@ -45,8 +46,8 @@ export type Block =
       readonly note?: string;
       readonly whole?: boolean;
     }
-  /** To be copied into a shell: never broken. */
+  /** A shell command. It is never wrapped, so that it can be copied. */
   | { readonly kind: "command"; readonly text: string }
   | { readonly kind: "table"; readonly table: Table }
-  /** `join`: how the head of a column is written that several servers share. */
+  /** A board. `join` builds the heading of a column that several servers share. */
   | { readonly kind: "board"; readonly board: Board; readonly join: HeaderJoiner };

@@ -1,6 +1,6 @@
 type Value = string | number | boolean | null | undefined;
 
-/** The values of a line, each in the quotes that it needs. */
+/** Formats one CSV line, quoting the values that need it. */
 export function formatCsvLine(values: readonly Value[]): string {
   return values.map(field).join(",");
 }

@@ -2,7 +2,7 @@ import { expectedLeader } from "../trace/cluster/expected-leader.ts";
 import type { WholeTrace } from "../trace/view/trace-view.ts";
 import type { Block } from "./blocks.ts";
 
-/** Below a whole story that does not end as its description expects: whom that wants as the leader. */
+/** Returns a line that names the expected leader if the scenario's expectation failed, and nothing otherwise. */
 export function buildFailedExpectationBlocks(
   { header, result }: Pick<WholeTrace, "header" | "result">,
   expected: (leader: number | null) => string,

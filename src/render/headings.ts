@@ -1,4 +1,4 @@
-/** The title of a scenario and the headings of its steps, the same for every protocol. */
+/** Builds scenario titles and step headings for all protocols. */
 import type { TableMessages } from "../locales/index.ts";
 import { sanitize } from "../text/sanitize.ts";
 import { supportOf } from "../trace/cluster/quorum.ts";
@@ -6,7 +6,7 @@ import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts
 import type { Block } from "./blocks.ts";
 import type { Symbols } from "./style.ts";
 
-/** What the scenario is called, and what it is about: the ensemble, and who leads. */
+/** Builds the title of a ZooKeeper scenario, with a note on the ensemble and its initial leader. */
 export function buildTitleBlock({ cluster }: Header, messages: TableMessages, signs: Symbols): Block {
   const voters = cluster.servers.filter((server) => server.role === "participant");
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
@@ -15,7 +15,7 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
   return buildClusterTitleBlock(cluster, [ensemble, ...office], messages, signs);
 }
 
-/** The title of a scenario, and what is said of its servers and of who leads; that alone where there is no title. */
+/** Builds a scenario's title with the parts of `said` as its note. Without a title, the note becomes the title. */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
   said: readonly string[],
@@ -27,13 +27,16 @@ export function buildClusterTitleBlock(
   return title === undefined ? { kind: "title", text: note } : { kind: "title", text: sanitize(title), note };
 }
 
-/** What the cluster description calls itself in that language, fit for a terminal; undefined where it does not. */
+/** Returns the scenario's title in the given language, sanitized for the terminal, or undefined if it has none. */
 export function titleOf({ cluster }: Header, language: string): string | undefined {
   const title = localizeText(cluster.title, language);
   return title ? sanitize(title) : undefined;
 }
 
-/** A text of the scenario in that language, else in English; undefined for what came with a trace and is none. */
+/**
+ * Returns a scenario's string in the given language, falling back to English. Returns undefined for other values, which
+ * can come from an unvalidated trace.
+ */
 export function localizeText(text: unknown, language: string): string | undefined {
   if (typeof text !== "object" || text === null) return typeof text === "string" ? text : undefined;
   const own: unknown = Object.hasOwn(text, language) ? (text as Record<string, unknown>)[language] : undefined;
@@ -43,14 +46,14 @@ export function localizeText(text: unknown, language: string): string | undefine
 interface Headed {
   readonly step: { readonly action: StepAction } | null | undefined;
   readonly start: number;
-  /** In a trace from logs: the timestamp of its first line. */
+  /** Timestamp of the section's first log line, if the trace was built from logs. */
   readonly at?: string | undefined;
 }
 
 /**
- * The heading of a section: its step, or when servers began to look by themselves.
+ * Builds a section's heading: its step or, if it has none, the time at which servers started an election themselves.
  *
- * @param number the step's place among those of the story
+ * @param number the step's position in the scenario
  */
 export function buildHeadingBlock(
   { step, start, at }: Headed,

@@ -1,10 +1,10 @@
 import type { Block, Cell, Table } from "./blocks.ts";
 import { boardToMarkdown } from "./board-markdown.ts";
 
-/** Blocks as GitHub-flavoured Markdown, to paste into a page as it is. */
+/** Renders blocks as GitHub-flavoured Markdown. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {
   const parts = blocks.map((block, at) => {
-    // Items of one list stand together.
+    // Do not put an empty line between the items of a list.
     const sameList = block.kind === "entry" && blocks[at - 1]?.kind === "entry";
     return `${at === 0 ? "" : sameList ? "\n" : "\n\n"}${blockMarkdown(block)}`;
   });
@@ -22,7 +22,7 @@ function blockMarkdown(block: Block): string {
     case "line":
       return block.tone === "strong" || block.tone === "bad" ? `**${escaped(block.text)}**` : escaped(block.text);
     case "entry": {
-      // Changed votes are bold there, and have no star.
+      // Markdown shows changed votes in bold, so drop the `*` marker.
       const label = block.label ? `**${escaped(block.label.replace(/^\* /, ""))}** ` : "";
       return `- ${label}${escaped(block.text)}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;
     }
@@ -49,7 +49,7 @@ function cellMarkdown(cell: Cell): string {
     .join("<br>");
 }
 
-/** What Markdown or HTML would take as markup is data here. */
+/** Escapes the characters that Markdown or HTML would treat as markup. */
 function escaped(text: string): string {
   return text
     .replace(/[\\`*_|#[\]~]/g, "\\$&")

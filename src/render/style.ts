@@ -1,26 +1,26 @@
 import type { ChalkInstance } from "chalk";
 import type { TableMessages } from "../locales/index.ts";
 
-/** How a text is to look; everything that depends on where it goes comes in here. */
+/** The output style. It holds everything that depends on the user's language and terminal. */
 export interface Style {
   readonly messages: TableMessages;
-  /** Columns to use. */
+  /** The available width, in terminal columns. */
   readonly width: number;
-  /** Nothing but ASCII, apart from what the user's own texts hold. */
+  /** Whether to use only ASCII symbols. Text from the user is not converted. */
   readonly ascii: boolean;
   readonly chalk: ChalkInstance;
 }
 
-/** Signs for which plain ASCII has only a stand-in. */
+/** Symbols that have both a Unicode and an ASCII form. */
 export interface Symbols {
   readonly arrow: string;
   readonly check: string;
   readonly dot: string;
-  /** Between the first and the last of a range. */
+  /** The separator in a range such as 3–5. */
   readonly to: string;
-  /** A piece of a bar in a histogram. */
+  /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** What ZooKeeper's logs, and texts in Chinese, call the election epoch. */
+  /** The names for the election epoch in ZooKeeper's logs and in Chinese articles. */
   readonly electionEpoch: string;
 }
 
@@ -48,7 +48,7 @@ const asciiBox = {
   middle: "|",
 };
 
-/** Border characters for cli-table3; its own are box drawing. */
+/** Returns the border characters for cli-table3. An empty object selects its default box-drawing characters. */
 export function borderCharactersFor(ascii: boolean): Record<string, string> {
   return ascii ? asciiBox : {};
 }

@@ -4,7 +4,7 @@ import { boardToText } from "./board-text.ts";
 import { borderCharactersFor, type Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./width.ts";
 
-/** Blocks as text for a terminal or a pipe, no wider than the style's width where words allow. */
+/** Renders blocks as terminal text. Lines fit the style's width unless a single word is too long. */
 export function blocksToText(blocks: readonly Block[], style: Style): string {
   const parts: string[] = [];
   let previous: Block | undefined;
@@ -23,12 +23,12 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
 
 const standIns: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
 
-/** Signs within sentences; what else is no ASCII is a language's, or the user's. */
+/** Replaces Unicode symbols in a sentence with ASCII. Translations and the user's own text are left unchanged. */
 function inAscii(text: string): string {
   return text.replace(/[…×§]/g, (sign) => standIns[sign] ?? sign);
 }
 
-/** Lines that belong together stand together; everything else is set apart. */
+/** Whether an empty line separates `block` from the previous one. */
 function gapBefore(block: Block, previous: Block): boolean {
   if (block.kind === "table" || block.kind === "board") return previous.kind !== "subheading";
   if (block.kind === "line") return previous.kind === "table" || previous.kind === "board" || previous.kind === "entry";
@@ -39,7 +39,7 @@ function gapBefore(block: Block, previous: Block): boolean {
 
 type Entry = Extract<Block, { kind: "entry" }>;
 
-/** Width of the widest label among the entries in a row that begin there. */
+/** Returns the width of the widest label in the run of entries that starts at index `from`. */
 function widestLabel(blocks: readonly Block[], from: number): number {
   let widest = 0;
   for (let at = from; at < blocks.length; at++) {
@@ -50,7 +50,7 @@ function widestLabel(blocks: readonly Block[], from: number): number {
   return widest;
 }
 
-/** The label, and at its right the text, whose further lines hang below it; without a label, an indented paragraph. */
+/** Renders an entry: the label followed by text with a hanging indent, or an indented paragraph if it has no label. */
 function entryText({ label, text, note, whole }: Entry, labelWidth: number, { chalk, width }: Style): string {
   const padding = " ".repeat(labelWidth - widthOf(label ?? "") + indent.length);
   const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
@@ -122,7 +122,7 @@ function tableText(whole: Table, style: TableStyle): string {
   return withoutRules(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
 }
 
-/** Where the columns are still too wide together, the widest give way, as far as words and short lists allow. */
+/** Narrows the widest columns in place until the table fits, but never below a column's longest word. */
 function squeeze(widths: number[], table: Table, short: boolean, width: number): void {
   if (total(widths) <= width) return;
   const least = widths.map((_, column) => leastOf(table, column, short));
@@ -134,13 +134,13 @@ function squeeze(widths: number[], table: Table, short: boolean, width: number):
   }
 }
 
-/** Width of the longest word of a column. */
+/** Returns a column's minimum width, which is that of its longest unbreakable word. */
 function leastOf({ head, rows }: Table, column: number, short: boolean): number {
   const texts = rows.flatMap((row) => (row[column] ?? []).map((line) => textOf(line, short)));
   return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
 }
 
-/** The table with two of its columns joined, if it would not fit otherwise. */
+/** Merges two columns as specified by `joins` if the table would not fit otherwise. */
 function narrowed(table: Table, width: number): Table {
   const { flexible, joins } = table;
   if (flexible === undefined || joins === undefined) return table;
@@ -159,7 +159,7 @@ function narrowed(table: Table, width: number): Table {
   return { head: without(head), rows, flexible: flexible - (column < flexible ? 1 : 0) };
 }
 
-/** Only the rule under the head is kept: rows are told apart by the server in their first column. */
+/** Removes the horizontal rules between rows, keeping only the one below the header. */
 function withoutRules(table: string, headLines: number): string {
   const lines = table.split("\n");
   const below = headLines + 1;
@@ -167,7 +167,7 @@ function withoutRules(table: string, headLines: number): string {
   return lines.filter((line, at) => at <= below || at === lines.length - 1 || line !== rule).join("\n");
 }
 
-/** Width of a line of table with these columns: two blanks a column, and the borders. */
+/** Returns the total width of a table with these columns, including padding and borders. */
 function total(widths: readonly number[]): number {
   return widths.reduce((sum, width) => sum + width + 3, 1);
 }
@@ -181,9 +181,9 @@ function columnWidths(table: Table, short: boolean): number[] {
   );
 }
 
-/** The flexible column takes as much of the room as lets its lines stand side by side, or makes them wrap. */
+/** Returns the flexible column's width: wider if its lines fit side by side, and narrower if they must wrap. */
 function fitted(table: Table, column: number, room: number, natural: number): number {
-  // Other columns have to give way as well.
+  // There is too little room for this column alone to absorb the excess, so leave it to `squeeze`.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, leastOf(table, column, false));
@@ -193,7 +193,7 @@ function fitted(table: Table, column: number, room: number, natural: number): nu
   return Math.max(natural, perLine * (natural + gap.length) - gap.length);
 }
 
-/** Width that the column needs once its long lines are broken. */
+/** Returns the width that a column needs if its lines are broken at their `breakAt` positions. */
 function brokenWidth(table: Table, column: number): number {
   const parts = table.rows.flatMap((row) =>
     (row[column] ?? []).map(({ text, breakAt = 0 }) =>
@@ -207,12 +207,12 @@ const minFlexible = 12;
 const indent = "  ";
 const gap = "   ";
 
-/** Width of the longest line of a column. */
+/** Returns the width of the longest line in a column. */
 function itemWidth(table: Table, column: number): number {
   return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
 }
 
-/** The lines of a cell, as many beside each other as fit, in columns; one that does not fit is broken. */
+/** Renders a cell's lines side by side in aligned columns, as many as fit. Lines that are too long are wrapped. */
 function packed(cell: Cell, item: number, width: number, style: TableStyle): string {
   if (item > width) return cell.map((line) => broken(line, width, style)).join("\n");
   const perLine = Math.max(1, Math.floor((width + gap.length) / (item + gap.length)));

@@ -2,39 +2,40 @@ import fastStringWidth from "fast-string-width";
 
 const singleColumns = /^[\x20-\x7e·→✔…\u2500-\u257f]*$/;
 
-/** Columns that a text takes on a terminal: most Chinese characters take two. */
+/** Returns a string's width in terminal columns. Most Chinese characters take two. */
 export function widthOf(text: string): number {
   return singleColumns.test(text) ? text.length : fastStringWidth(text);
 }
 
-/** Terms that stay whole at the end of a line, though lines may break between other Chinese characters. */
+/** Chinese terms that are never split, although lines may break between other Chinese characters. */
 const terms = ["选举轮次", "選舉輪次", "未启动", "未啟動"];
 const inTerm = terms
   .flatMap((term) => [...term].slice(1).map((_, at) => `(?<=${term.slice(0, at + 1)})${term.slice(at + 1)}`))
   .join("|");
 
-// A line may break at a blank, except in "zxid 7 < 8", "(4, 8)", "3 of 5", "200 ms" and "第 2 轮"; and after a mark.
+// A line may break after Chinese punctuation or at a space, except within "zxid 7 < 8", "(4, 8)", "3 of 5", "200 ms" or
+// "第 2 轮".
 const wordEnds = String.raw`(?<![<>第组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|ms\b|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
 const words = new RegExp(wordEnds, "u");
-// And between Chinese characters, except before a mark or after an opening bracket.
+// A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "u");
 
-/** Breaks a text into lines of that many columns; a longer word is left whole. */
+/** Wraps text to `width` columns. A longer word is left whole. */
 export function wrap(text: string, width: number): string[] {
   return joined(text, text.split(pieces), width);
 }
 
-/** The same for a label, which is short: Chinese words stay whole where there is room for them. */
+/** Wraps a short label to `width` columns, keeping Chinese phrases whole if they fit. */
 export function wrapLabel(text: string, width: number): string[] {
   return widestWord(text) > width ? wrap(text, width) : joined(text, text.split(words), width);
 }
 
-/** Width of the longest part that a label should not be broken in. */
+/** Returns the width of the longest word or Chinese phrase in a label. */
 export function widestWord(text: string): number {
   return Math.max(...text.split(words).map(widthOf));
 }
 
-/** @param parts of the text, without the blanks between them */
+/** Fills lines of `width` columns with `parts`, which are the pieces of `text` without the spaces between them. */
 function joined(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = "";
@@ -50,13 +51,13 @@ function joined(text: string, parts: readonly string[], width: number): string[]
   return [...lines, line];
 }
 
-/** The same for a cell of a table, where a long list without blanks is broken after its commas. */
+/** Wraps the text of a table cell. A long list without spaces is also broken after its commas. */
 export function wrapCell(text: string, width: number): string[] {
   if (widthOf(text) <= width) return [text];
   return wrap(text, width).flatMap((line) => (widthOf(line) > width ? afterCommas(line, width) : [line]));
 }
 
-/** Width of the longest part that `wrapCell` leaves whole. */
+/** Returns the width of the longest part that `wrapCell` cannot break. */
 export function minCellWidth(text: string): number {
   return Math.max(0, ...wrapCell(text, 1).map(widthOf));
 }

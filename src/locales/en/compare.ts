@@ -5,7 +5,7 @@ import { groupByWatchPattern } from "../shared/watch-patterns.ts";
 import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
 import { list, plural } from "./grammar.ts";
 
-/** Words for each kind of difference that is told; the type holds all languages to it. */
+/** One message function per kind of difference. The type ensures that every language covers every kind. */
 type Told = {
   readonly [K in NarratedDifference["kind"]]: (difference: Extract<NarratedDifference, { kind: K }>) => string;
 };
@@ -17,7 +17,7 @@ const fates = {
   open: "not decided yet",
 };
 
-/** "kept under raft and zookeeper, lost under curator" */
+/** Formats groups of protocols, for example "kept under raft and zookeeper, lost under curator". */
 function under<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
   return groups.map(({ protocols, is }) => `${text(is)} under ${list(protocols)}`).join(", ");
 }
@@ -64,7 +64,7 @@ const difference: Told = {
   },
 };
 
-/** Every text of a comparison, in English. The other languages have the same keys. */
+/** The English messages of `compare`. The other languages have the same keys. */
 export const en = {
   columns: {
     protocol: "protocol",
@@ -79,31 +79,31 @@ export const en = {
     attempts: "tries",
     decides: "Who is elected",
     runs: "runs",
-    /** Above the buckets of a histogram. */
+    /** Heading of the histogram's bucket column. */
     histogram: "ms without a leader",
   },
-  /** What the columns tell, as far as their names leave it open. */
+  /** The legend for columns whose names are not self-explanatory. */
   meaning: {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",
     two: "time in which more than one server believed it was the leader",
-    /** Of a dash. */
+    /** Explains a dash in the "could win" column. */
     eligible: "-: the leader was not replaced",
     write: "writes that were not committed when the leader failed",
-    /** What some cells of that column say. */
+    /** Explains special values in the "write" column. */
     writes: { none: "-: there were none", outside: "elsewhere: the protocol only elects" },
   },
-  /** Of what would have gone on without one of these steps. */
+  /** Explains the "to step N" cells, which mark periods that only a later step ended. */
   ofSteps: (steps: readonly number[]) => `To step ${steps.join(", ")}: until something that step did.`,
-  /** Of several runs, which one a table tells of. */
+  /** Says which of several runs the tables show. */
   ofSeed: (seed: number) => `The two tables are of seed ${seed}.`,
-  /** A leader in brackets. */
+  /** Explains a leader that is shown in brackets. */
   believing: "In brackets: still believes it is the leader, but is not.",
   nobody: "none",
   nothing: "-",
   toTheEnd: "to the end",
   never: "never",
-  /** Until something that a step did; the first is 1. */
+  /** Cell text for a period that lasted until the given step (numbered from 1). */
   toStep: (step: number) => `to step ${step}`,
   attempts: (count: number, unit: NonNullable<Row["attempts"]>["unit"]) => plural(count, unit),
   write: {
@@ -115,11 +115,11 @@ export const en = {
     none: "-",
     outside: "elsewhere",
   } satisfies Record<Row["write"], string>,
-  /** By which rule ZooKeeper's own election decides. */
+  /** ZooKeeper's election rule. */
   zookeeper: "the server with the highest epoch, then zxid, then sid (3.4 to 3.9)",
 
   differences: "What differs",
-  /** Of several runs, from which one differences are told. */
+  /** Says which of several runs the listed differences come from. */
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 
@@ -128,21 +128,21 @@ export const en = {
   medianAndWorst: "median / worst, times in ms",
   single: (protocols: readonly string[]) =>
     `Chance has no say under ${list(protocols)}: every run is the same, and one was made.`,
-  /** Something was drawn, and still every run came to the same. */
+  /** For protocols that use randomness but gave the same result in every run. */
   alike: (protocols: readonly string[]) =>
     `Chance changes nothing under ${list(protocols)}: every run has the same leader and the same time without one.`,
-  /** Who led in how many runs. */
+  /** Lists the number of runs that each leader won. */
   led: (leaders: Runs["leaders"]) =>
     leaders.map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${runs}`).join(", "),
-  /** What became in how many runs of the writes that were not committed. */
+  /** Lists the number of runs with each outcome for uncommitted writes. */
   became: (writes: Runs["writes"]): string =>
     `write: ${writes.map(({ write, runs }) => `${en.write[write]} ${runs}`).join(", ")}`,
 
-  /** While runs are made, of one protocol. */
+  /** The progress line shown while a protocol's runs are simulated. */
   running: (protocol: string, done: number, of: number) => `${protocol}: ${done} of ${of} runs`,
   leftOut: (protocol: string, why: string) =>
     `note: ${protocol} has no use for this description, and is left out: ${why}`,
 };
 
-/** What a language must provide. */
+/** The `compare` messages that every language must provide. */
 export type CompareMessages = typeof en;

@@ -8,48 +8,48 @@ const takes = (sids: readonly number[], office: string) =>
     ? `${servers(sids)} takes itself for the ${office}`
     : `${servers(sids)} take themselves for the ${office}`;
 
-/** What frames the tables and explanations of all protocols but ZooKeeper's own, in English. */
+/** English messages shared by the tables and explanations of all protocols except ZooKeeper's own. */
 export const en = {
-  /** Whom most protocols elect. */
+  /** The default term for the elected server. */
   leader: "leader",
   servers: (count: number) => plural(count, "server"),
-  /** @param office what the protocol calls the one whom it elects: a leader, a controller, a master */
+  /** Names the initial leader. `office` is the protocol's term for it: leader, controller or master. */
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
-  /** @param others who believe to be in office, and are not the one who is */
+  /** Describes the final state. `others` are the other servers that also consider themselves leader. */
   end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
     const one = leader === null ? `nobody is the ${office}` : `S${leader} is the ${office}`;
     const too = others.length === 0 ? "" : `; ${takes(others, office)}${leader === null ? "" : ", too"}`;
     return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;
   },
-  /** The answer to a trace that is cut short. */
+  /** The answer for a truncated trace. */
   atCut: (office: string, leading: readonly number[]) => {
     const [one, ...more] = leading;
     const who = one === undefined ? `nobody is the ${office}` : `S${one} is the ${office}`;
     return `Where the trace is cut, ${more.length > 0 ? takes(leading, office) : who}.`;
   },
-  /** Beside the heading of the step in which a trace is cut short. */
+  /** The note next to the heading of the step in which a trace is truncated. */
   upToCut: (at: string | undefined) => (at === undefined ? "up to the cut" : `${at}, up to the cut`),
-  /** Above what is no longer so, or is left out. */
+  /** Heading of the notes on how current releases differ and on what the simulation omits. */
   today: "In today's releases",
-  /** Of the trace, which prove a sentence. */
+  /** Cites the trace lines that prove a sentence. */
   lines: (lines: readonly string[]) =>
     `line${lines.length === 1 && !lines[0]?.includes("-") ? "" : "s"} ${list(lines)}`,
-  /** Of very many only how many there are, and the first and the last. */
+  /** Cites a long list of trace lines by giving only their number, the first and the last. */
   manyLines: (count: number, first: number, last: number) => `${count} lines from ${first} to ${last}`,
 };
 
-/** What a language must provide. */
+/** The shared protocol messages that every language must provide. */
 export type ProtocolMessages = typeof en;
 
 /**
- * What the boards of all protocols but ZooKeeper's say beside the words that theirs has, in English. `office` is what a
- * protocol calls the one whom it elects: a leader, a controller, a master.
+ * English board messages shared by all protocols except ZooKeeper's own. `office` is the protocol's term for the
+ * elected server: leader, controller or master.
  */
 export const protocolBoard = {
-  /** In a cell. */
+  /** Cell text for a running server that has no leader. */
   waits: "waits",
   cutOff: "cut off",
-  /** In a label: the network is split, and who reaches whom. */
+  /** Row label for a network partition, listing its sides. */
   split: (sides: readonly (readonly number[])[]) => `split ${sides.map(formatPartitionSide).join(" | ")}`,
   elected: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} elected`,
   stepsDown: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "steps", "step")} down`,
@@ -64,10 +64,10 @@ export const protocolBoard = {
   several: (office: string, sids: readonly number[]) =>
     `there are ${spellOutCount(sids.length)} ${office}s at once, ${shortServers(sids)}`,
 
-  /** @param ms undefined: to the end */
+  /** Reports several simultaneous leaders. `ms` is undefined if this lasts to the end. */
   overlap: (office: string, sids: readonly number[], ms: number | undefined) =>
     `${capitalize(spellOutCount(sids.length))} ${office}s at once, ${shortServers(sids)}: ${ms === undefined ? "to the end" : `for ${formatThousands(ms)} ms`}.`,
-  /** @param times for how long each time, in ms */
+  /** Reports the time without a leader. `times` holds the duration of each period, in ms. */
   vacancy: (office: string, times: readonly number[]) => {
     const [first = 0] = times;
     if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;

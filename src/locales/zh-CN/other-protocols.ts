@@ -3,7 +3,7 @@ import { formatPartitionSide } from "../shared/lists.ts";
 import { formatThousands } from "../shared/numbers.ts";
 import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.ts";
 
-/** What frames the tables and explanations of all protocols but ZooKeeper's own, in simplified Chinese. */
+/** Simplified Chinese messages shared by the tables and explanations of all protocols except ZooKeeper's own. */
 export const zhCN: ProtocolMessages = {
   leader: "Leader",
   servers: (count) => `${count} 台服务器`,
@@ -27,7 +27,7 @@ export const zhCN: ProtocolMessages = {
   manyLines: (count, first, last) => `第 ${first} 到 ${last} 行中的 ${count} 行`,
 };
 
-/** The board of the other protocols, in simplified Chinese. */
+/** Simplified Chinese board messages shared by all protocols except ZooKeeper's own. */
 export const protocolBoard: ProtocolBoardMessages = {
   waits: "等待",
   cutOff: "被隔离",

@@ -12,7 +12,7 @@ import { buildTitleBlock } from "../headings.ts";
 import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./cells.ts";
 import { buildStatisticsBlocks } from "./statistics.ts";
 
-/** A comparison: what happens, what it comes to under each protocol, and the differences that matter. */
+/** Builds the output of `compare`: the scenario, each protocol's results, and the notable differences. */
 export function buildComparisonBlocks(comparison: Comparison, words: ComparisonContext): Block[] {
   const { header, rows, differences } = comparison;
   const { compare } = words;
@@ -22,7 +22,7 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
     ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
     ...outcomeMeaning(rows, compare),
-    // What matters belongs on the first screen.
+    // The differences matter most, so they come early enough to appear on the first screen.
     ...differenceBlocks(differences, compare, several ? compare.withSeed(comparison.seeds[0]) : undefined),
     ...ruleBlocks(rows, words),
     effortTable(rows, words),
@@ -32,7 +32,7 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
   ];
 }
 
-/** What the columns mean that these rows have something in, each beside its name. */
+/** Builds the legend of the outcome table, with only the entries that apply to these rows. */
 function outcomeMeaning(rows: readonly Row[], { columns, meaning, ...words }: CompareMessages): Block[] {
   const steps = stepsNamed(rows);
   const believing = rows.some(({ leader, leading }) => leader === null && leading.length > 0);
@@ -47,13 +47,13 @@ function outcomeMeaning(rows: readonly Row[], { columns, meaning, ...words }: Co
   ];
 }
 
-/** The steps that ended something, in order. */
+/** Returns the sorted numbers of the steps that ended an outage or an overlap of leaders. */
 function stepsNamed(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));
 }
 
-/** Longer courses are told by their beginning. */
+/** Maximum number of scenario steps that are listed above the comparison. */
 const mostSteps = 8;
 
 function stepTexts({ cluster: { steps } }: Header, messages: TableMessages): string[] {
@@ -85,7 +85,7 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
   return leading.length > 0 ? `(${serverCell(leading)})` : nobody;
 }
 
-/** What it took. Of writes and watches only where there are any. */
+/** Builds the table of costs. The write and watch columns are omitted if they would be empty. */
 function effortTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
@@ -122,12 +122,12 @@ function effortMeaning(rows: readonly Row[], { compare: { columns, meaning } }: 
   ];
 }
 
-/** Whether there were writes whose end is to be told. */
+/** Whether the row has a write outcome to report. */
 function hasWrites({ write }: Row): boolean {
   return write !== "none" && write !== "outside";
 }
 
-/** By which rule each decides. */
+/** Builds the section that lists each protocol's election rule. */
 function ruleBlocks(rows: readonly Row[], { compare, decides }: ComparisonContext): Block[] {
   const rules = rows.map(({ protocol }): Block => {
     return { kind: "entry", label: protocol, text: decides.get(protocol) ?? compare.nothing };
@@ -148,10 +148,10 @@ function differenceBlocks(
   ];
 }
 
-/** The sentence that tells a difference; none of what the tables show. */
+/** Returns the sentence for a difference, or "" if the tables already show it. */
 export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
   if (!needsSentence(difference)) return "";
-  // The words of a kind are those for its facts; the type system does not follow that through a union.
+  // TypeScript cannot correlate the message function with the difference's kind, so a cast is needed.
   const text = texts[difference.kind] as (fact: typeof difference) => string;
   return text(difference);
 }

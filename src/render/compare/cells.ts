@@ -4,16 +4,16 @@ import type { TableMessages } from "../../locales/index.ts";
 import type { Cell } from "../blocks.ts";
 import type { Symbols } from "../style.ts";
 
-/** What the words of a comparison are taken from. */
+/** The messages and symbols needed to render a comparison. */
 export interface ComparisonContext {
   readonly tables: TableMessages;
   readonly compare: CompareMessages;
-  /** By which rule a protocol decides. */
+  /** Each protocol's election rule, by protocol name. */
   readonly decides: ReadonlyMap<string, string>;
   readonly signs: Symbols;
 }
 
-/** For how long two believed to lead, or until what. */
+/** Formats the time with two leaders: a duration, "to step N", "to the end" or "never". */
 export function formatTwoLeadersTime(
   { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
@@ -24,7 +24,7 @@ export function formatTwoLeadersTime(
   return twoLeadersMs ? inMs(twoLeadersMs) : never;
 }
 
-/** For how long no leader could do its work, or until what. */
+/** Formats the time without service: a duration, "to step N", "to the end" or "never". */
 export function formatTimeWithoutService(
   { withoutServiceMs, withoutServiceUntil }: Pick<Row, "withoutServiceMs" | "withoutServiceUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,

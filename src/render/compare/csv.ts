@@ -20,10 +20,10 @@ const columns = [
 const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages", "attempts"] as const;
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
-/** They come last, so that the others stay where they are. */
+/** These columns come last, so that the positions of the older columns do not change. */
 const service = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
-/** A line a protocol, for a spreadsheet (RFC 4180); where there were several runs, with their medians and worst cases. */
+/** Renders a comparison as CSV (RFC 4180), one line per protocol. Several runs add median and worst-case columns. */
 export function comparisonToCsv(rows: readonly Row[], decides: ReadonlyMap<string, string>): string {
   const several = rows.some(({ runs }) => runs !== undefined);
   const lines = [
@@ -42,7 +42,7 @@ function fieldsOf(row: Row, decides: ReadonlyMap<string, string>) {
     protocol,
     leader,
     leading.join(" "),
-    // Empty is where it was not asked.
+    // An empty field means that there was no election; "none" means that no server was eligible.
     eligible && (eligible.join(" ") || "none"),
     messages,
     watches,

@@ -3,21 +3,21 @@ import type { Row } from "../../compare/row.ts";
 import { escapeJsonForTerminal } from "../../errors/quote.ts";
 import { hexZxid } from "../../zxid.ts";
 
-/** A comparison as `--json` has it. */
+/** The output of `compare --json`. */
 export interface ComparisonDocument extends Pick<Comparison, "differences"> {
   readonly type: "comparison";
   readonly version: 1;
-  /** Of `decides`. */
+  /** The language of the `decides` strings. */
   readonly language: string;
   readonly cluster: Comparison["header"]["cluster"];
-  /** One for each protocol. */
+  /** One row per protocol. */
   readonly rows: readonly (Row & {
-    /** By which rule it decides, in a few words. */
+    /** The protocol's election rule, in a few words. */
     readonly decides: string | undefined;
   })[];
 }
 
-/** The comparison as one JSON document; zxids of the cluster as `"0x…"`. */
+/** Renders a comparison as one JSON document, with zxids as `"0x…"` strings. */
 export function comparisonToJson(
   comparison: Comparison,
   decides: ReadonlyMap<string, string>,

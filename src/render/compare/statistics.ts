@@ -8,8 +8,8 @@ import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime,
 type WithRuns = Row & { readonly runs: Runs };
 
 /**
- * What many seeds came to: a table of medians and worst cases, and for each protocol in which chance has a say who led
- * how often, and for how long nobody did.
+ * Renders the statistics of many runs: a table of medians and worst cases. Each protocol whose results vary also gets a
+ * count of wins per leader and a histogram of the time without a leader.
  */
 export function buildStatisticsBlocks(
   { rows, count, seeds }: Comparison,
@@ -30,7 +30,7 @@ export function buildStatisticsBlocks(
   ];
 }
 
-/** Whether the same server led in the end of every run, nobody did for the same time, and writes ended alike. */
+/** Whether all runs had the same leader, the same time without a leader, and the same write outcome. */
 function isAlike({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
   const [first, ...others] = buckets;
   if (leaders.length > 1 || writes.length > 1 || others.length > 0) return false;
@@ -55,7 +55,7 @@ function pair({ median, worst }: Runs, of: (numbers: Numbers) => string): Cell {
   return textCell(middle === most ? middle : `${middle} / ${most}`);
 }
 
-/** Columns of the longest bar. */
+/** Width of the longest histogram bar, in characters. */
 const longestBar = 40;
 
 function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, { bar, to }: Symbols): Block[] {

@@ -1,7 +1,7 @@
-/** No caption has more English words, or more Chinese characters: one thought a scene. */
+/** Maximum length of a caption, in English words and in Chinese characters. */
 const most = { words: 25, characters: 40 };
 
-/** A note as captions: whole where it is short enough, else broken behind its signs, as few times as will do. */
+/** Splits a long note at punctuation marks into as few captions as the length limit allows. */
 export function splitIntoCaptions(note: string): string[] {
   const captions: string[] = [];
   for (const part of note.match(/.+?(?:[.;:?!](?=\s)\s*|[。；：？！]|$)/gsu) ?? []) {

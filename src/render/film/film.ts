@@ -1,4 +1,4 @@
-/** An election as a film: one thought a scene, above the rows of the board that are known by then. */
+/** An election as an animation. Each scene makes one point and shows the board rows reached so far. */
 
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Block } from "../blocks.ts";
@@ -8,9 +8,9 @@ import { splitIntoCaptions } from "./captions.ts";
 
 export interface Film {
   readonly title: string;
-  /** What a vote is, and how many are needed. */
+  /** The election rule: what a vote is, and how many votes are needed. */
   readonly rule: string;
-  /** The servers, and what else has a column. */
+  /** The column headings: the servers, followed by any extra column. */
   readonly columns: readonly string[];
   readonly rows: readonly BoardRow[];
   readonly scenes: readonly Scene[];
@@ -18,24 +18,24 @@ export interface Film {
 
 export interface Scene {
   readonly caption: string;
-  /** What all are now. */
+  /** The current state of each column. */
   readonly cells: readonly BoardCell[];
-  /** The rows of the board that are shown: from one up to another, which is not. */
+  /** The range of board rows to show. `from` is inclusive and `to` is exclusive. */
   readonly rows: readonly [from: number, to: number];
   readonly message?: Message;
-  /** Two votes, field by field, in the order in which they are compared. */
+  /** A comparison of two votes, with the fields in the order in which they are compared. */
   readonly compared?: readonly ComparedField[];
-  /** The votes that each server knows, by column. */
+  /** The votes that each server has received, by column. */
   readonly known?: readonly (readonly KnownVote[])[];
-  /** What runs in the program's own source. */
+  /** The place in the real system's source code that this scene corresponds to. */
   readonly source?: string;
-  /** What each server has written last, where it is known. */
+  /** Each server's last write, if known. */
   readonly writes?: readonly string[];
-  /** It begins a step: where a reader may want to go. */
+  /** The step's label, if this scene starts a step. The page lets the user jump to such scenes. */
   readonly begins?: string;
 }
 
-/** What travels between columns. `taken`: a vote is taken over; `refused`: it is not; `counted`: votes elect a leader. */
+/** A message between columns. `taken`: a vote is adopted. `refused`: it is not. `counted`: the votes elect a leader. */
 export interface Message {
   readonly kind: "taken" | "refused" | "counted" | "sent";
   readonly from: readonly number[];
@@ -43,7 +43,7 @@ export interface Message {
   readonly text: string;
 }
 
-/** `agrees`: it is the vote of the server that knows it. */
+/** A vote that a server has received. `agrees` is true if it matches the server's own vote. */
 export interface KnownVote {
   readonly from: string;
   readonly text: string;
@@ -52,13 +52,13 @@ export interface KnownVote {
 
 export interface ComparedField {
   readonly field: string;
-  /** `8 > 7`, or that it is not compared. */
+  /** The comparison, such as `8 > 7`, or a note that the field is not compared. */
   readonly text: string;
-  /** `decides`: this field does; `equal`; `idle`: it is not looked at. */
+  /** `decides`: this field decides the comparison. `equal`: it is a tie. `idle`: an earlier field already decided. */
   readonly kind: "equal" | "decides" | "idle";
 }
 
-/** The film of any board: a scene a row. */
+/** Builds an animation with one scene per board row. Returns undefined if the blocks contain no board. */
 export function buildFilm(blocks: readonly Block[]): Film | undefined {
   const slide = buildSlide(blocks);
   if (!slide) return undefined;
@@ -81,7 +81,7 @@ export function buildFilm(blocks: readonly Block[]): Film | undefined {
   return { title: slide.title, rule: [slide.rule, slide.why].join(" "), columns, rows, scenes: [...scenes, ...last] };
 }
 
-/** What servers are that were something else in the row above: "S1 stands · S2, S4 votes S1". */
+/** Describes the cells that changed from the row above, for example "S1 stands · S2, S4 votes S1". */
 function newsIn(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string {
   const news = row.cells.flatMap(({ text }, column) =>
     text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
@@ -91,5 +91,5 @@ function newsIn(row: BoardRow, above: BoardRow | undefined, columns: readonly st
     .join(" · ");
 }
 
-/** So many rows stay in sight above the newest one. */
+/** Maximum number of earlier rows that stay visible above the newest one. */
 export const maxRowsAbove = 6;

@@ -1,4 +1,4 @@
-/** What travels in a scene, on a rail above the servers. */
+/** Draws a scene's message as arrows on a horizontal line above the servers. */
 import { type Colour, paintAttributes } from "../picture/colours.ts";
 import { emWidth, svgElement } from "../picture/svg.ts";
 import { drawText } from "../picture/text.ts";
@@ -7,7 +7,7 @@ import type { Message } from "./film.ts";
 interface Above {
   readonly lane: (column: number) => number;
   readonly cellWidth: number;
-  /** Where the servers begin. */
+  /** The y coordinate of the top of the server cards. */
   readonly cards: number;
 }
 
@@ -48,7 +48,7 @@ export function drawMessage({ kind, from, to, text: words }: Message, { lane, ce
   ];
 }
 
-/** Between the sender and the receiver that is nearest to it, so that no line crosses the text. */
+/** Returns the label's x coordinate: halfway between the sender and the nearest receiver, so no line crosses it. */
 function placeOf(senders: readonly number[], receivers: readonly number[]): number {
   const [sender = 0] = senders;
   const others = receivers.filter((x) => x !== sender);

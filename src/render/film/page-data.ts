@@ -3,48 +3,52 @@ import type { Film } from "./film.ts";
 
 export type { PageMessages };
 
-/** Everything that a page shows, by language. */
+/** The data embedded in a web page, with all text in every language. */
 export interface PageData {
   readonly language: string;
   readonly films: Readonly<Record<string, Film>>;
   readonly words: Readonly<Record<string, PageMessages>>;
-  /** The cluster's description, where the page can run it again. */
+  /** The scenario, if the page can simulate it again. */
   readonly description?: unknown;
-  /** An explanation of the whole, by language; its lines are not broken. */
+  /** The explanation of the whole run, by language and without line wrapping. */
   readonly why?: Readonly<Record<string, string>>;
-  /** Scenarios to choose from, with their titles by language. */
+  /** The scenarios that the user can choose from, with their titles by language. */
   readonly scenarios?: readonly { readonly name: string; readonly title: unknown; readonly description: unknown }[];
-  /** By language. */
+  /** The lessons, by language. */
   readonly lessons?: Readonly<Record<string, readonly PageLesson[]>>;
-  /** The one with which the page opens, from 1. */
+  /** Number of the lesson that the page opens with, starting at 1. */
   readonly lesson?: number;
 }
 
 export interface PageLesson {
   readonly heading: string;
   readonly lines: readonly string[];
-  /** The scenario that it shows. */
+  /** Name of the scenario that the lesson shows. */
   readonly shows: string;
   readonly questions: readonly PageQuestion[];
 }
 
 export interface PageQuestion {
-  /** How the votes of the board are to be read. */
+  /** The legend that explains how to read the board's votes. */
   readonly above: readonly string[];
-  /** What is known when it is asked. */
+  /** The part of the board that is visible when the question is asked. */
   readonly board?: {
     readonly columns: readonly string[];
     readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
   };
   readonly text: string;
-  /** `feedback`: what whoever chooses it is told. */
+  /** The possible answers. `feedback` is shown to the user who chooses that answer. */
   readonly choices: readonly { readonly text: string; readonly isRight: boolean; readonly feedback: string }[];
 }
 
-/** What runs an election in the page. */
+/** The simulator that runs inside the web page. */
 export interface Engine {
-  /** @throws Error with a message for the reader where there is no such cluster */
+  /**
+   * Simulates a scenario and returns its animation in every language.
+   *
+   * @throws Error with a message for the user if the scenario is invalid
+   */
   films(description: unknown): Readonly<Record<string, Film>>;
-  /** The same run as a trace, as `simulate --json` writes it. */
+  /** Simulates a scenario and returns its trace, in the format of `simulate --json`. */
   trace(description: unknown): string;
 }

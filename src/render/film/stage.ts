@@ -1,4 +1,4 @@
-/** A scene as a picture: the servers in a row, what travels between them above, and below each its column of the board. */
+/** Draws a scene as SVG: a row of servers, with the current message above them and the board below. */
 import type { BoardCell, BoardRow } from "../board/board.ts";
 import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../picture/cells.ts";
@@ -9,29 +9,29 @@ import { drawCentredText, drawText, fitText } from "../picture/text.ts";
 import type { Film, Scene } from "./film.ts";
 import { drawMessage } from "./message.ts";
 
-/** What a page has room for, in px. */
+/** The space available on the page, in px. */
 export interface StageSize {
   readonly width: number;
-  /** The oldest rows are left out where they would make the picture higher. */
+  /** Maximum height. The oldest rows are omitted to stay within it. */
   readonly height: number;
-  /** On a phone labels stand above their rows. */
+  /** Whether to use the phone layout, which puts each label above its row. */
   readonly isNarrow: boolean;
 }
 
 const top = 92;
 const cardHigh = 58;
 const rowHigh = 38;
-/** A lane is never narrower, in px; where they do not fit, the picture is wider than the page, which scrolls. */
+/** Minimum lane width in px. If the lanes do not fit, the picture is wider than the page and scrolls. */
 const leastLane = 52;
-/** Of the longest text of a cell, which takes two lines, and of the longest last write, which takes one, in px. */
+/** Minimum font size in px for the longest cell text (on two lines) and the longest last write (on one line). */
 const leastFont = 10;
 const widestLane = 112;
 const leastLanes = new WeakMap<Film, number>();
 const gaps = { plain: 10, taken: 50, elected: 66 };
-/** On a phone: above each row for its label, and where a comparison takes two lines. */
+/** Extra height in px in the phone layout: for a row's label, and for a comparison that takes two lines. */
 const narrow = { label: 22, taken: 16 };
 
-/** @param chosen a column that the reader has chosen */
+/** Renders one scene as SVG. `chosen` is the column that the user has selected, if any. */
 export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: number): string {
   const left = size.isNarrow ? 0 : 184;
   const each = Math.max(leastLaneOf(film), (size.width - left) / Math.max(1, film.columns.length));
@@ -57,7 +57,7 @@ export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: n
   return svgElement("svg", attributes, ...content);
 }
 
-/** The same in all scenes. */
+/** Returns the minimum lane width for an animation. It is the same in all scenes, so it is cached. */
 function leastLaneOf(film: Film): number {
   const known = leastLanes.get(film);
   if (known !== undefined) return known;
@@ -69,12 +69,12 @@ function leastLaneOf(film: Film): number {
   return least;
 }
 
-/** Of bold texts, in sizes of the font. */
+/** Returns the width of the widest string in bold, in em. */
 function widest(texts: readonly string[]): number {
   return [...new Set(texts)].reduce((most, words) => Math.max(most, emWidth(words, true)), 0);
 }
 
-/** The newest row always does. */
+/** Returns the newest rows that fit the available height. The last row is always included. */
 function rowsThatFit(rows: readonly BoardRow[], size: StageSize): readonly BoardRow[] {
   let left = size.height - (top + cardHigh + 40 + 12);
   let from = rows.length;
@@ -99,7 +99,7 @@ interface Cards {
   readonly chosen: number | undefined;
 }
 
-/** A server now, with its name and its last write. */
+/** Draws a server's card with its current state, its name and its last write. */
 function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: Cards): string {
   const x = layout.lane(column);
   const place: RowPosition = { top, bottom: top + cardHigh, gap: 0 };
@@ -149,7 +149,7 @@ function rowParts(rows: readonly BoardRow[], row: BoardRow, at: number, layout: 
   ];
 }
 
-/** On what runs down behind it. */
+/** Draws a label above its row, with a halo that keeps it readable over the lane lines. */
 function labelAbove({ label, within }: BoardRow, { top: below }: RowPosition): string {
   const halo = { ...paintAttributes("none", "background"), "stroke-width": 4, "paint-order": "stroke" };
   return svgElement("g", halo, drawText(label, { x: 2, y: below - 7, size: 13, weight: within ? 500 : 700 }));

@@ -9,13 +9,13 @@ import { formatCsvLine } from "../csv.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../width.ts";
 
-/** Widths of the columns where not all rows are known yet. */
+/** Column widths for streamed output, in which later rows are not known yet. */
 const usual = [3, 23, 45, 36, 8];
 
 /**
- * The elections of some logs, a line each, below the names of the columns.
+ * Renders the elections found in logs as a text table, with one row per election.
  *
- * @param width of the terminal, where cells are broken that do not fit
+ * @param width the terminal width; cells are wrapped to fit it
  */
 export function electionsToText(
   elections: readonly ElectionSummary[],
@@ -26,7 +26,7 @@ export function electionsToText(
   return table([namesOf(words), ...summedRows(elections, words, messages)], width);
 }
 
-/** The same to paste into a page. */
+/** Renders the elections found in logs as a Markdown table. */
 export function electionsToMarkdown(
   elections: readonly ElectionSummary[],
   words: LogMessages,
@@ -36,7 +36,7 @@ export function electionsToMarkdown(
   return blocksToMarkdown([{ kind: "table", table: { head: namesOf(words), rows, flexible: undefined } }]);
 }
 
-/** The same for a spreadsheet: every election, and columns that are called the same in every language. */
+/** Renders every election as CSV. The column names are the same in every language. */
 export function electionsToCsv(
   elections: readonly ElectionSummary[],
   words: LogMessages,
@@ -58,10 +58,10 @@ function summedRows(elections: readonly ElectionSummary[], words: LogMessages, m
   );
 }
 
-/** So many rows in a row that tell the same are told one by one. */
+/** Maximum number of consecutive similar rows that are listed individually. */
 const mostAlike = 10;
 
-/** Of many rows that differ in nothing but when it was, the first, how many more there are, and the last. */
+/** Collapses each long run of rows with the same cause and outcome into its first row, a count, and its last row. */
 function summedUp(rows: readonly string[][], words: LogMessages): string[][] {
   const runs: string[][][] = [];
   for (const row of rows) {
@@ -76,7 +76,7 @@ function summedUp(rows: readonly string[][], words: LogMessages): string[][] {
   });
 }
 
-/** The row of one election, while others may follow; the first below the names of the columns. */
+/** Renders one election as a row of streamed output. The first row is preceded by the column names. */
 export function electionToTextRow(
   election: ElectionSummary,
   isFirst: boolean,
@@ -98,7 +98,7 @@ function cellsOf(election: ElectionSummary, words: LogMessages, messages: TableM
   ];
 }
 
-/** @param fixed widths of the columns; without them as wide as their cells */
+/** Lays out rows as aligned text. `fixed` gives the column widths; by default each column fits its cells. */
 function table(rows: readonly (readonly string[])[], width?: number, fixed?: readonly number[]): string {
   const natural =
     fixed ?? (rows[0] ?? []).map((_, at) => rows.reduce((most, row) => Math.max(most, widthOf(row[at] ?? "")), 0));
@@ -115,7 +115,7 @@ function table(rows: readonly (readonly string[])[], width?: number, fixed?: rea
     .join("");
 }
 
-/** Who looked and what came of it share what the other columns leave. */
+/** Divides the remaining width between the LOOKING and outcome columns. */
 function fitted(
   [number = 0, when = 0, looking = 0, outcome = 0, took = 0]: readonly number[],
   width: number,
@@ -158,7 +158,7 @@ function tookText({ start, decided, end: last }: ElectionSummary, words: LogMess
   return end ? words.seconds(((end.ms - start.ms) / 1000).toFixed(3)) : "";
 }
 
-/** The elections of some logs as one document. */
+/** The elections found in logs, as one JSON document. */
 export interface ElectionsDocument {
   readonly type: "elections";
   readonly version: 1;
@@ -166,9 +166,9 @@ export interface ElectionsDocument {
 }
 
 /**
- * The same as data; times in ms are since 1970 in UTC.
+ * Renders the elections as JSON. Times in ms are counted from the Unix epoch.
  *
- * @param isBare the list alone, to which nothing can be added
+ * @param isBare whether to output only the array, without the enclosing document
  */
 export function electionsToJson(elections: readonly ElectionSummary[], isBare: boolean): string {
   const document: ElectionsDocument = { type: "elections", version: 1, elections };

@@ -1,29 +1,29 @@
 import { sanitize } from "../../text/sanitize.ts";
 import { formatCsvLine } from "../csv.ts";
 
-/** Columns of what the traces of all protocols tell. */
+/** The CSV columns that the traces of all protocols share. */
 const shared = `t type index sid from to reason term kind leader repeats
   action.start action.fail action.restart action.wipe action.pause action.resume action.partition action.cut action.heal
   action.write action.write.n action.write.reach action.wait action.for action.at`;
 
-/** The names that a text has, of columns or parts of them. */
+/** Splits a whitespace-separated list of column names. */
 const namesIn = (text: string) => text.split(/\s+/);
 
 /**
- * The columns of a protocol, which are the same for every run.
+ * Returns a protocol's CSV columns, which are the same for every run.
  *
- * @param own those of its events, and of what its messages say (`content.term`), with blanks between; they come first
+ * @param own the whitespace-separated fields of its events and messages (such as `content.term`), which come first
  */
 export function buildCsvColumns(own: string): readonly string[] {
   return [...new Set(["t", "type", "index", ...namesIn(own), ...namesIn(shared)])];
 }
 
 /**
- * Events for a spreadsheet, a line each (RFC 4180). What stands inside an object has the names of both, `content.term`;
- * lists are joined by blanks.
+ * Renders events as CSV (RFC 4180), one line per event. Nested fields get dotted names such as `content.term`, and
+ * lists are joined with spaces.
  *
  * @param events plain JSON data
- * @param known the columns that there always are; a field that is named in the description alone comes behind them
+ * @param known the columns that are always present; any other fields are appended after them
  */
 export function eventsToCsv(events: readonly object[], known: readonly string[]): string {
   const rows = events.map((event) => new Map(fieldsOf("", event)));

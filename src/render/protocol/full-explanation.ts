@@ -1,4 +1,4 @@
-/** The frame of the explanations of all protocols but ZooKeeper's own. */
+/** The layout of the full explanation for all protocols except ZooKeeper's own. */
 
 import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
@@ -6,25 +6,25 @@ import type { TableMessages } from "../../locales/index.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Block } from "../blocks.ts";
 
-/** A sentence or a few, and the lines of the trace that prove them. */
+/** One or more sentences, with the trace lines that prove them. */
 export interface TextWithEvidence {
   readonly text: string;
   readonly lines: readonly number[];
 }
 
-/** An explanation whose facts are in words. */
+/** A full explanation whose facts have been formatted as text. */
 export interface FullExplanationText {
   readonly answer: TextWithEvidence;
   readonly parts: readonly {
     readonly heading: string;
-    /** Of a step: when it begins, in ms of the run. */
+    /** Start time of the step in ms, if this part describes a step. */
     readonly at?: number;
     readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
   readonly today: readonly string[];
-  /** The last line of a trace that is cut short. */
+  /** The last usable line, if the trace is truncated. */
   readonly cutAfter: number | undefined;
-  /** Whom the scenario expected to lead, and who does; absent where that is as expected. */
+  /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
 }
 
@@ -32,11 +32,11 @@ interface Frame {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly frame: ExplanationMessages;
-  /** Whether the lines of the trace are named. */
+  /** Whether to cite the trace lines after each sentence. */
   readonly source: boolean;
 }
 
-/** The answer, the story part by part, what is no longer so. */
+/** Lays out the full explanation: the answer, each part, and the notes on current releases. */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
   { messages, words, frame, source }: Frame,
@@ -72,10 +72,10 @@ export function buildFullExplanationBlocks(
   return blocks;
 }
 
-/** More runs than these are summed up. */
+/** Maximum number of line ranges that are listed individually. */
 const mostRuns = 12;
 
-/** Lines in a row as a range: 3, 7-9; of very many only the first and the last, and how many there are. */
+/** Formats line numbers as ranges, such as "3, 7-9". With too many ranges, gives only the count, first and last. */
 function runs(lines: readonly number[], words: ProtocolMessages): string {
   const sorted = sortUnique(lines);
   const texts: string[] = [];

@@ -1,25 +1,25 @@
-/** The frame of the short explanations of all protocols but ZooKeeper's own: it looks as ZooKeeper's does. */
+/** The layout of the other protocols' short explanations, which matches that of ZooKeeper's. */
 import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { Block } from "../blocks.ts";
 
-/** A short explanation in words. */
+/** A short explanation whose facts have been formatted as text. */
 export interface ShortExplanationText {
   readonly answer: string;
-  /** A paragraph a step, and the number of the step. */
+  /** One paragraph per step, with the step's number. */
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
   readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
-  /** What is no longer so in today's releases. */
+  /** Closing notes, for example on how current releases differ. */
   readonly notes: readonly string[];
-  /** What is said of a trace that is cut short. */
+  /** The notice for a truncated trace. */
   readonly cut: string | undefined;
-  /** Whom the scenario expected to lead, and who does; absent where that is as expected. */
+  /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
-  /** Whether somebody leads. */
+  /** False if the run ends without a leader. */
   readonly isLed: boolean;
 }
 
-/** Who leads and why, what happened, why not the others. */
+/** Lays out the short explanation: the answer, what happened, and why the other servers do not lead. */
 export function buildShortExplanationBlocks(
   { answer, steps, others, notes, cut, unexpected, isLed }: ShortExplanationText,
   words: ExplanationMessages,

@@ -1,4 +1,4 @@
-/** The frame of the tables of all protocols but ZooKeeper's own: a title, a heading a step, what it came to. */
+/** The layout of the message tables for all protocols except ZooKeeper's own: title, steps and result. */
 import type { ProtocolMessages } from "../../locales/en/other-protocols.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import { sanitize, stripControlCharacters } from "../../text/sanitize.ts";
@@ -10,16 +10,20 @@ import { groupByState } from "../group-by-state.ts";
 import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
 import type { Symbols } from "../style.ts";
 
-/** What is told of a trace, whatever its protocol. */
+/** The messages and symbols needed to lay out the tables. */
 interface Frame {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly signs: Symbols;
-  /** What the protocol calls the one whom it elects. */
+  /** The protocol's term for the elected server: leader, controller or master. */
   readonly office: string;
 }
 
-/** @param tell what the protocol says of one step */
+/**
+ * Lays out a trace as a title, one section per step, and the result.
+ *
+ * @param tell renders the protocol's tables for one step
+ */
 export function buildProtocolTableBlocks(
   trace: ProtocolTrace,
   tell: (segment: Segment<ProtocolEvent>) => readonly Block[],
@@ -49,7 +53,7 @@ export function buildProtocolTableBlocks(
   return blocks;
 }
 
-/** What a protocol tells holds names from the trace. */
+/** Strips control characters from a block, because its text can contain names from an untrusted trace. */
 function cleaned(block: Block): Block {
   if (block.kind === "board") return block;
   if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };

@@ -3,21 +3,21 @@ import type { FactMessages } from "../../../api/presenter.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
 import type { CuratorFact } from "../../explain/facts.ts";
 
-/** What happens to a znode and its server. */
+/** An event that concerns a queue znode or its server, as shown in the table. */
 export type CuratorTraceEvent =
   | { readonly kind: "crash" | "woken" | "leads" | "suspended" | "closed" | "expired" | "deleted" | "created" }
   | { readonly kind: "watches"; readonly sid: number };
 
-/** What a language must provide. */
+/** The messages of Curator's full explanation and tables, which every language must provide. */
 export interface CuratorFullMessages {
   readonly facts: FactMessages<CuratorFact>;
   readonly decides: string;
-  /** Above the board: how they elect. */
+  /** The lines above the board, which state the election rule. */
   readonly above: (inTurns: boolean) => readonly string[];
   readonly table: {
     readonly head: readonly string[];
     readonly happens: (happening: CuratorTraceEvent) => string;
-    /** How long after the step began, and what. */
+    /** Formats an event with its time since the start of the step. */
     readonly after: (ms: number, what: string) => string;
     readonly watches: (fired: number, held: string) => string;
     readonly turnsHead: readonly string[];
@@ -27,7 +27,7 @@ export interface CuratorFullMessages {
 
 const others = (n: number) => (n === 1 ? "1 other was" : `${n} others were`);
 
-/** What is said of Curator's recipes, in English. */
+/** The English messages of Curator's full explanation and tables. */
 export const en: CuratorFullMessages = {
   facts: {
     ...sessions,

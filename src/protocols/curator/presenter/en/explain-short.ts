@@ -5,18 +5,21 @@ import type { Absence } from "../../../znodes/explain/absence.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { CuratorFact } from "../../explain/facts.ts";
 
-/** Why a server does not lead: `behind` others in line; `gone`: it stands no longer. */
+/**
+ * Why a server is not the leader. `behind`: it is later in the queue. `back`: it led before and has queued again.
+ * `waits`: it is waiting for its turn. `gone`: it has left the election. `outside`: it has no znode.
+ */
 export type LossReason = Absence | "behind" | "back" | "waits" | "gone" | "outside";
 
-/** What a language must provide. */
+/** The messages of Curator's short explanation, which every language must provide. */
 export interface CuratorShortMessages {
   readonly facts: ShortFactMessages<CuratorFact>;
   readonly why: (why: LossReason) => ServerGroupFact["text"];
-  /** What a command does, as a clause; undefined: there is none. */
+  /** Describes a `close` command as a clause. Returns undefined if the step has none. */
   readonly command: (command: unknown) => string | undefined;
 }
 
-/** What a short explanation says of Curator's recipes, in English. */
+/** The English messages of Curator's short explanation. */
 export const en: CuratorShortMessages = {
   command: closes,
   facts: {

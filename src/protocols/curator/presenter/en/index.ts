@@ -1,9 +1,9 @@
-/** What Curator says about itself, in English. */
+/** Curator's messages in English. */
 
 import { en as words } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 
 export const texts = { short, words };
 
-/** What a language must provide. */
+/** The Curator messages that every language must provide. */
 export type CuratorMessages = typeof texts;

@@ -2,7 +2,7 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-full.ts";
 import type { CuratorFullMessages } from "../en/explain-full.ts";
 
-/** What is said of Curator's recipes, in simplified Chinese. */
+/** The simplified Chinese messages of Curator's full explanation and tables. */
 export const zhCN: CuratorFullMessages = {
   facts: {
     ...sessions,

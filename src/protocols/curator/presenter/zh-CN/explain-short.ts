@@ -3,7 +3,7 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
 import type { CuratorShortMessages } from "../en/explain-short.ts";
 
-/** What a short explanation says of Curator's recipes, in simplified Chinese. */
+/** The simplified Chinese messages of Curator's short explanation. */
 export const zhCN: CuratorShortMessages = {
   command: closes,
   facts: {

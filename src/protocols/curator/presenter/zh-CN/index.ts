@@ -1,4 +1,4 @@
-/** What Curator says about itself, in simplified Chinese. */
+/** Curator's messages in simplified Chinese. */
 import type { CuratorMessages } from "../en/index.ts";
 import { zhCN as words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";

@@ -17,7 +17,7 @@ export const steppedDown = {
   "told-to": () => "the other master told it to",
 };
 
-/** What Elasticsearch says on its board, in English. */
+/** The English messages of Elasticsearch's board. */
 export const en = {
   seen: "seen",
   count: (have: number, of: number, check: string | undefined) =>

@@ -140,7 +140,7 @@ const facts: FactMessages<ZenFact> = {
     "Left out: shards and their copies, which is where writes go; without a master, nodes refuse them (discovery.zen.no_master_block). A master that is stopped in order says so, and the election begins at once, as after a crash here. Of two masters that meet, the one that was pinged stayed, however old its cluster state, from 1.4 until a correction of May 2018. Simplified: ids are the sids (real node ids are random texts), and a master's pings stand for those of its nodes to it as well.",
 };
 
-/** The same in a table. */
+/** Short reasons for a failed attempt, for table cells. */
 const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {
   refused: () => "refused",
   "no-answer": () => "no answer",
@@ -149,7 +149,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
   "failed-to-publish": () => "too few agree",
 };
 
-/** Every text of Elasticsearch's discovery, in English. */
+/** The English messages of Elasticsearch's full explanation and tables. */
 export const en = {
   facts,
   decides:
@@ -165,7 +165,7 @@ export const en = {
     return why === "unreachable" ? `S${chosen}, no answer` : `S${chosen}`;
   },
   times: (count: number) => `${count} times`,
-  /** What came next for so many nodes; undefined: nothing, up to the end of the step. */
+  /** Describes what `count` nodes did after a ping round. `event` is undefined if nothing else happened in the step. */
   came: (event: ZenEvent | undefined, count: number): string => {
     const verb = (stem: string) => (count === 1 ? `${stem}s` : stem);
     if (event === undefined) return `${verb("ping")} on`;

@@ -5,7 +5,7 @@ import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { ZenFact } from "../../explain/facts.ts";
 import { en as onBoard } from "./board.ts";
 
-/** What a short explanation says of Elasticsearch, in English. */
+/** The English messages of Elasticsearch's short explanation. */
 export const en: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {

@@ -5,7 +5,7 @@ import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { ZenFact } from "../../explain/facts.ts";
 import { zhCN as onBoard } from "./board.ts";
 
-/** The same in simplified Chinese. */
+/** The simplified Chinese messages of Elasticsearch's short explanation. */
 export const zhCN: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
   master({ sid, sees, newest, alike, need, eligible }) {

@@ -1,4 +1,4 @@
-/** What Elasticsearch says about itself, in simplified Chinese. */
+/** Elasticsearch's messages in simplified Chinese. */
 import type { ZenMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { zhCN as words } from "./explain-full.ts";

@@ -9,7 +9,7 @@ const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
 const who = (leader: number | null) => (leader === null ? "nobody" : `S${leader}`);
 
-/** The class that Kafka 0.8 to 1.0 has for it. */
+/** The class name of each leader selector in Kafka 0.8 to 1.0. */
 export const classOf: Record<Selector, string> = {
   offline: "OfflinePartitionLeaderSelector",
   reassigned: "ReassignedPartitionLeaderSelector",
@@ -30,7 +30,7 @@ function standing({ partitions: all, offline, lost }: ReplicaState): string {
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
-/** "in-sync replicas 3, 4 and 5 become 4 and 5" */
+/** Returns a sentence with the in-sync replicas before and after a change, or "" if they are unchanged. */
 function replicasText({ isr, isrWas }: Changed): string {
   if (isr.length === 0 || String(isr) === String(isrWas)) return "";
   return ` In sync: ${serversInOrder(isrWas)} before, ${serversInOrder(isr)} now.`;

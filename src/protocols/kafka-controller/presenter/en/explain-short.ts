@@ -8,23 +8,26 @@ import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
 import { words } from "./explain-full.ts";
 
-/** Why a broker is not the controller: it asked `late`, or when /controller was `taken`; it was the controller `before`. */
+/**
+ * Why a broker is not the controller. `late`: it lost the race. `taken`: /controller already existed. `before`: it is a
+ * former controller. `back`: it was down during the election.
+ */
 export type LossReason = Away | "late" | "taken" | "before" | "back";
 
-/** What a language must provide. */
+/** The messages of Kafka's short explanation and board, which every language must provide. */
 export interface KafkaShortMessages {
   readonly facts: ShortFactMessages<KafkaFact>;
   readonly why: (why: LossReason) => string;
-  /** What a command does, as a clause; undefined for a step without one. */
+  /** Describes a step's command as a clause. Returns undefined if the step has no command. */
   readonly command: (action: StepAction) => string | undefined;
-  /** The same as the label of a row. */
+  /** Describes a step's command as a board row label. Returns undefined if the step has no command. */
   readonly label: (action: StepAction) => string | undefined;
-  /** Above the board: how they elect. */
+  /** The lines above the board, which state the election rule. */
   readonly above: (withEpochs: boolean) => readonly string[];
-  /** Above who leads each partition, or how many each broker leads. */
+  /** Heading of the table of partition leaders. */
   readonly partitionLeaders: string;
   readonly partitionsLed: (count: number) => string;
-  /** In a cell: a partition's leader, and its replicas in sync. */
+  /** Cell text with a partition's leader and in-sync replicas. */
   readonly partition: (leader: number | null, inSync: readonly number[]) => string;
 }
 
@@ -43,7 +46,7 @@ function standing({ partitions: all, offline, lost }: ReplicaState): string {
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
-/** Who leads now, and by which rule; a rule is told once. */
+/** Describes a partition's new leader. The selection rule is explained only the first time it applies. */
 function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
   const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
   const instead = was === null ? "" : ` instead of S${was}`;
@@ -85,7 +88,7 @@ function commandText({ command }: StepAction): string | undefined {
   return list(moves.map(([name, sids]) => `partition ${name} is to move to ${list(sids.map((sid) => `S${sid}`))}`));
 }
 
-/** What a short explanation says of Kafka, in English. */
+/** The English messages of Kafka's short explanation. */
 export const en: KafkaShortMessages = {
   command: commandText,
   label: (action) => {

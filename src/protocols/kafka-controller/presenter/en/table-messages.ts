@@ -1,7 +1,7 @@
 import type { PartitionChangeReason } from "../../rules/model/events.ts";
 import type { Selector } from "../../rules/model/selectors.ts";
 
-/** Words of the tables, in one language. */
+/** The messages of Kafka's tables, which every language must provide. */
 export interface KafkaTableMessages {
   readonly race: readonly [broker: string, asks: string, outcome: string];
   won(epoch: number): string;
@@ -13,16 +13,18 @@ export interface KafkaTableMessages {
   readonly nobody: string;
   readonly why: Readonly<Record<PartitionChangeReason, string>>;
   readonly selectors: Readonly<Record<Selector, string>>;
-  /** Why, and by which selector. */
+  /** Formats the reason for a change together with the selector that was used. */
   by(selector: Selector, why: string): string;
-  /** Reasons one after another. */
+  /** Joins several reasons for one table cell. */
   reasons(texts: readonly string[]): string;
   readonly keeps: string;
   readonly caughtUp: string;
   readonly lagged: string;
   more(count: number): string;
   readonly counts: readonly [broker: string, before: string, now: string];
-  /** `ofController`: one of those held is the controller's own, on /brokers/ids. */
+  /**
+   * Reports the watches that fired. `ofController`: the `held` watches include the controller's one on /brokers/ids.
+   */
   watches(deleted: number, created: number, held: number, ofController: boolean): string;
   ended(sid: number, ms: number, controller: boolean): string;
   fenced(from: number, epoch: number, by: readonly number[], current: number): string;

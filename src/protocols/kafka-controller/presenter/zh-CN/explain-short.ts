@@ -56,7 +56,7 @@ function commandText({ command }: StepAction): string | undefined {
   return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${serversInOrder(sids)}`).join("，");
 }
 
-/** What a short explanation says of Kafka, in simplified Chinese. */
+/** The simplified Chinese messages of Kafka's short explanation. */
 export const zhCN: KafkaShortMessages = {
   command: commandText,
   label: (action) => {

@@ -1,4 +1,4 @@
-/** What Kafka says about itself, in simplified Chinese. */
+/** Kafka's messages in simplified Chinese. */
 import type { KafkaMessages } from "../en/index.ts";
 import { decides, office, tableWords, words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";

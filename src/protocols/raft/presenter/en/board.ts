@@ -5,7 +5,7 @@ import type { Answer, Entries, RaftFact } from "../../explain/facts.ts";
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
-/** Which number makes a log older than those of the voters that refuse. */
+/** Explains why a candidate's log is older than those of the voters that refused it. */
 export function describeOlderLog({ sids, end, candidate }: Answer): string {
   const theirs = `${pluralForm(sids, "that", "those")} of ${shortServers(sids)}`;
   if (candidate.index === 0) return `it is empty, and ${theirs} ${pluralForm(sids, "is", "are")} not`;
@@ -14,7 +14,7 @@ export function describeOlderLog({ sids, end, candidate }: Answer): string {
     : `it ends in term ${candidate.term}, ${theirs} in term ${end.term}`;
 }
 
-/** What Raft says on its board, in English. */
+/** The English messages of Raft's board. */
 export const en = {
   votes: "votes",
   count: (have: number, of: number, check: string | undefined) =>
@@ -32,7 +32,7 @@ export const en = {
   would: "would",
   waits: "waits",
 
-  /** @param term of the first leader on the board */
+  /** The first line of the legend. `term` is the term of the first leader shown, and is used as the example. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. LEADS t${term}: it leads in term ${term}.`,
   rule: "Who hears no leader until its random timeout ends stands for a new term. Each server votes for the first that asks in a term, unless its own log is newer.",

@@ -11,7 +11,7 @@ function range({ first, last }: Entries): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
 
-/** Of what was not committed in its step. */
+/** Describes an entry that was not committed within its own step. `later` is the step that committed it, if any. */
 function unfinished(later: number | undefined): string {
   return later === undefined ? "not committed" : `committed only in step ${later}`;
 }
@@ -39,7 +39,7 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
 
 const wherever = (end: End) => `its log ends at ${log(end)}`;
 
-/** Raft's explanation in English. */
+/** The English messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of, ms, end, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);
@@ -193,7 +193,7 @@ export const words: FactMessages<RaftFact> = {
     "Left out: snapshots and changes of the membership (§6, §7); the paper's own defence against servers that disturb a leader, which is that whoever has heard a leader within the shortest election timeout ignores requests for votes, and their terms (§6); and that a leader gives up by itself when it no longer hears a majority, as etcd's does (check quorum).",
 };
 
-/** Raft's tables in English. */
+/** The English messages of Raft's tables. */
 export const tables = {
   term: (term: number) => `Term ${term}`,
   before: (term: number) => `Pre-vote for term ${term}`,
@@ -203,7 +203,7 @@ export const tables = {
   legend:
     "A log is written (term, index) of its last entry. The higher term is more up to date; of equal terms, the longer log.",
   columns: { candidate: "candidate", log: "log", answers: "answers", votes: "votes" },
-  /** "1,2: yes" */
+  /** Formats an answer with the servers that gave it, for example "S1,S2: yes". */
   said: (sids: string, answer: string) => `${sids}: ${answer}`,
   yes: (pre: boolean): string => (pre ? "would" : "yes"),
   logBehind: (own: string, its: string, many: boolean) =>
@@ -243,7 +243,7 @@ export const tables = {
       : "Nobody leads.",
 };
 
-/** What a language must provide. */
+/** The Raft table messages that every language must provide. */
 export type RaftTableMessages = typeof tables;
 
 export const decides = "the first to time out whose log is as new as a majority's (so do etcd, Consul, Kafka's KRaft)";

@@ -5,7 +5,7 @@ import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { RaftFact } from "../../explain/facts.ts";
 import { en as onBoard } from "./board.ts";
 
-/** What a short explanation says of Raft, in English. */
+/** The English messages of Raft's short explanation. */
 export const en: ShortFactMessages<RaftFact> = {
   ...onBoard.reasons,
   leads({ leader, term, votes, of, behind, split }) {

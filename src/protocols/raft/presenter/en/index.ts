@@ -1,9 +1,9 @@
-/** What Raft says about itself, in English. */
+/** Raft's messages in English. */
 import { en as board } from "./board.ts";
 import { decides, tables, words } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 
 export const texts = { board, decides, short, tables, words };
 
-/** What a language must provide. */
+/** The Raft messages that every language must provide. */
 export type RaftMessages = typeof texts;

@@ -5,7 +5,7 @@ import type { RaftBoardMessages } from "../en/board.ts";
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 
-/** Which number makes a log older than those of the voters that refuse. */
+/** Explains why a candidate's log is older than those of the voters that refused it. */
 export function older({ sids, end, candidate }: Answer): string {
   if (candidate.index === 0) return `它是空的，${servers(sids)} 的不是`;
   return end.term === candidate.term
@@ -13,7 +13,7 @@ export function older({ sids, end, candidate }: Answer): string {
     : `它的最后条目属于 term ${candidate.term}，${servers(sids)} 的属于 term ${end.term}`;
 }
 
-/** The same in simplified Chinese. */
+/** The simplified Chinese messages of Raft's board. */
 export const zhCN: RaftBoardMessages = {
   votes: "得票",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 过半"}`,

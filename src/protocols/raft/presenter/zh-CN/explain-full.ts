@@ -11,7 +11,7 @@ function range({ first, last }: Entries): string {
   return first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 }
 
-/** Of what was not committed in its step. */
+/** Describes an entry that was not committed within its own step. `later` is the step that committed it, if any. */
 function unfinished(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }
@@ -33,7 +33,7 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
   }
 }
 
-/** Raft's explanation in simplified Chinese. */
+/** The simplified Chinese messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of, ms, end, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);
@@ -151,7 +151,7 @@ export const words: FactMessages<RaftFact> = {
     "没有模拟的：快照和成员变更（§6、§7）；论文自己防止干扰 Leader 的办法，即在最短选举超时之内收到过 Leader 消息的服务器，不理会拉票请求及其 term（§6）；以及 Leader 收不到过半服务器的消息时自行退位（etcd 的 check quorum）。",
 };
 
-/** Raft's tables in simplified Chinese. */
+/** The simplified Chinese messages of Raft's tables. */
 export const tables: RaftTableMessages = {
   term: (term) => `term ${term}`,
   before: (term) => `term ${term} 之前的 pre-vote`,

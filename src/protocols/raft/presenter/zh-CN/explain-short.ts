@@ -5,7 +5,7 @@ import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { RaftFact } from "../../explain/facts.ts";
 import { zhCN as onBoard } from "./board.ts";
 
-/** The same in simplified Chinese. */
+/** The simplified Chinese messages of Raft's short explanation. */
 export const zhCN: ShortFactMessages<RaftFact> = {
   ...onBoard.reasons,
   leads({ leader, term, votes, of, behind, split }) {

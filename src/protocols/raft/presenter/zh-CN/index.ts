@@ -1,4 +1,4 @@
-/** What Raft says about itself, in simplified Chinese. */
+/** Raft's messages in simplified Chinese. */
 import type { RaftMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 import { decides, tables, words } from "./explain-full.ts";

@@ -3,19 +3,19 @@ import type { FactMessages } from "../../../api/presenter.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
 import type { RaceFact } from "../../explain/facts.ts";
 
-/** What happens to the first partition, in order, each counted from the beginning of the step; servers to which the same happens in the same ms share a row. */
+/** A row in the first partition's event table. Servers with the same event in the same millisecond share a row. */
 export type Row =
   | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
   | { readonly kind: "late" | "reads"; readonly leader: number | null }
   | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
-  /** `znodes`: how many went with it. */
+  /** The session of server `of` expired, which deleted `znodes` znodes. */
   | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
 
-/** What a language must provide. */
+/** The messages of the znode-race full explanation and tables, which every language must provide. */
 export interface RaceFullMessages {
   readonly facts: FactMessages<RaceFact>;
   readonly decides: string;
-  /** Above the board: how they elect. */
+  /** The lines above the board, which state the election rule. */
   readonly above: (partitions: number) => readonly string[];
   readonly table: {
     readonly head: readonly string[];
@@ -30,7 +30,7 @@ export interface RaceFullMessages {
 
 const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
 
-/** What is said of a race, in English. */
+/** The English messages of the znode-race full explanation and tables. */
 export const en: RaceFullMessages = {
   facts: {
     ...sessions,

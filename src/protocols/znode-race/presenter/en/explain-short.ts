@@ -5,16 +5,19 @@ import type { Absence } from "../../../znodes/explain/absence.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { RaceFact } from "../../explain/facts.ts";
 
-/** Why a server does not lead: its request came `late`; it led `before`; the znode was `taken` all along. */
+/**
+ * Why a server is not the leader. `late`: it lost the race. `before`: it is a former leader. `taken`: the znode already
+ * existed.
+ */
 export type LossReason = Absence | "late" | "before" | "taken";
 
-/** What a language must provide. */
+/** The messages of the znode-race short explanation, which every language must provide. */
 export interface RaceShortMessages {
   readonly facts: ShortFactMessages<RaceFact>;
   readonly why: (why: LossReason) => string;
 }
 
-/** What a short explanation says of a race, in English. */
+/** The English messages of the znode-race short explanation. */
 export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,

@@ -1,9 +1,9 @@
-/** What the race for a znode says about itself, in English. */
+/** The znode-race messages in English. */
 
 import { en as words } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 
 export const texts = { short, words };
 
-/** What a language must provide. */
+/** The znode-race messages that every language must provide. */
 export type RaceMessages = typeof texts;

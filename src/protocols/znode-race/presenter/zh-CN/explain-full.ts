@@ -2,7 +2,7 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-full.ts";
 import type { RaceFullMessages } from "../en/explain-full.ts";
 
-/** What is said of a race, in simplified Chinese. */
+/** The simplified Chinese messages of the znode-race full explanation and tables. */
 export const zhCN: RaceFullMessages = {
   facts: {
     ...sessions,

@@ -1,4 +1,4 @@
-/** What the race for a znode says about itself, in simplified Chinese. */
+/** The znode-race messages in simplified Chinese. */
 import type { RaceMessages } from "../en/index.ts";
 import { zhCN as words } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";

@@ -1,9 +1,9 @@
 import { pluralForm, servers } from "../../../../locales/en/grammar.ts";
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
 
-/** In English. */
+/** English board messages shared by the protocols that use the ZooKeeper service. */
 export const en = {
-  // In cells.
+  // Text for the servers' cells.
   woken: "woken",
   creates: "creates",
   late: "too late",
@@ -16,17 +16,17 @@ export const en = {
   leads: "LEADS",
   controls: "CONTROLS",
 
-  // In the column of the service.
+  // Text for the ZooKeeper column.
   service: "ZooKeeper",
   lineOf: "znodes of",
-  /** @param epoch of the controller, where that matters */
+  /** Names the owner of the leader znode, with the controller epoch if one is given. */
   znodeOf: (sid: number | null, epoch?: number) =>
     sid === null ? "no znode" : epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`,
-  /** Who stands in line, up to so many. */
+  /** Lists the queue, showing at most `longest` servers. */
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 
-  // Labels of rows.
+  // Row labels.
   ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
     why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode goes`,
   race: (sids: readonly number[]) => `${sids.length} race for it`,
@@ -35,5 +35,5 @@ export const en = {
   oldMessages: (sid: number) => `S${sid}'s old messages`,
 };
 
-/** What a language must provide. */
+/** The shared znode board messages that every language must provide. */
 export type ZnodeBoardMessages = typeof en;

@@ -2,7 +2,7 @@ import { en as tables } from "../../../../locales/en/tables.ts";
 import type { FactMessages } from "../../../api/presenter.ts";
 import type { SessionFact } from "../../explain/facts.ts";
 
-/** Words for what recipes share, in English. */
+/** English messages about sessions and overlapping leaders, shared by the full explanations of the znode recipes. */
 export const en: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

@@ -7,21 +7,21 @@ import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { Absence } from "../../explain/absence.ts";
 import type { SessionFact } from "../../explain/facts.ts";
 
-/** What a language must provide. */
+/** The short-explanation messages about sessions, which every language must provide. */
 export interface SessionShortMessages {
   readonly facts: ShortFactMessages<SessionFact>;
-  /** A step as a sentence; `command`: what a command of the protocol does, as a clause. */
+  /** Describes a step as a sentence. `command` is the clause that describes a protocol-specific command. */
   readonly step: (action: StepAction, command?: string) => string;
-  /** Why a server does not lead, apart from what its protocol has to say. */
+  /** Describes why a server could not take part in the election. */
   readonly away: (standing: Absence) => string;
 }
 
-/** Who reaches whom after a step, as the board has it; undefined: the network is not split. */
+/** Describes a step's network partition in the board's wording. Returns undefined for any other step. */
 export function describePartition({ partition }: StepAction, words: BoardMessages): string | undefined {
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }
 
-/** What a short explanation says of sessions, in English. */
+/** English messages about sessions, shared by the short explanations of the znode recipes. */
 export const en: SessionShortMessages = {
   step: (action, command) => sentence(command ?? describePartition(action, board) ?? board.step(action, undefined)),
   facts: {

@@ -1,7 +1,7 @@
-/** What what protocols that ask ZooKeeper have in common says about itself, in English. */
+/** English messages shared by the protocols that use the ZooKeeper service. */
 import { en as board } from "./board.ts";
 
 export const texts = { board };
 
-/** What a language must provide. */
+/** The shared znode messages that every language must provide. */
 export type ZnodeMessages = typeof texts;

@@ -2,7 +2,7 @@ import { orderedLabel } from "../../../../locales/shared/lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
-/** In simplified Chinese. */
+/** Simplified Chinese board messages shared by the protocols that use the ZooKeeper service. */
 export const zhCN: ZnodeBoardMessages = {
   woken: "被唤醒",
   creates: "创建",

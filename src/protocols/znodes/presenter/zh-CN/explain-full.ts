@@ -2,7 +2,7 @@ import { zhCN as tables } from "../../../../locales/zh-CN/tables.ts";
 import type { FactMessages } from "../../../api/presenter.ts";
 import type { SessionFact } from "../../explain/facts.ts";
 
-/** Words for what recipes share, in simplified Chinese. */
+/** Simplified Chinese messages about sessions, shared by the full explanations of the znode recipes. */
 export const zhCN: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

@@ -2,7 +2,7 @@ import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import { zhCN as board } from "../../../../locales/zh-CN/board.ts";
 import { describePartition, type SessionShortMessages } from "../en/explain-short.ts";
 
-/** What a short explanation says of sessions, in simplified Chinese. */
+/** Simplified Chinese messages about sessions, shared by the short explanations of the znode recipes. */
 export const zhCN: SessionShortMessages = {
   step: (action, command) => `${command ?? describePartition(action, board) ?? board.step(action, undefined)}。`,
   facts: {

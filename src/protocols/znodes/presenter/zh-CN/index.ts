@@ -1,4 +1,4 @@
-/** What what protocols that ask ZooKeeper have in common says about itself, in simplified Chinese. */
+/** Simplified Chinese messages shared by the protocols that use the ZooKeeper service. */
 import type { ZnodeMessages } from "../en/index.ts";
 import { zhCN as board } from "./board.ts";
 
