@@ -21,7 +21,7 @@ async function counted(description: object): Promise<Record<string, [count: numb
   );
 }
 
-test("every leader that is lost counts, and who joins the next one elects nobody", async () => {
+test("attempts are counted for every lost leader, but not for joining an existing one", async () => {
   const steps = [{ fail: [3] }, { restart: [3] }, { fail: [1] }, { restart: [1] }, { fail: [2] }];
   expect(await counted({ servers: 3, epoch: 1, leader: 3, steps })).toEqual({
     // 2 follows 3, and 3 follows 2; 1 never leads. Each vote takes two rounds.
@@ -39,14 +39,14 @@ test("every leader that is lost counts, and who joins the next one elects nobody
   });
 });
 
-test("nothing is tried where nobody is lost who leads", async () => {
+test("there are no attempts if the leader is never lost", async () => {
   const rows = await counted({ servers: 3, epoch: 1, leader: 3, steps: [{ fail: [1] }] });
   expect(Object.entries(rows).flatMap(([protocol, [count]]) => (count > 0 ? [protocol] : []))).toEqual(["curator"]);
   // The one behind it looks who is before it now.
   expect(rows["curator"]).toEqual([1, "attempt", 1]);
 });
 
-test("elections of ZooKeeper's whose numbers begin anew count all the same, as do those without a leader", async () => {
+test("ZooKeeper elections are counted even if their numbering restarts or they elect no leader", async () => {
   const [all, again] = [{ start: [1, 2, 3] }, { restart: [1, 2, 3] }];
   const rounds = async (...steps: object[]) => (await counted({ servers: 3, steps }))["zookeeper"]?.[0];
   expect(await rounds(all)).toBe(2);

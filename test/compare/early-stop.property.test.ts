@@ -33,18 +33,22 @@ function measured({ run }: ReturnType<ComparedProtocol["run"]>): object {
 
 const latency = fc.constantFrom({ min: 1, max: 1 }, { min: 1, max: 20 }, { min: 5, max: 40 }, { min: 100, max: 160 });
 
-test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))("of %s", property, async (protocol) => {
-  let ran = 0;
-  await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...scenarios), fc.nat(2 ** 30), latency, async (name, seed, latency) => {
-      const cluster = builtin(name) as Cluster;
-      const network = { ...cluster.network, latency, loss: 0 };
-      const one = await onCluster(protocol, { ...cluster, network }, name);
-      if (!one) return;
-      ran++;
-      expect(measured(one.run(seed, true))).toEqual(measured(one.run(seed)));
-    }),
-    runs(60),
-  );
-  expect(ran).toBeGreaterThan(20);
-});
+test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
+  "stopping a repeated run early does not change the measurements of %s",
+  property,
+  async (protocol) => {
+    let ran = 0;
+    await fc.assert(
+      fc.asyncProperty(fc.constantFrom(...scenarios), fc.nat(2 ** 30), latency, async (name, seed, latency) => {
+        const cluster = builtin(name) as Cluster;
+        const network = { ...cluster.network, latency, loss: 0 };
+        const one = await onCluster(protocol, { ...cluster, network }, name);
+        if (!one) return;
+        ran++;
+        expect(measured(one.run(seed, true))).toEqual(measured(one.run(seed)));
+      }),
+      runs(60),
+    );
+    expect(ran).toBeGreaterThan(20);
+  },
+);

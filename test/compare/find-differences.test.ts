@@ -19,12 +19,12 @@ function told(...rows: Row[]): string[] {
   return texts.filter((text) => text !== "");
 }
 
-describe("the differences that are told", () => {
-  test("none of one protocol alone", () => {
+describe("the reported differences", () => {
+  test("are empty for a single protocol", () => {
     expect(told(row("zookeeper"))).toEqual([]);
   });
 
-  test("not what the tables show: who leads, for how long nobody did, who could have been elected", () => {
+  test("omit what the tables show: the leader, the time without one and the eligible servers", () => {
     const rows = [row("zookeeper"), row("raft", { leader: 1, withoutLeaderMs: 150, eligible: [1, 2] })];
     expect(told(...rows)).toEqual([]);
     expect(findDifferences(rows, cluster)).toEqual([
@@ -46,7 +46,7 @@ describe("the differences that are told", () => {
     expect(findDifferences([row("zookeeper"), row("raft")], cluster)).toEqual([{ kind: "same", leader: 2 }]);
   });
 
-  test("who has no majority, and who needs none of these servers", () => {
+  test("name the protocols that lack a majority and those that do not need one", () => {
     const none = { leader: null, up: [1, 2] };
     expect(told(row("zookeeper", none), row("raft", none))).toEqual([
       "No leader under zookeeper and raft: 2 of 5 servers are up, and 3 are needed.",
@@ -58,7 +58,7 @@ describe("the differences that are told", () => {
     expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["No leader under raft."]);
   });
 
-  test("who waits for a session", () => {
+  test("name the protocols that wait for a session to expire", () => {
     const waiting = { waitedForSession: true, service: true };
     const rows = [
       row("zookeeper"),
@@ -80,7 +80,7 @@ describe("the differences that are told", () => {
     });
   });
 
-  test("that a split network leaves none, and whose times are compared", () => {
+  test("say that a partition leaves no majority, and whose times are compared", () => {
     const rows = [
       row("zookeeper", { leader: null, up: [1, 2, 3, 4, 5] }),
       row("raft", { leader: null, leading: [5], withoutLeaderMs: 0, up: [1, 2, 3, 4, 5] }),
@@ -98,7 +98,7 @@ describe("the differences that are told", () => {
     expect(found({ heal: true })[1]).toMatchObject({ kind: "nobody", split: false });
   });
 
-  test("but of a cold start in several steps no times, which are those of the steps", () => {
+  test("omit times for a cold start in several steps, because the steps determine them", () => {
     const started = (...sids: number[]) => ({ ...cluster, leader: null, steps: sids.map((sid) => ({ start: [sid] })) });
     const rows = [row("zookeeper"), row("raft", { withoutLeaderMs: 150 })];
     const kinds = (sids: number[]) => findDifferences(rows, started(...sids)).map(({ kind }) => kind);
@@ -106,7 +106,7 @@ describe("the differences that are told", () => {
     expect(kinds([1, 2, 3])).toEqual(["same"]);
   });
 
-  test("nor where only a later step gave one a leader again: how long that was says when the step came", () => {
+  test("omit times if only a later step restored a leader", () => {
     const rows = [
       row("raft", { withoutLeaderMs: 0, withoutServiceUntil: 3 }),
       row("curator", { withoutLeaderMs: 150 }),
@@ -116,7 +116,7 @@ describe("the differences that are told", () => {
     expect(kinds(...rows, row("zookeeper", { withoutLeaderMs: 402, withoutServiceUntil: 3 }))).toEqual(["same"]);
   });
 
-  test("what two leaders can do", () => {
+  test("say what two simultaneous leaders can do", () => {
     const lasting = (name: string, twoLeadersUntil: Row["twoLeadersUntil"]) => {
       return row(name, { twoLeadersMs: null, twoLeadersUntil });
     };
@@ -135,7 +135,7 @@ describe("the differences that are told", () => {
     expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
   });
 
-  test("what becomes of the write", () => {
+  test("give the outcome of uncommitted writes", () => {
     const rows = [
       row("zookeeper", { write: "kept" }),
       row("raft", { write: "lost" }),
@@ -149,21 +149,21 @@ describe("the differences that are told", () => {
     ]);
   });
 
-  test("where all watch one znode", () => {
+  test("point out the protocols in which all servers watch one znode", () => {
     const rows = [row("zookeeper"), row("curator", { watches: 1 }), row("znode-race", { watches: 4 })];
     expect(told(...rows)).toEqual([
       "Under znode-race all servers watch one znode, and all wake when it goes (herd effect); under curator each watches the one before it.",
     ]);
   });
 
-  test("no herd where those in line have as many watches, and no choice where there was none to make", () => {
+  test("omit the herd effect if the queue fires as many watches, and eligibility if there was no election", () => {
     const kinds = (...rows: Row[]) => findDifferences(rows, cluster).map(({ kind }) => kind);
     expect(kinds(row("curator", { watches: 5 }), row("znode-race", { watches: 2 }))).toEqual(["same"]);
     expect(kinds(row("znode-race", { watches: 4 }), row("kafka-controller", { watches: 2 }))).toEqual(["same"]);
     expect(kinds(row("zookeeper"), row("raft", { eligible: null }))).toEqual(["same"]);
   });
 
-  test("what chance decides", () => {
+  test("name the protocols whose leader depends on randomness", () => {
     const numbers = { withoutLeaderMs: 200, messages: 10, attempts: 1, twoLeadersMs: 0, twoLeadersUntil: null };
     const histogram = { buckets: [], none: 0 };
     const runs = { count: 10, chance: true, median: numbers, worst: numbers, histogram, writes: [] };

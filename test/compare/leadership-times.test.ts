@@ -20,20 +20,20 @@ const state = (t: number, sid: number, to: ServerState): AnyEvent => {
 const settled = (t: number): AnyEvent => ({ type: "settled", t, leader: null });
 const news = (t: number): AnyEvent => ({ type: "message", t });
 
-describe("without a leader", () => {
-  test("from its loss to the next one; the quiet time at the end counts for nothing", () => {
+describe("the time without a leader", () => {
+  test("runs from the loss of a leader to the next one, excluding idle time at the end", () => {
     const events = [step(0, { fail: [3] }), state(0, 3, "DOWN"), news(40), state(202, 2, "LEADING"), settled(900)];
     expect(times(3, events, 900)).toEqual({ withoutMs: 202, lostMs: 202, twoMs: 0, twoUntil: null });
   });
 
-  test("at a cold start, from the first start", () => {
+  test("runs from the first start in a cold start", () => {
     const events = [step(0, { wait: 500 }), settled(500), step(500, { start: [1] }), news(510), settled(1000)];
     const rest = [step(1000, { start: [2] }), state(1300, 2, "LEADING"), settled(1900)];
     // 500 to 510, then 1000 to 1300: between them nothing happened.
     expect(times(null, [...events, ...rest], 1900)).toMatchObject({ withoutMs: 310 });
   });
 
-  test("while the leader is paused, and when it crashes meanwhile", () => {
+  test("includes the time in which the leader is paused, even if it then crashes", () => {
     const events = [
       step(0, { pause: [1] }),
       news(100),
@@ -47,30 +47,30 @@ describe("without a leader", () => {
     expect(times(1, [...crash, state(60, 1, "LEADING"), news(70)], 70)).toMatchObject({ withoutMs: 60 });
   });
 
-  test("what a wait lets pass counts, up to its end", () => {
+  test("includes the whole duration of a wait", () => {
     const events = [step(0, { fail: [3] }), state(0, 3, "DOWN"), settled(10), step(10, { wait: 1000 }), settled(1010)];
     expect(times(3, events, 1010)).toMatchObject({ withoutMs: 1000 });
     // It settles later than the wait is over: the rest is quiet.
     expect(times(3, [...events.slice(0, 4), settled(1500)], 1500)).toMatchObject({ withoutMs: 1000 });
   });
 
-  test("a step that may run for a time has no quiet time", () => {
+  test("excludes no idle time in a step with a fixed duration", () => {
     expect(times(3, [step(0, { fail: [3], for: 300 }), state(0, 3, "DOWN")], 300)).toMatchObject({ withoutMs: 300 });
   });
 });
 
-describe("two at once", () => {
-  test("from the second to the end of the first", () => {
+describe("the time with two leaders", () => {
+  test("runs from the second leader's election until the first one stops", () => {
     const events = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING"), state(230, 1, "FOLLOWING")];
     expect(times(1, events, 230)).toEqual({ withoutMs: 0, lostMs: 0, twoMs: 30, twoUntil: null });
   });
 
-  test("goes on to the end when nothing more happens", () => {
+  test("lasts to the end if nothing else happens", () => {
     const events = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING"), news(210), settled(5000)];
     expect(times(1, events, 5000)).toEqual({ withoutMs: 0, lostMs: 0, twoMs: 10, twoUntil: "end" });
   });
 
-  test("goes on until the step that makes the network whole, whether or not that before may run for a time", () => {
+  test("lasts until the step that heals the network, whether or not the previous step has a fixed duration", () => {
     const [first, ...more] = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING")];
     const healed = [{ ...step(5000, { heal: true }), index: 1 }, state(5003, 1, "FOLLOWING"), settled(6000)];
     expect(times(1, [first, ...more, settled(5000), ...healed] as AnyEvent[], 6000)).toMatchObject({ twoUntil: 2 });
@@ -80,7 +80,7 @@ describe("two at once", () => {
     expect(times(1, kept as AnyEvent[], 6000)).toMatchObject({ twoUntil: "end" });
   });
 
-  test("a paused leader does not count until it goes on", () => {
+  test("excludes a paused leader until it resumes", () => {
     const events = [step(0, { pause: [1] }), state(200, 2, "LEADING"), settled(800), step(800, { resume: [1] })];
     const end = state(803, 1, "FOLLOWING");
     expect(times(1, [...events, end], 803)).toEqual({ withoutMs: 200, lostMs: 200, twoMs: 3, twoUntil: null });
@@ -116,7 +116,7 @@ const trace = fc.array(event, { maxLength: 30 }).map((drawn) => {
   return { events, end: now };
 });
 
-test("agrees with a naive count, millisecond by millisecond", () => {
+test("the times agree with a naive count, millisecond by millisecond", () => {
   fc.assert(
     fc.property(fc.option(sid), trace, fc.nat(5), (leader, { events, end }, more) => {
       const last = events.at(-1)?.type === "settled" ? end : end + more;

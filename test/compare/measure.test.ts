@@ -14,18 +14,18 @@ function waited(...events: object[]): boolean {
 const expired = (sid: number) => ({ type: "session", t: 5000, sid, session: sid, change: "expired" });
 const became = (to: string) => ({ type: "state", t: 10, sid: 1, from: "LEADING", to, reason: "any" });
 
-test("a crashed leader is waited for until its session expires", () => {
+test("waitedForSession is set if a crashed leader's session had to expire", () => {
   expect(waited(became("DOWN"), expired(1))).toBe(true);
   expect(waited({ type: "step", t: 0, index: 0, action: { pause: [1] } }, expired(1))).toBe(true);
 });
 
-test("one that gave up by itself is not, nor are sessions of others", () => {
+test("waitedForSession is not set if the leader stepped down, or for other servers' sessions", () => {
   expect(waited(became("FOLLOWING"), expired(1))).toBe(false);
   expect(waited(became("DOWN"), expired(3))).toBe(false);
   expect(waited(expired(1))).toBe(false);
 });
 
-test("so is another that crashed, when it was next in line, and its end lets one lead", () => {
+test("waitedForSession is set if the session of a crashed server that was next in line had to expire", () => {
   const crashed = { ...became("DOWN"), sid: 3, from: "FOLLOWING" };
   const over = became("LOOKING");
   const elected = { type: "state", t: 5003, sid: 2, from: "FOLLOWING", to: "LEADING", reason: "lowest" };
@@ -34,7 +34,7 @@ test("so is another that crashed, when it was next in line, and its end lets one
   expect(waited(crashed, expired(3), over, elected)).toBe(false);
 });
 
-test("who could have been elected is not asked where the office was never vacant", () => {
+test("eligible is null if there always was a leader", () => {
   const eligible = (...events: object[]) => {
     const measuring = new RunMeter(1);
     for (const event of events) measuring.add(event as AnyEvent);
@@ -46,7 +46,7 @@ test("who could have been elected is not asked where the office was never vacant
   expect(eligible(became("DOWN"))).toEqual({ eligible: [2], lostLeader: true });
 });
 
-test("a leader that is paused, or cut off, keeps its office until another is elected", () => {
+test("a paused or partitioned leader counts as leader until another is elected", () => {
   const step = (action: object) => ({ type: "step", t: 0, index: 0, action }) as unknown as AnyEvent;
   const elected = { type: "state", t: 60, sid: 2, from: "LOOKING", to: "LEADING", reason: "elected" } as AnyEvent;
   const eligible = (...events: (AnyEvent | number[])[]) => {
@@ -62,7 +62,7 @@ test("a leader that is paused, or cut off, keeps its office until another is ele
   expect(eligible(pause, [2, 3], elected, step({ pause: [2] }), [1, 2])).toEqual([2, 3]);
 });
 
-test("a message alone does not lengthen the time with two leaders: none is told when runs are repeated", () => {
+test("message events do not lengthen the time with two leaders, because repeated runs omit them", () => {
   const step = { type: "step", t: 0, index: 0, action: { partition: [[1], [2, 3]] } };
   const elected = { type: "state", t: 60, sid: 2, from: "LOOKING", to: "LEADING", reason: "elected" };
   const message = { type: "message", t: 90, from: 2, to: 3, kind: "AppendEntries" };

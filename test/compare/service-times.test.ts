@@ -22,7 +22,7 @@ test.each([
   "[{ pause: [5] }]",
   "[{ fail: [5] }, { fail: [4] }]",
   "[{ fail: [1] }]",
-])("under zookeeper it is the figure of simulate: %s", async (steps) => {
+])("ZooKeeper's time without service matches the figure from simulate: %s", async (steps) => {
   const { zookeeper } = await withoutService(`leader: 5, steps: ${steps}`, "--protocols", "zookeeper");
   const files = { "c.yaml": `{ servers: 5, leader: 5, steps: ${steps} }` };
   const { out } = await run(["simulate", "c.yaml"], { files });
@@ -30,20 +30,20 @@ test.each([
   expect(zookeeper?.withoutServiceMs).toBe(Number(times) * Number(ms.replace(",", "")));
 });
 
-test("a leader that a majority no longer hears cannot be written to, whatever it believes", async () => {
+test("a leader that has lost its majority does not count as serving", async () => {
   const rows = await withoutService("leader: 5, steps: [{ partition: [[4, 5], [1, 2, 3]] }]");
   expect(rows["zookeeper"]?.withoutServiceMs).toBe(10_207);
   expect(rows["raft"]?.withoutLeaderMs).toBe(0);
   expect(rows["raft"]?.withoutServiceMs).toBeGreaterThan(100);
 });
 
-test("to the end, where no majority is left; those that only elect go on", async () => {
+test("the outage lasts to the end without a majority, but protocols that only elect keep serving", async () => {
   const rows = await withoutService("leader: 5, steps: [{ fail: [3, 4, 5] }]");
   expect([rows["zookeeper"]?.withoutServiceMs, rows["raft"]?.withoutServiceMs]).toEqual([null, null]);
   expect(rows["curator"]?.withoutServiceMs).toBe(rows["curator"]?.withoutLeaderMs);
 });
 
-test("one measure for all: until a majority, or the ZooKeeper that it asks, has a leader again", async () => {
+test("in every protocol, the outage lasts until a leader reaches a majority or its ZooKeeper service", async () => {
   const rows = await withoutService("leader: 5, steps: [{ partition: [[4, 5], [1, 2, 3]] }]");
   // Its nodes miss a silent master after three pings of 30 s, and only then look for another.
   expect(rows["elasticsearch"]?.withoutServiceMs).toBeGreaterThan(90_000);
@@ -51,7 +51,7 @@ test("one measure for all: until a majority, or the ZooKeeper that it asks, has 
   expect(rows["znode-race"]?.withoutServiceMs).toBeGreaterThan(4_000);
 });
 
-test("what only a later step ends is not never, nor the time in which something still happened", async () => {
+test("an outage that only a later step ends is reported with that step", async () => {
   const steps = "steps: [{ fail: [1, 2, 3] }, { write: 1 }, { restart: [1] }]";
   const rows = await withoutService(`leader: 5, ${steps}`);
   for (const name of ["zookeeper", "raft", "elasticsearch"]) expect(rows[name]?.withoutServiceUntil, name).toBe(3);
@@ -62,12 +62,12 @@ test("what only a later step ends is not never, nor the time in which something 
   expect(out.replaceAll("\n", " ")).toContain("To step 3: until something that step did.");
 });
 
-test("a first start is no failure", async () => {
+test("a cold start does not count as an outage", async () => {
   const rows = await withoutService("steps: [{ start: [1, 2, 3, 4, 5] }]");
   expect(Object.values(rows).map(({ withoutServiceMs }) => withoutServiceMs)).toEqual(Object.keys(rows).map(() => 0));
 });
 
-test("of many runs there is a median", async () => {
+test("many runs give a median time without service", async () => {
   const { raft } = await withoutService("leader: 5, steps: [{ fail: [5] }]", "--protocols", "raft", "--runs", "5");
   expect(raft?.runs?.median.withoutServiceMs).toBeGreaterThan(100);
 });

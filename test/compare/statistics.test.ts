@@ -16,7 +16,7 @@ describe("the median", () => {
   });
 });
 
-describe("buckets", () => {
+describe("histogram buckets", () => {
   test.each<[number[], [number, number, number][]]>([
     [[], []],
     [[202], [[202, 203, 1]]],
@@ -59,11 +59,11 @@ describe("buckets", () => {
         [6001, 6002, 2],
       ],
     ],
-  ])("of %j", (values, expected) => {
+  ])("are correct for %j", (values, expected) => {
     expect(buildHistogram(values).map(({ fromMs, toMs, runs }) => [fromMs, toMs, runs])).toEqual(expected);
   });
 
-  test("are at most ten, whatever the values, and hold every one", () => {
+  test("number at most ten and contain every value", () => {
     for (let most = 0; most < 3000; most += 7) {
       const found = buildHistogram([most >> 2, most]);
       expect(found.length).toBeLessThanOrEqual(10);
@@ -72,7 +72,7 @@ describe("buckets", () => {
   });
 });
 
-describe("many runs", () => {
+describe("statistics over many runs", () => {
   const run: Run = {
     leader: 2,
     leading: [2],
@@ -92,7 +92,7 @@ describe("many runs", () => {
     write: "none",
   };
 
-  test("are summed up by their middle, their worst, and who led how often", () => {
+  test("give the median, the worst case and each leader's number of wins", () => {
     const gathering = new RunStatistics();
     gathering.add(run);
     gathering.add({ ...run, leader: 1, messages: 30, withoutLeaderMs: 300, attempts: { count: 4, unit: "term" } });
@@ -110,7 +110,7 @@ describe("many runs", () => {
     });
   });
 
-  test("in which two lead until a later step are worse than any time, and those to the end worse still", () => {
+  test("rank an overlap until a later step as worse than any duration, and one to the end as worst", () => {
     const two = (...of: [number | null, Run["twoLeadersUntil"]][]) => {
       const gathering = new RunStatistics();
       for (const [twoLeadersMs, twoLeadersUntil] of of) gathering.add({ ...run, twoLeadersMs, twoLeadersUntil });
@@ -123,7 +123,7 @@ describe("many runs", () => {
     expect(two([null, "end"], [null, 3], [null, 2])).toEqual([null, 3, null, "end"]);
   });
 
-  test("without service until a later step are worse than any time, and those to the end worse still", () => {
+  test("rank an outage until a later step as worse than any duration, and one to the end as worst", () => {
     const service = (...of: [number | null, number | null][]) => {
       const gathering = new RunStatistics();
       for (const [withoutServiceMs, withoutServiceUntil] of of)
@@ -135,7 +135,7 @@ describe("many runs", () => {
     expect(service([900, null], [0, 3], [null, null])).toEqual([0, 3, null, null]);
   });
 
-  test("say what became of writes, where chance decides that", () => {
+  test("count the write outcomes if these vary", () => {
     const gathering = new RunStatistics();
     for (const write of ["lost", "kept", "kept"] as const) gathering.add({ ...run, write });
     expect(gathering.finish(true).writes).toEqual([
@@ -144,7 +144,7 @@ describe("many runs", () => {
     ]);
   });
 
-  test("that end without a leader are worse than any time, and stand apart", () => {
+  test("rank runs without a final leader as worst, and count them separately", () => {
     const gathering = new RunStatistics();
     const none = { ...run, leader: null, leading: [], withoutLeaderMs: null, attempts: null };
     for (const each of [run, none, none]) gathering.add(each);

@@ -24,7 +24,7 @@ function named(name: string) {
   return measured(switchProtocol(cluster, "zookeeper"));
 }
 
-test("a leader's loss, with the numbers of the tables: 2 rounds, 202 ms", () => {
+test("the loss of a leader gives the same figures as the tables: 2 rounds, 202 ms", () => {
   expect(named("five-server-restart")).toEqual({
     leader: 2,
     leading: [2],
@@ -45,7 +45,7 @@ test("a leader's loss, with the numbers of the tables: 2 rounds, 202 ms", () => 
   });
 });
 
-test("no quorum: no leader, and no time to say", () => {
+test("without a quorum there is no leader and no election time", () => {
   expect(named("no-quorum")).toMatchObject({
     leader: null,
     leading: [],
@@ -81,7 +81,7 @@ test.each([
   expect(measured(normalize(await readDescription(text, "test.yaml"))).write).toBe(write);
 });
 
-test("a paused leader and the next one both believe to lead, until the first looks at its followers again", async () => {
+test("a resumed leader overlaps with its successor until it next checks its followers", async () => {
   const text = "servers: 3\nleader: 3\nsteps:\n  - pause: [3]\n  - resume: [3]\n";
   const run = measured(normalize(await readDescription(text, "test.yaml")));
   expect(run).toMatchObject({ leader: 2, leading: [2], twoLeadersUntil: null });

@@ -29,7 +29,7 @@ const steps = [
 describe.each(Object.entries(protocols))("%s", (name, { load }) => {
   const own = builtinScenarios().filter(({ protocol }) => protocol === name);
 
-  test.each(own.map((one) => one.name))("has them all in %s", async (scenario) => {
+  test.each(own.map((one) => one.name))("the CSV columns cover every event field in %s", async (scenario) => {
     const { columns } = (await load()).presenter;
     const header = await headerOf([scenario]);
     expect(header.slice(0, columns.length)).toEqual(columns);
@@ -37,7 +37,7 @@ describe.each(Object.entries(protocols))("%s", (name, { load }) => {
     expect(header.slice(columns.length).filter((column) => !column.startsWith("action.command.reassign."))).toEqual([]);
   });
 
-  test.each([1, 5])("has them all whatever happens while %s leads", async (leader) => {
+  test.each([1, 5])("the CSV columns cover every event field for any step while %s leads", async (leader) => {
     const files = { "c.json": JSON.stringify({ servers: 5, leader, steps }) };
     expect(await headerOf(["c.json", "--protocol", name], files)).toEqual((await load()).presenter.columns);
   });

@@ -2,13 +2,13 @@
 import { expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
 
-test("no command is known to two protocols: a description may hold those of several", () => {
+test("command names are unique across protocols, so one scenario can use several protocols' commands", () => {
   const commands = Object.values(protocols).flatMap(({ part }) => Object.keys(part.commands ?? {}));
   expect(commands.length).toBeGreaterThan(0);
   expect(new Set(commands).size).toBe(commands.length);
 });
 
-test("none is called like a field that every description has, nor like ZooKeeper's own", () => {
+test("no protocol's name clashes with a common scenario field or with ZooKeeper's own name", () => {
   const taken = [
     "zookeeper",
     "title",

@@ -13,7 +13,7 @@ async function page(
   return { html: out, data: JSON.parse(json) as PageData };
 }
 
-test("a page is one small file, with a film in every language", async () => {
+test("a page is one small file with an animation in every language", async () => {
   const { html, data } = await page([]);
   expect(html.length).toBeLessThan(300_000);
   expect(html).not.toMatch(/<(?:script|link|img|iframe)[^>]* (?:src|href)=/);
@@ -23,13 +23,13 @@ test("a page is one small file, with a film in every language", async () => {
   for (const caption of captions) expect(caption.split(" ").length, caption).toBeLessThanOrEqual(25);
 });
 
-test("a film ends with whom the description expected, where another leads", async () => {
+test("an animation ends by naming the expected leader if another server leads", async () => {
   const files = { "expected.yaml": "servers: 3\nexpect: { leader: 1 }\n" };
   const { out } = await run(["simulate", "expected.yaml", "-f", "html"], { files });
   expect(out).toContain("Expected was S1.");
 });
 
-test("the votes that are compared are those of the cells", async () => {
+test("the compared votes match the votes in the cells", async () => {
   const { data } = await page(["five-server-restart"]);
   const taken = data.films["en"]?.scenes.filter(({ message }) => message?.kind === "taken") ?? [];
   expect(taken.map(({ compared }) => compared?.map(({ text }) => text))).toEqual([
@@ -45,12 +45,12 @@ test.each([
   // Where an epoch begins is no write: what is before it is not known.
   ["0:8,1:0,0:8", "S1 leads."],
   ["1:0,0:8,1:0", "S1 leads."],
-])("who lacks a write of the leader, and who does not: %s", async (zxids, caption) => {
+])("the page shows which servers lack one of the leader's writes: %s", async (zxids, caption) => {
   const { data } = await page(["--servers", "3", "--zxid", zxids, "--leader", "1", "--fail", "1"]);
   expect(data.films["en"]?.scenes[0]?.caption).toBe(caption);
 });
 
-test("nothing in a title ends the script that it is embedded in", async () => {
+test("a title cannot close the script element that contains it", async () => {
   const title = "</script><script>alert(1)</script><!-- <SCRIPT>";
   const { html, data } = await page(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
   expect(data.films["en"]?.title).toContain("</script><script>alert(1)");
@@ -58,7 +58,7 @@ test("nothing in a title ends the script that it is embedded in", async () => {
   expect(html.match(/<\/script/gi)).toHaveLength(3);
 });
 
-test("a server knows the votes that it has received, and the leader a majority that agrees", async () => {
+test("each server lists the votes that it received, and the leader's list has an agreeing majority", async () => {
   const { data } = await page(["five-server-restart"]);
   const { columns = [], scenes = [] } = data.films["en"] ?? {};
   const counted = scenes.find(({ message }) => message?.kind === "counted");
@@ -73,7 +73,7 @@ test("a server knows the votes that it has received, and the leader a majority t
   expect(taken?.known?.[columns.indexOf("S4")]).toEqual([{ from: "S4", text: "(4, 7)", agrees: true }]);
 });
 
-test("the page of lessons is small, and asks in every language what learn asks", async () => {
+test("the lessons page is small and has the same questions as learn in every language", async () => {
   const { out } = await run(["learn", "2", "-f", "html"]);
   expect(out.length).toBeLessThan(300_000);
   const [, packed = ""] = /id="data" data-packed>([^<]*)</.exec(out) ?? [];
@@ -98,7 +98,7 @@ test("the page of lessons is small, and asks in every language what learn asks",
   }
 });
 
-test("a long film is packed, and whole", async () => {
+test("a long animation is compressed without loss", async () => {
   const steps = Array.from({ length: 200 }, (_, at) => (at % 2 ? { restart: [3] } : { fail: [3] }));
   const files = { "t.json": JSON.stringify({ servers: 5, leader: 2, steps }) };
   const { out } = await run(["simulate", "t.json", "-f", "html"], { files });
@@ -107,7 +107,7 @@ test("a long film is packed, and whole", async () => {
   expect(data.films["en"]?.scenes.filter(({ begins }) => begins !== undefined)).toHaveLength(201);
 });
 
-test("explain makes the same page with its explanation, for a cluster and for its trace", async () => {
+test("explain adds its explanation to the same page, for both a scenario and its trace", async () => {
   const { out: trace } = await run(["simulate", "five-server-restart", "--json"]);
   const pages = [
     await run(["explain", "five-server-restart", "-f", "html"]),

@@ -9,7 +9,7 @@ import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/sections.ts";
 import { storyOf, storyOfText } from "./round-fixtures.ts";
 
-test("what a title holds is text in Markdown, not markup", async () => {
+test("markup in a title is escaped in Markdown", async () => {
   const story = await storyOfText('title: "<b>*a*</b> | `b` [c](d) & # _e_"\nservers: 1');
   const [title] = blocksToMarkdown(renderMessageTables(story, {}, tableMessagesOf("en"), symbolsFor(false))).split(
     "\n",
@@ -17,7 +17,7 @@ test("what a title holds is text in Markdown, not markup", async () => {
   expect(title).toBe("## &lt;b&gt;\\*a\\*&lt;/b&gt; \\| \\`b\\` \\[c\\](d) &amp; \\# \\_e\\_");
 });
 
-test("every line of a Markdown table has as many cells as its head", async () => {
+test("every row of a Markdown table has as many cells as its header", async () => {
   const story = await storyOfText("{ servers: 5, leader: 5, steps: [{ fail: [5] }] }");
   const tables =
     blocksToMarkdown(renderMessageTables(story, {}, tableMessagesOf("en"), symbolsFor(false))).match(/(^\|.*\n)+/gm) ??
@@ -32,7 +32,7 @@ test("every line of a Markdown table has as many cells as its head", async () =>
   }
 });
 
-test("CSV has a line for every notification between servers that were looking, and for every vote, in any ensemble", async () => {
+test("CSV has a line for every vote and every notification between LOOKING servers, in any ensemble", async () => {
   const cluster = await readScenario("servers: 12", "test.yaml");
   const events: TraceEvent[] = [];
   simulate(cluster, (event) => events.push(event));

@@ -63,7 +63,7 @@ describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
   });
 });
 
-test("many servers with the same story share a lane", async () => {
+test("many servers with identical cells share a lane", async () => {
   const texts = (await slide(["--servers", "200"])).filter(({ name }) => name === "text").map(({ text }) => text);
   expect(texts).toContain("S1-S199");
   expect(texts).toContain("200 of 200 votes");
@@ -86,14 +86,14 @@ test.each([
   expect(second?.attributes["font-weight"]).toBe("800");
 });
 
-test("a title is never markup", async () => {
+test("markup in a title is escaped", async () => {
   const title = "</text><script>alert(1)</script>\u0007\u202e & ]]>";
   const elements = await slide(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
   expect(elements.map(({ name }) => name)).not.toContain("script");
   expect(elements.find(({ name }) => name === "title")?.text).toContain("<script>alert(1)</script>");
 });
 
-test("the name of a file can ask for a picture, and what only tables show is refused", async () => {
+test("the output file's name can select a picture format, and table-only options are rejected", async () => {
   const { files, code } = await run(["simulate", "-o", "x.svg"]);
   expect(code).toBe(0);
   expect(files["x.svg"]).toMatch(/^<svg /);
@@ -109,7 +109,9 @@ test("long zxids are broken into two lines rather than made too small to read", 
   for (const { attributes } of texts) expect(Number(attributes["font-size"])).toBeGreaterThan(11);
 });
 
-test.each([7, 9, 14, 40])("of %i servers that start in turn, the step that elects is in the picture", async (count) => {
+test.each([
+  7, 9, 14, 40,
+])("the picture of %i servers that start one by one includes the step that elects the leader", async (count) => {
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const texts = (await slide(["--servers", String(count), "--start", sids.join()])).map(({ text }) => text);
   expect(texts).toContain(`S${Math.floor(count / 2) + 1} is elected`);

@@ -17,7 +17,7 @@ describe.each(stories)("the tables of %s", (_, story) => {
     expect(widest).toBeLessThanOrEqual(width);
   });
 
-  test("have columns that stand below each other", () => {
+  test("have aligned columns", () => {
     for (const language of ["en", "zh-CN"] as const) {
       const lines = textOf(story, { language }).split("\n");
       lines.forEach((line, at) => {
@@ -37,7 +37,7 @@ describe.each(stories)("the tables of %s", (_, story) => {
   });
 });
 
-test("a wider terminal puts received votes beside each other", async () => {
+test("a wider terminal shows received votes side by side", async () => {
   const story = await storyOfText("servers: 4");
   expect(textOf(story, { width: 80 })).toContain("│ S2 (2, 0) wins, sid 2 > 1  │");
   expect(textOf(story, { width: 140 })).toContain("S2 (2, 0) wins, sid 2 > 1    S3 (3, 0) wins, sid 3 > 2");
@@ -59,7 +59,7 @@ test.each([
   ["en", "FOLLOWING S2,", "before, after"],
   ["zh-CN", "FOLLOWING S2，", "之前、之后"],
   ["zh-TW", "FOLLOWING S2，", "之前、之後"],
-] as const)("in %s a report is broken before its epoch, and joined columns share a head", async (language, who, head) => {
+] as const)("in %s a report is wrapped before its epoch, and merged columns share a heading", async (language, who, head) => {
   const story = await storyOfText(
     "{ servers: [{ sid: 1, epoch: 4, zxid: '3:4000000001' }, { sid: 2, epoch: 3 }, { sid: 3, epoch: 3 }], leader: 2, steps: [{ fail: [1] }, { restart: [1], for: 3 }] }",
   );
@@ -68,13 +68,13 @@ test.each([
   expect(text).toContain(`│ ${head} `);
 });
 
-test("a large ensemble is summed up: its tables have no row a server", async () => {
+test("the tables of a large ensemble are summarized instead of having one row per server", async () => {
   const text = textOf(await storyOfText("servers: 60"));
   expect(text).toContain("│ S1-S59  │ its own │ (60, 0) wins, sid  │ *(60, 0) │ 2 of 60 │");
   expect(text.split("\n").length).toBeLessThan(40);
 });
 
-test("rounds and servers narrow the tables, not the sentences", async () => {
+test("--rounds and --server filter the tables but not the sentences", async () => {
   const story = await storyOfText("servers: 3");
   const text = textOf(story, { selection: { rounds: { from: 2, to: 2 }, servers: [1] } });
   expect(text).not.toContain("Round 1");

@@ -90,7 +90,7 @@ const states = { 1: "FOLLOWING", 2: "LEADING", 3: "FOLLOWING", 4: "FOLLOWING", 5
 const deposed = () => told(head, states, ...written, ...elected, ...returned);
 
 describe("discovery", () => {
-  test("shows which epochs were heard of, what comes of them, and who came later", () => {
+  test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
     expect(part(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
       "Discovery  epoch 2: highest acceptedEpoch of a quorum (S1,S2,S4) is 1, plus 1",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
@@ -134,7 +134,7 @@ describe("discovery", () => {
     expect(text(refused(1, "1:9"))).toMatch(/│ S1 [^\n]*│ refused, +│\n[│ ]+ zxid 1:9 > 1:8 │/);
   });
 
-  test("is told with all that follows from it, though a server that is refused looks again meanwhile", () => {
+  test("is shown with all its consequences, even if a refused server starts an election meanwhile", () => {
     const story = refused(2, "1:8");
     expect(story.sections.map(({ start }) => start)).toEqual([0, 205]);
     const [first, second] = story.sections;
@@ -149,7 +149,7 @@ describe("discovery", () => {
     expect(text.indexOf("acknowledge NEWLEADER")).toBeLessThan(text.indexOf("After 205 ms"));
   });
 
-  test("may come to nothing", () => {
+  test("is shown even if it fails", () => {
     const story = told(head, { ...states, 3: "DOWN" }, ...elected.slice(0, -14));
     expect(story.sections[0]?.phases.map(({ phase }) => phase)).toEqual(new Array(4).fill("discovery"));
     expect(textOf(story, { selection: phases })).toContain(
@@ -159,7 +159,7 @@ describe("discovery", () => {
 });
 
 describe("synchronization", () => {
-  test("shows how each is brought up to date, why so, and who has acknowledged and serves", () => {
+  test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
     expect(part(textOf(deposed(), { selection: phases }), "Synchronization", "are lost")).toEqual([
       "Synchronization  leader S2 has all up to 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
@@ -177,7 +177,7 @@ describe("synchronization", () => {
     ]);
   });
 
-  test("of one that returns is told on its own, with what it drops", () => {
+  test("of a returning server is shown separately, with the transactions that it drops", () => {
     expect(part(textOf(deposed(), { selection: phases }), "serves in epoch 2 already", "It serves")).toEqual([
       "Discovery  leader S2 serves in epoch 2 already",
       "┌────────┬───────────┬───────────────┬──────────────┐",
@@ -243,7 +243,7 @@ describe("broadcast", () => {
     logged(223, 5, 2, 3, "2:3"),
   ];
 
-  test("shows who has logged what, and whether that commits it", () => {
+  test("shows which servers logged each write, and whether that commits it", () => {
     const text = textOf(told(head, states, ...written, ...elected, ...committed), { selection: phases });
     expect(part(text, "Broadcast", "└")).toEqual([
       "Broadcast  leader S3, epoch 1; what a quorum acknowledges is committed",
@@ -258,7 +258,7 @@ describe("broadcast", () => {
     expect(text).toContain("Of 5 transactions proposed, 3 are committed and 2 are lost (1:9–1:10).\n");
   });
 
-  test("tells in the plain tables, too, that nothing is committed, and what is dropped", () => {
+  test("reports uncommitted and dropped writes in the default tables too", () => {
     const text = textOf(deposed());
     expect(text).toContain(
       [
@@ -272,7 +272,7 @@ describe("broadcast", () => {
     expect(text).not.toContain("Discovery");
   });
 
-  test("tells of a leader that has in its history what its predecessor only logged", () => {
+  test("reports a leader whose history includes a write that its predecessor only logged", () => {
     const carried = [
       step(0, 0, { write: { n: 1, reach: [2] } }),
       propose(0, 3, 1, "1:9", [2]),
@@ -285,7 +285,7 @@ describe("broadcast", () => {
   });
 });
 
-test("only the rows of some servers, without the sentences being cut", () => {
+test("--server filters the rows but keeps the sentences", () => {
   const text = textOf(deposed(), { selection: { phases: true, servers: [4], rounds: { from: 9, to: 9 } } });
   expect(text.match(/^│ S?\d.*$/gm)).toEqual([
     "│ 1:9–1:10 │ S3          │ S3 → 1 of 5 only logged │",
@@ -308,7 +308,7 @@ describe.each([["deposed", deposed()] as const, ...builtinStories()])("with --ph
   });
 });
 
-test("a trace from logs shows who, when and how, and no column for what it does not tell", () => {
+test("a trace from logs shows the server, time and method, and omits columns without data", () => {
   const log: Header = { ...head, source: "log" };
   const story = told(
     log,
@@ -352,7 +352,7 @@ test("a trace from logs shows who, when and how, and no column for what it does 
   );
 });
 
-test("servers of a large ensemble for which the same is said share a row", () => {
+test("servers with identical results share a row in a large ensemble", () => {
   const many = header(new Array(50).fill("1:8"));
   const sids = Array.from({ length: 50 }, (_, at) => at + 1);
   const heard = Object.fromEntries(sids.slice(24).map((sid) => [sid, 1]));
@@ -385,7 +385,7 @@ test("Markdown has the same tables", () => {
   );
 });
 
-test("CSV has a line for each event, and more columns only then", () => {
+test("CSV has one line per event, and extra columns only for the Zab phases", () => {
   const csv = roundLogToCsv(deposed(), phases).split("\r\n");
   expect(csv[0]).toBe(
     "section,t,electionEpoch,round,server,event,from,leader,zxid,peerEpoch,state,outcome,by,supporters,quorum,epoch,was,mode,why,had,drops,gets,count",

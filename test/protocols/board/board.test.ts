@@ -46,7 +46,7 @@ const paused = traced(
   700,
 );
 
-test("who leads, who is paused, and two leaders at once", () => {
+test("the board shows the leader, paused servers and two simultaneous leaders", () => {
   expect(shown(paused)).toEqual([
     "S2 becomes the leader.",
     "The rule.",
@@ -63,7 +63,7 @@ test("who leads, who is paused, and two leaders at once", () => {
   ]);
 });
 
-test("one step alone begins with what all were before it", () => {
+test("the board of a single step starts with the servers' states before that step", () => {
   expect(shown(paused, { step: 2 }).slice(3, 7)).toEqual([
     "                  S1       S2     S3",
     " at first         paused   LEADS  follows",
@@ -72,12 +72,12 @@ test("one step alone begins with what all were before it", () => {
   ]);
 });
 
-test("simplified and traditional Chinese", () => {
+test("the board is rendered in simplified and traditional Chinese", () => {
   expect(shown(paused, { language: "zh-CN" })).toContain("同时有 2 个 leader：S1、S2，持续 40 ms。");
   expect(shown(paused, { language: "zh-TW" })).toContain("同時有 2 個 leader：S1、S2，持續 40 ms。");
 });
 
-test("servers that are off, down, stopped, cut off, or wait", () => {
+test("the board distinguishes servers that are off, down, stopped, cut off or waiting", () => {
   const trace = traced(
     null,
     [
@@ -101,7 +101,7 @@ test("servers that are off, down, stopped, cut off, or wait", () => {
   ]);
 });
 
-describe("a long story", () => {
+describe("the board of a long run", () => {
   const changes = Array.from({ length: 12 }, (_, at) => {
     const [old, next] = [(at % 3) + 1, ((at + 1) % 3) + 1];
     return [
@@ -113,19 +113,19 @@ describe("a long story", () => {
   const trace = traced(1, changes, 12_000);
   const rowsOf = (lines: readonly string[]) => lines.slice(lines.indexOf("") + 2, lines.lastIndexOf(""));
 
-  test("tells the steps before the last election in a row each", () => {
+  test("shows each step before the last election in one row", () => {
     const rows = rowsOf(shown(trace));
     expect(rows).toHaveLength(15);
     expect(rows[1]).toMatch(/^ 1000 ms pass: S2 wins +follows +LEADS/);
     expect(rows.at(-1)).toMatch(/^ {3}S1 is elected +LEADS +follows +follows$/);
   });
 
-  test("is told in full when it is asked for", () => {
+  test("shows every step with --full", () => {
     expect(rowsOf(shown(trace, { full: true }))).toHaveLength(1 + 12 * 3);
   });
 });
 
-test("rows, words and a column of the protocol's own, and what it says below", () => {
+test("a protocol can add its own rows, cell text, column and footer to the board", () => {
   const part: BoardExtension<OwnEvent> = {
     ...plain,
     leaderTitle: "master",

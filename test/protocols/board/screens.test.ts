@@ -33,7 +33,7 @@ test.each(names)("%s: the board and the explanation fit a screen in every langua
   }
 });
 
-test.each(names)("%s: a server is S3, in whatever is told of it", async (name) => {
+test.each(names)("%s: all output names servers in the form S3", async (name) => {
   for (const args of [["simulate"], ["simulate", "--messages"], ["explain"], ["explain", "--full"]]) {
     const [command = "", ...more] = args;
     const { out } = await run([command, name, ...more]);
@@ -41,7 +41,7 @@ test.each(names)("%s: a server is S3, in whatever is told of it", async (name) =
   }
 });
 
-test("the last row of Raft's board is what came out, whatever fails", property, () => {
+test("the last row of Raft's board matches the result, for any failures", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster, options: given }) => {
       const events: ProtocolTrace["events"][number][] = [];
@@ -55,7 +55,7 @@ test("the last row of Raft's board is what came out, whatever fails", property, 
   );
 });
 
-test("the last row of Elasticsearch's board is what came out, whatever fails", property, () => {
+test("the last row of Elasticsearch's board matches the result, for any failures", property, () => {
   fc.assert(
     fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
       const trace = runElasticsearch(cluster);

@@ -29,7 +29,7 @@ test("watches fire once, znodes end with their sessions", property, async () => 
   );
 });
 
-test("never do two believe to lead, whoever crashes or is cut off", property, async () => {
+test("crashes and partitions never cause two simultaneous leaders", property, async () => {
   const unpaused = all.filter((kind) => kind !== "pause" && kind !== "resume");
   await fc.assert(
     fc.asyncProperty(faulty(unpaused), ofEither, async (text, options) => {
@@ -43,7 +43,7 @@ test("never do two believe to lead, whoever crashes or is cut off", property, as
 });
 
 /** Curator's Tech Note 10; ConnectionStateManager.processEvents tells LeaderLatch.handleStateChange of SUSPENDED. */
-test("after a pause longer than the session two lead, until the old one is told that it is SUSPENDED", async () => {
+test("after a pause longer than the session timeout, two servers lead until the old one sees SUSPENDED", async () => {
   const paused = async (ms: number) => {
     const cluster = await read(
       JSON.stringify({ servers: 3, leader: 1, steps: [{ pause: [1], for: ms }, { resume: [1] }] }),
@@ -60,7 +60,7 @@ test("after a pause longer than the session two lead, until the old one is told 
   expect(await paused(1000)).toEqual({ most: 1, ledOn: undefined, reason: undefined });
 });
 
-test("when all is well again somebody leads, who is the first in line", property, async () => {
+test("after all faults end, the first server in the queue leads", property, async () => {
   await fc.assert(
     fc.asyncProperty(faulty(all, true), ofEither, async (text, options) => {
       const { events, result } = traced(await read(text), options);
@@ -71,7 +71,7 @@ test("when all is well again somebody leads, who is the first in line", property
   );
 });
 
-test("a member of the line that fails wakes the one behind it, and nobody else", property, async () => {
+test("a queued server that fails wakes only the server behind it", property, async () => {
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 2, max: 9 }), fc.nat(8), fc.nat(1000), async (servers, at, seed) => {
       const sid = (at % servers) + 1;
@@ -86,7 +86,7 @@ test("a member of the line that fails wakes the one behind it, and nobody else",
   );
 });
 
-test("a latch that closes takes its watch back: it is not woken any more", async () => {
+test("a closed latch removes its watch and is not woken again", async () => {
   const steps = [{ command: { close: [2] } }, { command: { close: [1] } }];
   const { events, result } = traced(
     await read(JSON.stringify({ protocol: "curator", servers: 3, leader: 1, steps })),
@@ -102,14 +102,14 @@ test("a latch that closes takes its watch back: it is not woken any more", async
   expect([result.leader, result["watches"]]).toEqual([3, 0]);
 });
 
-test("they lead in turns in the order of the line, each once before one leads again", async () => {
+test("selectors lead in queue order, and each leads once before any leads again", async () => {
   const cluster = await read(JSON.stringify({ servers: 4, leader: 1, steps: [{ wait: 1 }] }));
   const { events } = traced(cluster, selector);
   const turns = events.filter(({ type, change }) => type === "turn" && change === "begins");
   expect(turns.map((event) => event["sid"])).toEqual([2, 3, 4, 1, 2]);
 });
 
-test("eligible is the next in line, not everybody who is up", async () => {
+test("only the next server in the queue is eligible", async () => {
   const vacant = async (description: object) => {
     const cluster = await read(JSON.stringify(description));
     const found: (readonly number[])[] = [];
@@ -121,7 +121,7 @@ test("eligible is the next in line, not everybody who is up", async () => {
   expect(await vacant({ servers: 3, steps: [{ start: [2, 3] }] })).toEqual([[2, 3]]);
 });
 
-test("without autoRequeue each leads once, and then nobody does", async () => {
+test("without autoRequeue each server leads once, and then there is no leader", async () => {
   const cluster = await read(JSON.stringify({ servers: 3, leader: 1, steps: [{ wait: 1 }] }));
   const { events, result } = traced(cluster, { ...selector, autoRequeue: false });
   const turns = events.filter(({ type, change }) => type === "turn" && change === "begins");
@@ -129,7 +129,7 @@ test("without autoRequeue each leads once, and then nobody does", async () => {
   expect([result.leader, result.eligible]).toEqual([null, []]);
 });
 
-test("a selector that was interrupted while cut off leaves the line when it is back in time", async () => {
+test("a selector that was interrupted while cut off leaves the queue if it reconnects in time", async () => {
   const steps = [{ partition: [[1], [2, 3]], for: 41_000 }, { heal: true }];
   const cluster = await read(JSON.stringify({ servers: 3, leader: 1, steps }));
   const { events } = traced(cluster, { ...selector, autoRequeue: false, sessionTimeout: 60_000, turnMs: 100_000 });
@@ -143,7 +143,7 @@ test("a selector that was interrupted while cut off leaves the line when it is b
   expect(events.filter(({ type, change }) => type === "session" && change === "expired")).toEqual([]);
 });
 
-test("a second leader in a trace is found out", async () => {
+test("the checker detects a second leader in a mutated trace", async () => {
   const { events } = traced(await read(JSON.stringify({ servers: 3, leader: 1, steps: [{ fail: [1] }] })), latch);
   const late = events.filter(({ type, to }) => !(type === "state" && to === "DOWN"));
   expect([...believers(late, 1)].some((leading) => leading.length > 1)).toBe(true);

@@ -101,36 +101,36 @@ const either: [string, CuratorOptions][] = [
   ["a selector", selector],
 ];
 
-describe.each(either)("%s in line", (_, options) => {
-  test("gets a sequential znode that ends with its session (LeaderLatch.reset, LockInternalsDriver.createsTheLock)", () => {
+describe.each(either)("a queued %s", (_, options) => {
+  test("creates an ephemeral sequential znode (LeaderLatch.reset, LockInternalsDriver.createsTheLock)", () => {
     expect(connected(options).asked).toEqual([creates(options, 7)]);
   });
 
-  test("then reads who is there, and leaves no watch on the line (LeaderLatch.getChildren, LockInternals.internalLockLoop)", () => {
+  test("lists the queue without setting a watch (LeaderLatch.getChildren, LockInternals.internalLockLoop)", () => {
     const one = queued(options);
     expect(one.asked).toEqual([looks(options)]);
     expect(one.role).toBe("LOOKING");
   });
 
-  test("leads as the one with the lowest number, in whatever order they are named (checkLeadership, getsTheLock)", () => {
+  test("leads if it has the lowest number, whatever the order of the listing (checkLeadership, getsTheLock)", () => {
     expect(queued(options).hear(children(options, 5, 3, 4)).role).toBe("LEADING");
     expect(queued(options).hear(children(options, 5, 2, 3)).role).toBe("LOOKING");
   });
 
-  test("watches the one just before its own, and no other (checkLeadership, internalLockLoop)", () => {
+  test("watches only the znode just before its own (checkLeadership, internalLockLoop)", () => {
     const one = queued(options).hear(children(options, 5, 2, 3, 1));
     expect(one.asked).toEqual([{ kind: "get", session: 7, path: pathOf(options, 2), watch: true }]);
     one.hear(held(options, 2));
     expect(curator.status(one.state)).toEqual({ state: "FOLLOWING", leader: null, behind: 3 });
   });
 
-  test("reads the line again when the one before is gone already: NoNode (checkLeadership, internalLockLoop)", () => {
+  test("lists the queue again if the preceding znode is already gone: NoNode (checkLeadership, internalLockLoop)", () => {
     const one = queued(options).hear(children(options, 1, 3));
     one.hear({ kind: "failed", request: "get", path: pathOf(options, 1), reason: "none", znode: null });
     expect(one.asked).toEqual([looks(options)]);
   });
 
-  test("reads the line again when the one before goes, and leads only if it is the first then", () => {
+  test("lists the queue again when the preceding znode is deleted, and leads only if it is now first", () => {
     const one = follower(options).hear(gone(options, 1));
     expect([one.asked, one.role]).toEqual([[looks(options)], "FOLLOWING"]);
     const behindAnother = follower(options).hear(children(options, 2, 3));
@@ -138,16 +138,16 @@ describe.each(either)("%s in line", (_, options) => {
     expect(one.hear(children(options, 3, 4)).role).toBe("LEADING");
   });
 
-  test("does not care who else goes", () => {
+  test("ignores the deletion of other znodes", () => {
     expect(follower(options).hear(gone(options, 2)).asked).toEqual([]);
   });
 
-  test("stops leading at SUSPENDED, before it knows whether its session lives (StandardConnectionStateErrorPolicy)", () => {
+  test("stops leading on SUSPENDED, before it knows whether its session is alive (StandardConnectionStateErrorPolicy)", () => {
     const one = cutOff(leader(options));
     expect([one.role, one.asked]).toEqual(["LOOKING", []]);
   });
 
-  test("gets a new znode with a new session, since the old one went with the old (LOST)", () => {
+  test("creates a new znode in a new session, because the old znode was deleted (LOST)", () => {
     const one = cutOff(leader(options)).hear({ kind: "expired", session: 7 });
     expect([one.role, one.asked]).toEqual(["LOOKING", []]);
     expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(options, 9)]);
@@ -155,21 +155,21 @@ describe.each(either)("%s in line", (_, options) => {
     expect(one.close(2).asked).toEqual([]);
   });
 
-  test("neither leads nor waits any more when it learns that its session is over (LOST)", () => {
+  test("stops leading and waiting when it learns that its session has expired (LOST)", () => {
     for (const one of [leader(options), follower(options)]) {
       one.hear({ kind: "expired", session: 7 });
       expect(curator.status(one.state)).toEqual({ state: "LOOKING", leader: null, behind: null });
     }
   });
 
-  test("when it is closed stops leading, deletes its znode and does not come again (LeaderLatch.close, LeaderSelector.close)", () => {
+  test("stops leading, deletes its znode and does not requeue when closed (LeaderLatch.close, LeaderSelector.close)", () => {
     const one = leader(options).close(1, 2);
     expect([one.role, one.asked]).toEqual(["OBSERVING", [deletes(options, 3)]]);
     expect(isBack(cutOff(one)).asked).toEqual([]);
     expect(one.hear({ kind: "expired", session: 7 }).hear({ kind: "connected", session: 9 }).asked).toEqual([]);
   });
 
-  test("when it is closed leaves the line, too, while it waits; when others are closed it stays", () => {
+  test("leaves the queue if it is closed while waiting, but stays if others are closed", () => {
     const one = follower(options).close(1, 3);
     expect([one.role, one.asked]).toEqual(["FOLLOWING", []]);
     // A latch takes its watch back (internalClose: removeWatchers), a selector leaves it behind.
@@ -177,13 +177,13 @@ describe.each(either)("%s in line", (_, options) => {
     expect([one.close(2).role, one.asked]).toEqual(["OBSERVING", [deletes(options, 3), ...watch]]);
   });
 
-  test("when it is closed before it knows its znode deletes that as soon as it does (LeaderLatch.reset's callback)", () => {
+  test("deletes its znode as soon as it learns the path, if it was closed before that (LeaderLatch.reset's callback)", () => {
     const one = connected(options).close(2);
     expect(one.asked).toEqual([]);
     expect(one.hear(created(options, 3)).asked).toEqual([deletes(options, 3)]);
   });
 
-  test("knows nothing of its znode after a crash, and gets another behind it", () => {
+  test("forgets its znode in a crash and creates a new one behind it", () => {
     const one = leader(options);
     one.state = curator.crash(one.state);
     expect(one.role).toBe("DOWN");
@@ -193,7 +193,7 @@ describe.each(either)("%s in line", (_, options) => {
 });
 
 describe("a latch", () => {
-  test("leads without end", () => {
+  test("leads indefinitely", () => {
     expect(leader(latch).effects.filter(({ kind }) => kind === "timer" || kind === "cancel")).toEqual([
       // Of its session, of which it has just heard.
       { kind: "timer", name: "silent", ms: 4000 },
@@ -201,17 +201,17 @@ describe("a latch", () => {
     expect(leader(latch).role).toBe("LEADING");
   });
 
-  test("that waits goes on waiting at SUSPENDED (LeaderLatch.handleStateChange: setLeadership(false) changes nothing)", () => {
+  test("keeps waiting on SUSPENDED (LeaderLatch.handleStateChange: setLeadership(false) changes nothing)", () => {
     expect(cutOff(follower(latch)).role).toBe("FOLLOWING");
   });
 
-  test("keeps its place until it is RECONNECTED, reads the line, and leads again if it is the first (handleStateChange)", () => {
+  test("keeps its place until RECONNECTED, then lists the queue and leads again if it is first (handleStateChange)", () => {
     const one = isBack(cutOff(leader(latch)));
     expect([one.role, one.asked]).toEqual(["LOOKING", [looks(latch)]]);
     expect(one.hear(children(latch, 3, 5)).role).toBe("LEADING");
   });
 
-  test("that does not know its znode yet waits for that when it is RECONNECTED", () => {
+  test("keeps waiting for its pending create after RECONNECTED", () => {
     const one = isBack(cutOff(connected(latch)));
     expect(one.asked).toEqual([]);
     expect(one.hear(created(latch, 3)).asked).toEqual([looks(latch)]);
@@ -227,35 +227,35 @@ describe("a selector", () => {
     expect(one.effects).toContainEqual(turn);
   });
 
-  test("then deletes its znode and queues behind the others (doWork: mutex.release; taskDone: autoRequeue)", () => {
+  test("deletes its znode and requeues after its turn (doWork: mutex.release; taskDone: autoRequeue)", () => {
     const one = leader(selector).timer("turn");
     expect([one.role, one.turns]).toEqual(["LOOKING", ["ends"]]);
     expect(one.asked).toEqual([deletes(selector, 3), creates(selector, 7)]);
   });
 
-  test("without autoRequeue does not queue again", () => {
+  test("does not requeue without autoRequeue", () => {
     const one = leader(once).timer("turn");
     expect([one.role, one.turns, one.asked]).toEqual(["OBSERVING", ["ends"], [deletes(once, 3)]]);
   });
 
-  test("is interrupted in its turn at SUSPENDED (LeaderSelectorListenerAdapter.stateChanged, cancelElection)", () => {
+  test("is interrupted during its turn on SUSPENDED (LeaderSelectorListenerAdapter.stateChanged, cancelElection)", () => {
     const one = cutOff(leader(selector));
     expect([one.role, one.turns]).toEqual(["LOOKING", ["interrupted"]]);
     expect(one.effects).toContainEqual({ kind: "cancel", name: "turn" });
   });
 
-  test("is interrupted, too, while it waits (cancelElection: regardless of leadership)", () => {
+  test("is also interrupted while waiting (cancelElection: regardless of leadership)", () => {
     const one = cutOff(follower(selector));
     expect([one.role, one.turns]).toEqual(["LOOKING", []]);
   });
 
-  test("has lost its place when it is RECONNECTED: it deletes the znode and queues anew (deleteOurPathQuietly)", () => {
+  test("loses its place on RECONNECTED: it deletes its znode and requeues (deleteOurPathQuietly)", () => {
     for (const before of [leader(selector), follower(selector)]) {
       expect(isBack(cutOff(before)).asked).toEqual([deletes(selector, 3), creates(selector, 7)]);
     }
   });
 
-  test("that was interrupted without autoRequeue only deletes the znode (doWorkLoop)", () => {
+  test("only deletes its znode after an interruption without autoRequeue (doWorkLoop)", () => {
     const one = cutOff(leader(once));
     expect(one.role).toBe("OBSERVING");
     expect([isBack(one).asked, one.role]).toEqual([[deletes(once, 3)], "OBSERVING"]);
@@ -264,13 +264,13 @@ describe("a selector", () => {
     expect([isBack(cutOff(late)).asked, late.role]).toEqual([[], "OBSERVING"]);
   });
 
-  test("that is closed in its turn is interrupted (LeaderSelector.close)", () => {
+  test("is interrupted if it is closed during its turn (LeaderSelector.close)", () => {
     const one = leader(selector).close(2);
     expect(one.turns).toEqual(["interrupted"]);
     expect(one.effects).toContainEqual({ kind: "cancel", name: "turn" });
   });
 
-  test("has one turn a step: a second one lasts until the next step, and its usual time of that", () => {
+  test("has one timed turn per step, and a second turn is timed only from the start of the next step", () => {
     const again = leader(selector).timer("turn").hear(created(selector, 6)).hear(children(selector, 6));
     expect([again.role, again.turns]).toEqual(["LEADING", ["begins"]]);
     expect(again.effects).not.toContainEqual(turn);
@@ -282,7 +282,7 @@ describe("a selector", () => {
   });
 });
 
-describe.each(either)("with %s in office", (_, options) => {
+describe.each(either)("with an initial %s leader", (_, options) => {
   const up = [1, 2, 3];
   const inOffice = (address: Address) => new One(options, address).give({ kind: "initial-leader", leader: 2, up });
   const view = (change: Partial<ClusterView<CuratorState>> = {}): ClusterView<CuratorState> => ({
@@ -293,7 +293,7 @@ describe.each(either)("with %s in office", (_, options) => {
   });
   const outcome = (change: Partial<ClusterView<CuratorState>>) => curator.outcome(view(change), ofThree(options));
 
-  test("the others stand behind the leader in the order of their sids, each with a watch on the one before", () => {
+  test("the others queue behind the leader in sid order, each watching the one before it", () => {
     const service = inOffice("zookeeper");
     expect(service.give({ kind: "release" }).effects).toEqual([
       {
@@ -320,7 +320,7 @@ describe.each(either)("with %s in office", (_, options) => {
     ]);
   });
 
-  test("the line is told whenever it changes, and not when it does not", () => {
+  test("a queue event is emitted only when the queue changes", () => {
     const service = inOffice("zookeeper");
     const told = () =>
       service.effects.flatMap((effect) =>
@@ -332,7 +332,7 @@ describe.each(either)("with %s in office", (_, options) => {
     expect(told()).toEqual([[1, 3]]);
   });
 
-  test("in office is the first in line who believes to lead; eligible, the first of those who are there", () => {
+  test("the leader is first in the queue and knows it; the first available server is eligible", () => {
     expect(outcome({})).toEqual({ leader: 2, eligible: [2], watches: 2 });
     expect(outcome({ running: (sid) => sid !== 2 })).toMatchObject({ leader: null, eligible: [1] });
     // It is out of ZooKeeper's reach, and does not know it yet.
@@ -349,7 +349,7 @@ describe.each(either)("with %s in office", (_, options) => {
     expect(outcome({ states: expired })).toMatchObject({ leader: null, eligible: [1] });
   });
 
-  test("while nobody stands in line, all who are there and not closed are eligible", () => {
+  test("while the queue is empty, all available servers that are not closed are eligible", () => {
     const states = new Map(curator.begin(ofThree(options)));
     expect(outcome({ states, running: (sid) => sid > 1 })).toEqual({ leader: null, eligible: [2, 3], watches: 0 });
     states.set(3, new One(options, 3).give({ kind: "start", reason: "start" }).close(3).state);
@@ -357,7 +357,7 @@ describe.each(either)("with %s in office", (_, options) => {
   });
 });
 
-test("a turn that a selector in office has begun ends in its time, and is one of the step's", () => {
+test("an initial selector's turn ends on time and counts as one of the step's turns", () => {
   const one = new One(selector).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
   expect(one.effects).toContainEqual({ kind: "timer", name: "turn", ms: 1000 });
   expect(one.timer("turn").turns).toEqual(["ends"]);

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 
-test("nobody can be closed who is not there", async () => {
+test("a close command for an unknown server is rejected", async () => {
   const text = JSON.stringify({ servers: 3, protocol: "curator", leader: 1, steps: [{ command: { close: [2, 7] } }] });
   await expect(readScenario(text, "c.json")).rejects.toThrow(
     "c.json:1:78: steps[0].command.close[1]: no server 7; servers are 1 to 3",
@@ -11,7 +11,7 @@ test("nobody can be closed who is not there", async () => {
 });
 
 /** CuratorFrameworkFactory.DEFAULT_SESSION_TIMEOUT_MS is 60 s; ZooKeeperServer.getMaxSessionTimeout, 20 ticks of 2 s. */
-test("a session lasts as long as a ZooKeeper server grants of what Curator asks for", async () => {
+test("the default session timeout is what a ZooKeeper server grants for Curator's default request", async () => {
   const cluster = await readScenario(JSON.stringify({ servers: 3, protocol: "curator" }), "c.json");
   expect(resolveProtocolOptions(cluster)).toMatchObject({ sessionTimeout: Math.min(60_000, 20 * 2000) });
 });

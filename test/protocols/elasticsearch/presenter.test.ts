@@ -22,7 +22,7 @@ async function builtin(name: string) {
 const names = ["master-fails", "two-masters", "enough-masters", "no-quorum"];
 
 describe.each(names)("the explanation of %s", (name) => {
-  test("names lines of the trace, and those of the right events", async () => {
+  test("cites the trace lines of the right events", async () => {
     const trace = await builtin(name);
     const { answer, parts } = explain(trace);
     for (const { fact, lines } of [answer, ...parts.flatMap(({ told: facts }) => facts)]) {
@@ -33,7 +33,7 @@ describe.each(names)("the explanation of %s", (name) => {
     }
   });
 
-  test.each(languages)("is said in %s, with no word missing", async (language) => {
+  test.each(languages)("is rendered in %s with no missing text", async (language) => {
     const { answer, parts, today } = explain(await builtin(name));
     const words = fullMessagesOf(language);
     const facts = [
@@ -57,13 +57,13 @@ const proof: Partial<Record<ZenFact["kind"], string>> = {
 };
 
 describe("the answer", () => {
-  test("who is master, of whom it saw, and how many were needed", async () => {
+  test("names the master, the nodes that it saw and the number needed", async () => {
     expect(explain(await builtin("master-fails")).answer.fact).toEqual({
       ...{ kind: "master", sid: 2, sees: [2, 3, 4, 5], newest: undefined, alike: true, have: 4, need: 3, eligible: 5 },
     });
   });
 
-  test("two masters, who follows which, and what would have prevented it", async () => {
+  test("names two masters, their followers and the setting that would have prevented this", async () => {
     const sides = [
       { master: 1, nodes: [1, 2] },
       { master: 3, nodes: [3, 4, 5] },
@@ -75,17 +75,17 @@ describe("the answer", () => {
     expect(facts).toContainEqual(expect.objectContaining({ kind: "overlap", masters: [1, 3], from: 94_003, to: null }));
   });
 
-  test("nobody, and how many more were needed", async () => {
+  test("says that there is no master, and how many nodes were needed", async () => {
     const { answer } = explain(await builtin("no-quorum"));
     expect(answer.fact).toEqual({ kind: "nobody", most: 2, need: 3, eligible: 5 });
   });
 
-  test("who was in office stays", async () => {
+  test("says that the initial master stays", async () => {
     const { answer } = explain(await told({ servers: 3, leader: 2, steps: [{ fail: [1] }] }));
     expect(answer.fact).toEqual({ kind: "stays", sid: 2, nodes: [2, 3] });
   });
 
-  test("a newer cluster state is named where it decided, and not the id", async () => {
+  test("gives the newer cluster state as the reason instead of the id, if the state decided", async () => {
     const servers = [9, 7, 8].map((zxid, index) => ({ sid: index + 1, zxid }));
     const elasticsearch = { order: "version" };
     const { answer, parts } = explain(await told({ servers, leader: 1, elasticsearch, steps: [{ fail: [1] }] }));
@@ -99,7 +99,7 @@ describe("the answer", () => {
   });
 });
 
-test("a newer cluster state is named where it decided, though the first has the lowest id, too", async () => {
+test("a newer cluster state is given as the reason even if the winner also has the lowest id", async () => {
   const servers = [9, 9, 8].map((zxid, index) => ({ sid: index + 1, zxid }));
   const trace = await told({ servers, leader: 1, steps: [{ fail: [1] }] });
   expect(explain(trace).answer.fact).toMatchObject({ kind: "master", sid: 2, newest: 9 });
@@ -109,7 +109,7 @@ test("a newer cluster state is named where it decided, though the first has the 
   );
 });
 
-test("a master that is gone is no longer one of those at once", async () => {
+test("a master that is down no longer counts as an overlapping master", async () => {
   const steps = [{ partition: [[1], [2, 3], [4, 5]] }, { heal: true }, { fail: [2] }];
   const { parts } = explain(await told({ servers: 5, leader: 1, elasticsearch: { minimumMasterNodes: 1 }, steps }));
   const overlaps = parts.flatMap((part) => part.told.map(({ fact }) => fact)).filter(({ kind }) => kind === "overlap");
@@ -119,7 +119,7 @@ test("a master that is gone is no longer one of those at once", async () => {
   ]);
 });
 
-test("by id alone the version of a cluster state is no reason", async () => {
+test("with order id, the cluster state version is not given as a reason", async () => {
   const servers = [9, 8, 7, 5].map((zxid, index) => ({ sid: index + 1, zxid }));
   const trace = await told({ servers, leader: 1, elasticsearch: { order: "id" }, steps: [{ fail: [1] }] });
   const { parts } = explain(trace);
@@ -128,7 +128,7 @@ test("by id alone the version of a cluster state is no reason", async () => {
   expect(facts.map((fact) => fullMessagesOf("en").say(fact))).toContain("higher id than S2");
 });
 
-test("a state whose master is no sid is refused when it is read", async () => {
+test("a state event whose master is not a sid is rejected", async () => {
   const { header, events } = await builtin("master-fails");
   const lines = [header, ...events].map(encodeLine).join("").replace('"master":1}', '"master":"\\u001b[2J"}');
   const readAll = async () => {
@@ -137,7 +137,7 @@ test("a state whose master is no sid is refused when it is read", async () => {
   await expect(readAll()).rejects.toMatchObject({ path: "master", message: expect.not.stringContaining("\u001b") });
 });
 
-test("the summary counts the rounds of pings since a master was lost, and knows of no watches", async () => {
+test("the summary counts the ping rounds after a master was lost, and has no watches", async () => {
   const attempts = async (name: string) => summarize(await builtin(name)).attempts;
   expect(await attempts("master-fails")).toEqual({ count: 1, unit: "round" });
   expect((await attempts("no-quorum"))?.count).toBeGreaterThan(2);
@@ -153,7 +153,7 @@ test("a node that has not started yet has no master", async () => {
   ]);
 });
 
-test("in a trace of version 0.1, where that was the default, the lowest id is told as the reason", async () => {
+test("a version 0.1 trace is explained by lowest id, which was the default then", async () => {
   const servers = [9, 7, 8].map((zxid, index) => ({ sid: index + 1, zxid }));
   const trace = await told({ servers, leader: 1, elasticsearch: { order: "id" }, steps: [{ fail: [1] }] });
   const old = { ...trace, header: { ...trace.header, cluster: { ...trace.header.cluster, elasticsearch: {} } } };
@@ -161,7 +161,7 @@ test("in a trace of version 0.1, where that was the default, the lowest id is to
   expect(explain(old).answer.fact).toMatchObject({ sid: 2, newest: undefined, alike: false });
 });
 
-test("of a node that needs no other nothing is said of several", async () => {
+test("the explanation of a node that needs no other node uses the singular", async () => {
   const flags =
     "--protocol elasticsearch --servers 2 --leader 1 --partition 1/2 --set elasticsearch.minimumMasterNodes=1";
   for (const command of ["simulate", "explain"]) {

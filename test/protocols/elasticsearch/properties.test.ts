@@ -14,7 +14,7 @@ function rulesOf(cluster: Cluster): { minimum: number; order: string } {
 }
 
 describe("under crashes, pauses and partitions", () => {
-  test("nobody is chosen but by the rules, nobody master without enough joins and acknowledgements", property, () => {
+  test("masters are chosen by the rules and have enough joins and acknowledgements", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(violations(run(cluster), rulesOf(cluster))).toEqual([]);
@@ -24,20 +24,16 @@ describe("under crashes, pauses and partitions", () => {
   });
 
   // Both sides notice within the same time. A process that is paused notices nothing: of that, below.
-  test(
-    "with a majority for minimumMasterNodes, two are master at once only until the old one notices",
-    property,
-    () => {
-      fc.assert(
-        fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
-          expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(noticedMs);
-        }),
-        runs(250),
-      );
-    },
-  );
+  test("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, () => {
+    fc.assert(
+      fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
+        expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(noticedMs);
+      }),
+      runs(250),
+    );
+  });
 
-  test("once nothing fails any more, there is one master, whom all follow", property, () => {
+  test("after all failures end, all nodes follow one master", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false, mend: true }), (cluster) => {
         const { leader, masters, servers } = resultOf(cluster);
@@ -49,7 +45,7 @@ describe("under crashes, pauses and partitions", () => {
     );
   });
 
-  test("the same after pauses, but for an old master that nobody follows any more", property, () => {
+  test("after pauses end, all nodes follow one master, except for an old master without followers", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: true, mend: true }), (cluster) => {
         const { leader, servers } = resultOf(cluster);
@@ -63,7 +59,7 @@ describe("under crashes, pauses and partitions", () => {
     );
   });
 
-  test("the same description gives the same trace", property, () => {
+  test("the same scenario gives the same trace", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(run(cluster)).toEqual(run(cluster));
@@ -82,7 +78,7 @@ function resultOf(cluster: Cluster) {
 /** interval and retries times timeout, by default; and what its messages may take. */
 const noticedMs = 1_000 + 3 * 30_000 + 5_000;
 
-test("with less than a majority, two are master for as long as a partition lasts, and after it", async () => {
+test("if minimumMasterNodes is below a majority, two masters coexist during and after a partition", async () => {
   const split = {
     partition: [
       [1, 2],
@@ -97,7 +93,7 @@ test("with less than a majority, two are master for as long as a partition lasts
 });
 
 // NodesFaultDetection asks no node whom it follows. Only a publication would tell the old master: it would be refused.
-test("an old master that does not know the new one as a node stays, though nobody follows it", async () => {
+test("an old master stays master without followers if the new master is not one of its nodes", async () => {
   const steps = [
     { partition: [[1], [2, 3]] },
     { pause: [2], for: 3_000 },
@@ -111,7 +107,7 @@ test("an old master that does not know the new one as a node stays, though nobod
   expect(result?.servers.map(({ leader }) => leader)).toEqual([1, 2, 1]);
 });
 
-describe("a trace that was mutated is not let pass", () => {
+describe("the invariant checker", () => {
   const description = { servers: 5, leader: 1, steps: [{ fail: [1] }] };
   const rules = { minimum: 3, order: "id" };
 
@@ -121,7 +117,7 @@ describe("a trace that was mutated is not let pass", () => {
     return violations({ ...trace, events } as unknown as typeof trace, rules);
   }
 
-  test("the trace itself", async () => {
+  test("accepts the original trace", async () => {
     expect(await mutated((event) => event)).toEqual([]);
   });
 
@@ -148,7 +144,7 @@ describe("a trace that was mutated is not let pass", () => {
     expect(await mutated(change)).toContainEqual(expect.stringMatching(found));
   });
 
-  test("two masters that nobody lost", async () => {
+  test("detects two masters without any failure", async () => {
     const trace = await told(description);
     const events = trace.events.filter(({ type }) => type !== "state");
     const twice = [...events, { type: "state", t: 0, sid: 3, from: "LOOKING", to: "LEADING", reason: "elected" }];

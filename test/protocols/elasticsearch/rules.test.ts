@@ -17,45 +17,45 @@ describe("ElectMasterService", () => {
     expect(rankCandidates(some, "id").map(({ sid }) => sid)).toEqual([1, 2, 3]);
   });
 
-  test("hasEnoughCandidates: as many as are needed are enough, one less is not", () => {
+  test("hasEnoughCandidates accepts exactly the required number, but not one fewer", () => {
     expect(chooseMaster([], [heard(2)], candidates(1, 2), 2)).toEqual({ why: "first", chosen: 1 });
     expect(chooseMaster([], [heard(2)], candidates(1, 2), 3)).toEqual({ why: "too-few", chosen: null });
     expect(chooseMaster([], [], [], 1)).toEqual({ why: "too-few", chosen: null });
   });
 
-  test("tieBreakActiveMasters takes the lowest id, before any candidate, however few they are", () => {
+  test("tieBreakActiveMasters prefers the reported master with the lowest id, even with too few candidates", () => {
     expect(chooseMaster([3, 5], [heard(3, 3), heard(4, 5)], candidates(1), 9)).toEqual({ why: "named", chosen: 3 });
   });
 
-  test("a master that is named, and does not answer, cannot be joined", () => {
+  test("a reported master that does not answer cannot be joined", () => {
     expect(chooseMaster([3], [heard(4, 3)], candidates(1, 4), 1)).toEqual({ why: "unreachable", chosen: 3 });
   });
 });
 
 describe("ZenDiscovery.findMaster", () => {
-  test("who comes later joins the master that is there, whatever its id", async () => {
+  test("a late node joins the existing master, whatever its id", async () => {
     const { result } = await told({ servers: 3, steps: [{ start: [2, 3] }, { start: [1] }] });
     expect(result).toMatchObject({ leader: 2, masters: [2] });
     expect(result?.servers.map(({ leader }) => leader)).toEqual([2, 2, 2]);
   });
 
-  test("who starts within the time for answers is seen: UnicastZenPing asks three times", async () => {
+  test("a node that starts during a ping round is seen, because UnicastZenPing pings three times", async () => {
     const trace = await told({ servers: 3, steps: [{ start: [2, 3], for: 1_500 }, { start: [1] }] });
     expect(of(trace, "pinged")[0]).toMatchObject({ sid: 2, sees: [1, 2, 3], chosen: 1 });
   });
 
-  test("too few ping again and again, and the step ends all the same", async () => {
+  test("too few nodes keep pinging, but the step still ends", async () => {
     const { result, ...trace } = await told({ servers: 5, steps: [{ start: [1, 2] }] });
     expect(result).toMatchObject({ leader: null, eligible: [], masters: [] });
     expect(of({ ...trace, result }, "pinged").every(({ why }) => why === "too-few")).toBe(true);
   });
 
-  test("more than there are can be needed: then nobody ever is master", async () => {
+  test("there is never a master if minimumMasterNodes exceeds the number of nodes", async () => {
     const { result } = await told({ servers: 2, elasticsearch: { minimumMasterNodes: 3 } });
     expect(result?.leader).toBeNull();
   });
 
-  test("a data-only node is not counted, joins, and only watches", async () => {
+  test("a data-only node is not counted, and joins as an observer", async () => {
     const servers = [{ sid: 1, role: "observer" }, { sid: 2 }, { sid: 3 }];
     const { result } = await told({ servers });
     expect(result).toMatchObject({ leader: 2, eligible: [2] });
@@ -65,20 +65,20 @@ describe("ZenDiscovery.findMaster", () => {
   });
 });
 
-describe("eligible", () => {
+describe("the eligible node", () => {
   const servers = [9, 7, 8, 8, 9].map((zxid, index) => ({ sid: index + 1, zxid }));
   const vacant = async (action: object, elasticsearch: object = {}) => {
     const cluster = { protocol: "elasticsearch", servers, leader: 1, elasticsearch, steps: [action] };
     return vacancies(await read(JSON.stringify(cluster), "cluster.json"));
   };
 
-  test("is the one that would be chosen, and nobody where they are too few", async () => {
+  test("is the one that would be chosen, and there is none if too few nodes are up", async () => {
     expect(await vacant({ fail: [1] }, { order: "id" })).toEqual([[2]]);
     expect(await vacant({ fail: [1] })).toEqual([[5]]);
     expect(await vacant({ fail: [1, 2, 3] })).toEqual([[]]);
   });
 
-  test("is of a partition the first of a side that has enough", async () => {
+  test("in a partition is the best candidate on a side that has enough nodes", async () => {
     const parted = {
       partition: [
         [1, 2],
@@ -91,7 +91,7 @@ describe("eligible", () => {
 });
 
 describe("NodeJoinController", () => {
-  test("who is elected counts itself and the master-eligible nodes that join, and no others", async () => {
+  test("a self-elected node counts only itself and the master-eligible nodes that join", async () => {
     const servers = [{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: "observer" }];
     const trace = await told({ servers, steps: [{ start: [1, 2, 4] }] });
     const joins = of(trace, "joins");
@@ -99,14 +99,14 @@ describe("NodeJoinController", () => {
     expect(Math.max(...joins.map(({ have }) => Number(have)))).toBe(2);
   });
 
-  test("without enough joins in half of join_timeout it pings again", async () => {
+  test("a node pings again if too few joins arrive within half of join_timeout", async () => {
     const steps = [{ start: [1, 2], for: 2_999 }, { pause: [2] }, { resume: [2] }];
     const trace = await told({ servers: 3, steps, elasticsearch: { joinTimeout: 20_000 } });
     expect(of(trace, "again")).toContainEqual(expect.objectContaining({ t: 13_000, sid: 1, why: "too-few-joins" }));
     expect(trace.result?.leader).toBe(1);
   });
 
-  test("who joins the one that has failed pings again at once", async () => {
+  test("a node that is joining a failed node pings again immediately", async () => {
     const trace = await told({ servers: 5, steps: [{ start: [1, 2, 3, 4], for: 3_000 }, { fail: [1] }] });
     expect(of(trace, "again").map(({ sid, why }) => [sid, why])).toEqual([2, 3, 4].map((sid) => [sid, "crashed"]));
     expect(trace.result?.leader).toBe(2);
@@ -114,7 +114,7 @@ describe("NodeJoinController", () => {
 });
 
 describe("MasterFaultDetection, NodesFaultDetection", () => {
-  test("a connection that breaks is noticed at once", async () => {
+  test("a broken connection is noticed immediately", async () => {
     const trace = await told({ servers: 3, leader: 1, steps: [{ fail: [1] }] });
     const lost = of(trace, "state").filter(({ reason }) => reason === "master-crashed");
     expect(lost.map(({ t, sid }) => [t, sid])).toEqual([2, 3].map((sid) => [0, sid]));
@@ -128,14 +128,14 @@ describe("MasterFaultDetection, NodesFaultDetection", () => {
     expect(of(trace, "unanswered").filter(({ sid }) => sid === 2)).toHaveLength(4);
   });
 
-  test("who goes on in time is kept", async () => {
+  test("a node that resumes in time stays in the cluster", async () => {
     const steps = [{ pause: [3], for: 80_000 }, { resume: [3] }, { wait: 100_000 }];
     const trace = await told({ servers: 3, leader: 1, steps });
     expect(of(trace, "removed")).toEqual([]);
     expect(trace.result?.servers.map(({ leader }) => leader)).toEqual([1, 1, 1]);
   });
 
-  test("with too few nodes left a master steps down, and tells its nodes", async () => {
+  test("a master with too few nodes left steps down and notifies them", async () => {
     const trace = await told({ servers: 3, leader: 1, steps: [{ fail: [2] }, { fail: [3] }] });
     expect(of(trace, "stepped-down")).toEqual([
       expect.objectContaining({ sid: 1, why: "not-enough-nodes", have: 1, need: 2 }),
@@ -157,7 +157,7 @@ describe("MasterFaultDetection, NodesFaultDetection", () => {
 });
 
 describe("ZenDiscovery.handleAnotherMaster", () => {
-  test("a master of an older cluster state that goes on is told to rejoin at the third ping", async () => {
+  test("a resumed master with an older cluster state must rejoin at the third ping", async () => {
     const trace = await told({ servers: 3, leader: 1, steps: [{ pause: [1] }, { resume: [1] }] });
     const [rival, ...more] = of(trace, "another-master");
     expect(rival).toMatchObject({ sid: 2, other: 1, version: 2, otherVersion: 1, yields: 1 });
@@ -171,7 +171,7 @@ describe("the order of candidates", () => {
   const servers = [7, 8, 8].map((zxid, index) => ({ sid: index + 2, zxid }));
   const description = { servers: [{ sid: 1, zxid: 9 }, ...servers], leader: 1, steps: [{ fail: [1] }] };
 
-  test("id, as up to 1.3: who is behind can be master", async () => {
+  test("with order id (up to 1.3), a node with an older state can become master", async () => {
     const { result } = await told({ ...description, elasticsearch: { minimumMasterNodes: 2, order: "id" } });
     expect(result?.leader).toBe(2);
   });
@@ -189,30 +189,30 @@ describe("the order of candidates", () => {
     expect(await elected({ order: "id" })).toBe(1);
   });
 
-  test("nor where those that stayed have no newer state than the one before the first step", async () => {
+  test("a restarted node is not elected even if the others have only the initial cluster state", async () => {
     const steps = [{ fail: [1, 2, 3], for: 60_000 }, { restart: [1, 2, 3] }];
     expect((await told({ servers: 5, leader: 5, steps })).result?.leader).toBe(4);
   });
 });
 
-describe("a description", () => {
+describe("a scenario", () => {
   test.each([
     ["{ minimumMasterNodes: 0 }", "elasticsearch.minimumMasterNodes: expected an integer from 1"],
     ["{ order: zxid }", "elasticsearch.order: expected id or version"],
     ["{ pingTimeout: 0 }", "elasticsearch.pingTimeout: expected milliseconds"],
     ["{ minimumMasterNode: 1 }", "elasticsearch: unknown field"],
     ["{ faultDetection: { retries: 0 } }", "elasticsearch.faultDetection.retries: expected an integer from 1"],
-  ])("with %s is turned away", async (part, problem) => {
+  ])("with %s is rejected", async (part, problem) => {
     const text = `protocol: elasticsearch\nservers: 3\nelasticsearch: ${part}\n`;
     expect((await problemsOf(text, "a.yaml")).join("\n")).toContain(problem);
   });
 
-  test("without a master-eligible node is turned away", async () => {
+  test("without a master-eligible node is rejected", async () => {
     const text = "protocol: elasticsearch\nservers: [{ sid: 1, role: observer }]\n";
     expect((await problemsOf(text, "a.yaml")).join("\n")).toContain("expected at least one participant");
   });
 
-  test("that puts a master in office with too few nodes is turned away", async () => {
+  test("with an initial master but too few nodes is rejected", async () => {
     const text =
       "protocol: elasticsearch\nservers: 3\nleader: 1\nelasticsearch: { minimumMasterNodes: 4 }\nsteps: [{ fail: [1] }]\n";
     expect((await problemsOf(text, "a.yaml")).join("\n")).toContain(

@@ -16,7 +16,7 @@ const closedAfter = (trace: ReturnType<typeof traceOf>, step = 0) =>
 const statesOf = (trace: ReturnType<typeof traceOf>) => trace.result?.servers.map(({ state }) => state);
 
 /** ZkUtils.registerBrokerInZk (0.9 to 1.0), KafkaZkClient.CheckedEphemeral.getAfterNodeExists (1.1 to 3.9), KafkaServer.startup. */
-test("a broker that restarts before its earlier session has ended cannot register, and ends", () => {
+test("a broker that restarts before its previous session expires cannot register, and exits", () => {
   const steps = [fails(3, 1000), restarts(3)];
   const trace = traceOf(clusterOf(three, steps), { partitions });
   expect(statesOf(trace)).toEqual(["LEADING", "FOLLOWING", "DOWN"]);
@@ -28,7 +28,7 @@ test("a broker that restarts before its earlier session has ended cannot registe
   ]);
 });
 
-test("started once more after that session has ended, it is back", () => {
+test("a broker that starts again after its previous session has expired registers normally", () => {
   const steps = [fails(3, 1000), restarts(3), fails(3), restarts(3)];
   const trace = traceOf(clusterOf(three, steps), { partitions });
   expect(statesOf(trace)).toEqual(["LEADING", "FOLLOWING", "FOLLOWING"]);
@@ -36,7 +36,7 @@ test("started once more after that session has ended, it is back", () => {
 });
 
 /** KafkaServer.doControlledShutdown: controlled.shutdown.max.retries 3, controlled.shutdown.retry.backoff.ms 5000. */
-test("a broker that shuts down asks three times, 5000 ms apart, for others to lead", () => {
+test("a broker that shuts down asks three times, 5000 ms apart, for its leaderships to be moved", () => {
   const late = [{ name: "orders-0", replicas: [1, 3], isr: [1] }];
   // 3 is in sync by the second time.
   const saved = traceOf(clusterOf([8, 8, 5], [shutsDown(1)], 2), { partitions: late });
@@ -50,14 +50,14 @@ test("a broker that shuts down asks three times, 5000 ms apart, for others to le
 });
 
 /** KafkaController.doControlledShutdown: `size > 1`. */
-test("it does not wait for a partition that nobody else holds", () => {
+test("a broker that shuts down does not wait for a partition that has no other replica", () => {
   const trace = traceOf(clusterOf(three, [shutsDown(1)], 2), { partitions: [{ name: "solo-0", replicas: [1] }] });
   expect(told(trace)).toContainEqual({ kind: "left", sid: 1, remaining: 0 });
   expect(closedAfter(trace)).toBeLessThan(100);
 });
 
 /** The same: partitionsLedByBroker get an election, and LeaderAndIsr; partitionsFollowedByBroker, StopReplica. */
-test("it is told of other leaders where it led, and to stop where it followed", () => {
+test("a broker that shuts down gets LeaderAndIsr for partitions that it led, and StopReplica for those that it followed", () => {
   const both = [...partitions, { name: "orders-1", replicas: [1, 2] }];
   const { events } = traceOf(clusterOf(three, [shutsDown(1)], 2), { partitions: both });
   const rpcs = events.flatMap((event) => {

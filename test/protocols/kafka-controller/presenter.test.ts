@@ -5,7 +5,7 @@ import { at, clusterOf, presenter, traceOf, vacancies } from "./run.ts";
 const cold = (...sids: number[]) => clusterOf([9, 9, 9], [at({ kind: "start", sids })], null);
 const fails = clusterOf([9, 9, 9, 9, 9], [at({ kind: "fail", sids: [1, 5] })]);
 
-test("eligible are the brokers that could race when the office was vacant, with a session or without", () => {
+test("all brokers that could race while there was no controller are eligible, with or without a session", () => {
   expect(vacancies(cold(2, 3))).toEqual([[2, 3]]);
   expect(
     vacancies(clusterOf([9, 9], [at({ kind: "start", sids: [1] }), at({ kind: "start", sids: [2] })], null)),
@@ -13,7 +13,7 @@ test("eligible are the brokers that could race when the office was vacant, with 
   expect(vacancies(fails)).toEqual([[2, 3, 4]]);
 });
 
-test("at a cold start the leader that ZooKeeper names has not led in this run", () => {
+test("after a cold start, the leader stored in ZooKeeper is not reported as having led in this run", () => {
   const trace = traceOf(cold(1, 2));
   const facts = presenter.explain(trace).parts.flatMap(({ told }) => told.map(({ fact }) => fact));
   const texts = facts
@@ -25,7 +25,7 @@ test("at a cold start the leader that ZooKeeper names has not led in this run", 
   expect(later.filter((fact) => fact.kind === "changed" && fact.fromBefore)).toEqual([]);
 });
 
-test("of the watches those that the end of /controller fires count, not those of the new one", () => {
+test("the summary counts the watches fired by deleting /controller, but not by creating it", () => {
   expect(presenter.summary(traceOf(fails)).watches).toBe(3);
 });
 
@@ -44,7 +44,7 @@ const said = (trace: ReturnType<typeof traceOf>) => {
   return presenter.explain(trace).parts.map(({ told }) => told.map(({ fact }) => words[fact.kind]?.(fact as never)));
 };
 
-test("of two leaders of a partition each has its own records: what one commits the other loses", () => {
+test("two leaders of one partition have separate records, and a commit by one does not cover the other's", () => {
   const trace = traceOf(
     clusterOf([9, 9, 9], [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "write", count: 2 })], 1),
   );
@@ -53,7 +53,7 @@ test("of two leaders of a partition each has its own records: what one commits t
   );
 });
 
-test("what had been committed and is lost is no harmless loss", () => {
+test("the loss of committed records is reported as such", () => {
   const partitions = [{ name: "a", replicas: [1, 2], isr: [1] }];
   const trace = traceOf(clusterOf([9, 5, 9], [at({ kind: "fail", sids: [1] })], 3), {
     partitions,
@@ -62,7 +62,7 @@ test("what had been committed and is lost is no harmless loss", () => {
   expect(presenter.summary(trace).write).toBe("committed-lost");
 });
 
-test("a partition without a leader keeps none", () => {
+test("a partition without a leader is not described as keeping its leader", () => {
   const partitions = [{ name: "b", replicas: [2, 3], isr: [2] }];
   const steps = [at({ kind: "fail", sids: [2] }), at({ kind: "command", name: "preferred-election", argument: true })];
   const trace = traceOf(clusterOf([9, 9, 9], steps), { partitions });
@@ -73,7 +73,7 @@ test("a partition without a leader keeps none", () => {
   expect(said(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);
 });
 
-test("a broker that shut down in order comes back", () => {
+test("a broker can restart after a controlled shutdown", () => {
   const steps = [1, 2, 3].flatMap((sid) => [
     at({ kind: "command", name: "shut-down", argument: [sid] }),
     at({ kind: "restart", sids: [sid] }),
@@ -84,7 +84,7 @@ test("a broker that shut down in order comes back", () => {
   expect(trace.events.filter((event) => event.type === "state" && event.reason === "crash")).toEqual([]);
 });
 
-test("who takes itself for the controller beside another is told of, and until when", () => {
+test("a stale controller is reported, with how long it stays stale", () => {
   const steps = [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "heal" })];
   const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
   expect(first).toContain(
@@ -93,7 +93,7 @@ test("who takes itself for the controller beside another is told of, and until w
   expect(second?.join()).not.toContain("does not hear of it");
 });
 
-test("a paused controller is none: it takes itself for it when it goes on, until it learns of the other", () => {
+test("a paused controller counts as stale from when it resumes until it learns of its successor", () => {
   const steps = [at({ kind: "pause", sids: [1] }), at({ kind: "resume", sids: [1] })];
   const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
   expect(first?.join()).toMatch(/For \d+ ms nobody was the controller\./);
@@ -101,7 +101,7 @@ test("a paused controller is none: it takes itself for it when it goes on, until
   expect(second?.join()).toMatch(/S1 .* still takes itself for the controller, of epoch 1, for \d+ ms\./);
 });
 
-test("for how long nobody was the controller is what a comparison counts", () => {
+test("the time without a controller matches the figure in a comparison", () => {
   const trace = traceOf(fails);
   const times = new LeadershipTimes(1);
   for (const event of trace.events) times.add(event);
@@ -109,7 +109,7 @@ test("for how long nobody was the controller is what a comparison counts", () =>
   expect(said(trace)[0]).toContain(`For ${withoutMs} ms nobody was the controller.`);
 });
 
-test("what a controller sends is told where it leaves, each time, and whether it was still on its way", () => {
+test("each batch of RPCs is reported when it is sent, with whether it was still in transit", () => {
   const partitions = [{ name: "a", replicas: [1, 2] }];
   const steps = [at({ kind: "command", name: "reassign", argument: { a: [3] } })];
   const told = said(traceOf(clusterOf([9, 9, 9], steps), { partitions }))[0]?.filter((text) => text?.includes("RPC"));
@@ -123,7 +123,7 @@ test("what a controller sends is told where it leaves, each time, and whether it
   );
 });
 
-test("a leader that is picked though it is down is live to ZooKeeper, and nobody moves to a broker that is down", () => {
+test("a broker that is down but has a session can be chosen as leader, and a reassignment to it does not finish", () => {
   const cluster = clusterOf([9, 9, 9], [at({ kind: "fail", sids: [1, 2] })]);
   expect(said(traceOf(cluster))[0]?.join()).toContain(
     "S2 does not run, but its session has not expired yet: to ZooKeeper it is live.",
@@ -133,7 +133,7 @@ test("a leader that is picked though it is down is live to ZooKeeper, and nobody
   expect(moved[1]?.join()).toContain("S3 does not run: the move cannot end before it is back and in sync.");
 });
 
-test("a record is not told as lost that its leader commits in a later step", () => {
+test("a record that its leader commits in a later step is not reported as lost", () => {
   const steps = [
     at({ kind: "pause", sids: [1] }, 1000),
     at({ kind: "write", count: 1 }, 100),
@@ -142,7 +142,7 @@ test("a record is not told as lost that its leader commits in a later step", () 
   expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain("A later step commits it.");
 });
 
-test("a write that no partition's leader takes is told", () => {
+test("a write that no partition leader accepts is reported", () => {
   const steps = [at({ kind: "fail", sids: [3] }, 2000), at({ kind: "write", count: 1 })];
   expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain("Nobody takes what clients write");
 });

@@ -76,7 +76,7 @@ const given = fc.record({
   uncleanElection: fc.boolean(),
 });
 
-test("epochs rise, who is fenced changes nothing, leaders are in sync, and nothing committed is lost", {
+test("epochs increase, fenced controllers change nothing, leaders are in sync, and no committed record is lost", {
   timeout: 4 * property.timeout,
 }, () => {
   fc.assert(
@@ -97,7 +97,7 @@ test("epochs rise, who is fenced changes nothing, leaders are in sync, and nothi
   );
 });
 
-describe("the checks notice a trace that is mutated", () => {
+describe("the invariant checker", () => {
   const steps = [at({ kind: "write", count: 2 }), at({ kind: "fail", sids: [1] })];
   const trace = traceOf(clusterOf([4, 4, 4, 4], steps), { partitions: 3 });
   const mutated = (type: string, change: (event: Record<string, unknown>) => object): KafkaTrace => {
@@ -111,7 +111,7 @@ describe("the checks notice a trace that is mutated", () => {
     return { ...trace, events: events as KafkaTrace["events"] };
   };
 
-  test("and nothing in one that is not", () => expect(broken(trace, false)).toEqual([]));
+  test("accepts an unmodified trace", () => expect(broken(trace, false)).toEqual([]));
   test.each<[string, string, (event: Record<string, unknown>) => object]>([
     ["a leader out of sync", "partition", (event) => (event["leader"] === null ? {} : { leader: 9 })],
     ["a leader epoch again", "partition", () => ({ epoch: 0 })],
@@ -123,7 +123,7 @@ describe("the checks notice a trace that is mutated", () => {
     expect(broken(mutated(type, change), false)).not.toEqual([]);
   });
 
-  test("an RPC of an epoch that has been replaced", () => {
+  test("detects an accepted RPC from a stale controller epoch", () => {
     const last = trace.events.findLast(({ type }) => type === "accepted");
     const events = [...trace.events, { ...last, epoch: 1 }] as KafkaTrace["events"];
     expect(broken({ ...trace, events }, false)).not.toEqual([]);

@@ -19,7 +19,7 @@ test("records have offsets and leader epochs", () => {
   expect(lastEpoch(logOf(0))).toBe(-1);
 });
 
-test("what is cut off is gone with its epoch", () => {
+test("truncation removes records together with their epochs", () => {
   expect(truncateLog(log, 10)).toEqual(appendRecords(logOf(8), 2, 2));
   expect(truncateLog(log, 20)).toBe(log);
 });
@@ -28,26 +28,26 @@ test.each([
   [5, { epoch: 5, end: 13 }],
   [4, { epoch: 2, end: 10 }],
   [1, { epoch: 0, end: 8 }],
-])("the newest epoch up to %i", (epoch, end) => {
+])("endOfEpoch finds the newest epoch up to %i", (epoch, end) => {
   expect(endOfEpoch(log, epoch)).toEqual(end);
 });
 
-test("a follower that lacks the end gets it, epochs and all", () => {
+test("a lagging follower receives the missing records with their epochs", () => {
   for (const from of [0, 7, 8, 9, 10, 12]) {
     expect(appendBatch(truncateLog(log, from), recordsFrom(log, from))).toEqual(log);
   }
 });
 
-describe("a follower's log parts from its leader's", () => {
-  test("not while the leader has what it has", () => {
+describe("a follower's log", () => {
+  test("does not diverge while the leader has all of its records", () => {
     expect(findDivergence(log, 2, 9)).toBeNull();
     expect(findDivergence(log, 0, 8)).toBeNull();
     expect(findDivergence(log, -1, 0)).toBeNull();
   });
-  test("where the leader's records of that epoch end", () => {
+  test("diverges where the leader's records of the same epoch end", () => {
     expect(findDivergence(log, 2, 11)).toEqual({ epoch: 2, end: 10 });
   });
-  test("where the epoch before ends, if the leader has none of that one", () => {
+  test("diverges where the previous epoch ends, if the leader lacks the follower's last epoch", () => {
     expect(findDivergence(log, 4, 12)).toEqual({ epoch: 2, end: 10 });
   });
 });

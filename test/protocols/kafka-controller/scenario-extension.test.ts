@@ -8,14 +8,14 @@ import { clusterOf } from "./run.ts";
 
 const cluster = clusterOf([8, 8, 7], [], 2);
 
-test("by default one partition on all brokers, led by the one in office; who has fewer records is out of sync", () => {
+test("by default there is one partition on all brokers, led by the controller, and shorter replicas are out of sync", () => {
   expect(kafkaControllerExtension.options(undefined, cluster)).toEqual({
     ...{ uncleanElection: false, sessionTimeout: 18_000, replicaLagMs: 30_000 },
     partitions: [{ name: "topic-0", replicas: [2, 3, 1], isr: [2, 1], leader: 2 }],
   });
 });
 
-test("a number of partitions goes round the brokers", () => {
+test("a partition count is assigned to the brokers round-robin", () => {
   const { partitions } = kafkaControllerExtension.options({ partitions: 2, replicationFactor: 2 }, cluster);
   expect(partitions.map(({ replicas }) => replicas)).toEqual([
     [2, 3],
@@ -37,7 +37,7 @@ test.each([
   expect(problem).toThrow(`kafka-controller.partitions[0].${message}`);
 });
 
-test("two partitions of one name, and more replicas than servers", () => {
+test("duplicate partition names and more replicas than servers are rejected", () => {
   const twice = { partitions: [1, 2].map(() => ({ name: "a", replicas: [1] })) };
   expect(() => kafkaControllerExtension.options(twice, cluster)).toThrow(
     'kafka-controller.partitions[1].name: the name "a" is taken by partitions[0]',
@@ -60,12 +60,12 @@ test.each([
   await expect(readScenario(text, "k.json")).rejects.toThrow(message);
 });
 
-test("a command is named by its step as written, also where an unwritten step starts everybody", async () => {
+test("an error in a command names its step as written, even if an implicit first step starts all servers", async () => {
   const text = "protocol: kafka-controller\nservers: 3\nsteps:\n  - command: { shut-down: [9] }\n";
   await expect(readScenario(text, "k.yaml")).rejects.toThrow("k.yaml:4:28: steps[0].command.shut-down[0]: no server 9");
 });
 
-test("who shuts down can come back, and cannot fail as well", async () => {
+test("a broker that has shut down can restart, but cannot fail", async () => {
   const described = (next: object) =>
     JSON.stringify({
       ...{ servers: 3, protocol: "kafka-controller", leader: 1 },

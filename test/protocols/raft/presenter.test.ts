@@ -44,7 +44,7 @@ function texts(trace: RaftTrace): string[] {
   });
 }
 
-test("any run, whole or cut short, can be told in every language", property, () => {
+test("any complete or truncated run can be rendered in every language", property, () => {
   fc.assert(
     fc.property(runOf(), fc.nat(200), ({ cluster, options }, keep) => {
       const trace = traceOf(cluster, options);
@@ -56,7 +56,7 @@ test("any run, whole or cut short, can be told in every language", property, () 
   );
 });
 
-test("its events are as the schemas say, and survive JSON", () => {
+test("Raft's events match their schemas and survive a JSON round trip", () => {
   const shapes = v.variant("type", presenter.schemas as never);
   const own = new Set(["candidate", "ballot", "won", "term", "append", "discard", "commit"]);
   fc.assert(
@@ -75,7 +75,7 @@ async function told(description: object) {
   return traceOf(cluster, raftExtension.options(cluster.parts?.["raft"], cluster));
 }
 
-describe("a summary says what became of writes that were not committed:", () => {
+describe("the summary reports the outcome of uncommitted writes:", () => {
   const five = { servers: 5, epoch: 1, leader: 3 };
   const cutOff = [
     {
@@ -105,7 +105,7 @@ describe("a summary says what became of writes that were not committed:", () => 
   test.each([
     ["lost, with the leader in office that alone has it", 3, "lost"],
     ["none, where no leader is in office: nobody knows whether it was committed", undefined, "none"],
-  ])("an entry of the description: %s", async (_, leader, write) => {
+  ])("an entry from the scenario: %s", async (_, leader, write) => {
     const servers = [8, 8, 9].map((counter, index) => ({ sid: index + 1, zxid: `1:${counter}` }));
     const steps = [
       { ...(leader ? { fail: [3] } : { start: [1, 2] }) },
@@ -122,7 +122,7 @@ test("a summary counts the terms since a leader was lost", async () => {
   expect(presenter.summary(trace).attempts).toEqual({ count: 2, unit: "term" });
 });
 
-test("equal timeouts split the votes for ever, and the step ends all the same", async () => {
+test("equal timeouts split the votes forever, but the step still ends", async () => {
   const trace = await told({
     servers: 3,
     steps: [{ start: [1, 2, 3] }],
@@ -136,7 +136,7 @@ test("equal timeouts split the votes for ever, and the step ends all the same", 
   expect(terms.size).toBeLessThan(20);
 });
 
-test("whatever was asked over a partition arrives when it ends, and who wins by it is said to", async () => {
+test("requests sent during a partition arrive when it heals, and a resulting win is reported", async () => {
   const steps = [{ partition: [[1, 2], [3]], for: 2000 }, { heal: true }];
   const trace = await told({ servers: 3, epoch: 1, leader: 1, steps });
   const asked = trace.events.flatMap((event) => (event.type === "candidate" && event.sid === 3 ? [event.term] : []));
@@ -154,7 +154,7 @@ test("whatever was asked over a partition arrives when it ends, and who wins by 
   expect(facts).toContainEqual(expect.objectContaining({ kind: "won-late", sid: 3, term: last }));
 });
 
-test("a candidate that is paused before the answers come leads when it goes on, and is told to", async () => {
+test("a candidate that is paused before its votes arrive wins when it resumes, and this is reported", async () => {
   const whole = await told({ servers: 3, leader: 1, steps: [{ fail: [1] }] });
   const [asks] = whole.events.flatMap((event) => (event.type === "candidate" ? [event] : []));
   const { sid = 0, t = 0, term } = asks ?? {};
@@ -172,7 +172,7 @@ describe("options", () => {
     [{ heartbeat: 0 }, /raft\.heartbeat.*from 1 to 60000/],
     [{ preVote: "yes" }, /raft\.preVote.*true or false/],
     [{ preVotes: true }, /preVotes/],
-  ])("%j are refused by name", async (raft, message) => {
+  ])("%j are rejected with the option's name", async (raft, message) => {
     await expect(told({ servers: 3, raft })).rejects.toThrow(message);
   });
 });
@@ -181,14 +181,14 @@ describe("an explanation", () => {
   const facts = (trace: RaftTrace) =>
     presenter.explain(trace).parts.flatMap(({ told }) => told.map(({ fact, label }) => ({ label, ...fact })));
 
-  test("does not call those down who run at the end, or came later", async () => {
+  test("does not describe servers as down if they are running at the end or started late", async () => {
     const back = await told({ servers: 3, leader: 1, steps: [{ fail: [1] }, { restart: [1] }] });
     expect(facts(back)).toContainEqual({ label: "1", kind: "not-up", leader: back.result?.leader });
     const later = await told({ servers: 3, steps: [{ start: [1, 2] }, { start: [3] }] });
     expect(facts(later)).toContainEqual({ label: "3", kind: "not-up", leader: later.result?.leader });
   });
 
-  test("tells of the leader that somebody heard on the other side of a split", async () => {
+  test("names the leader that a server followed on the other side of a partition", async () => {
     const partition = [
       [4, 5],
       [1, 2, 3],
@@ -197,7 +197,7 @@ describe("an explanation", () => {
     expect(facts(trace)).toContainEqual({ label: "4", kind: "heard-another", leader: trace.result?.leader, other: 5 });
   });
 
-  test("says which term deposed a leader: the first that it heard of", async () => {
+  test("reports the first higher term that a deposed leader learned of", async () => {
     const steps = [
       {
         partition: [
@@ -216,7 +216,7 @@ describe("an explanation", () => {
     expect(facts(trace)).toContainEqual({ label: "1", kind: "deposed", term: 2, now });
   });
 
-  test("does not count a term as split that was won before", async () => {
+  test("does not count a term that had a winner as a split vote", async () => {
     const servers = [8, 8, 9].map((counter, index) => ({ sid: index + 1, zxid: `1:${counter}` }));
     const steps = [{ fail: [3] }, { fail: [1, 2] }, { restart: [1, 2, 3] }];
     const trace = await told({ servers, leader: 3, steps });
@@ -227,7 +227,7 @@ describe("an explanation", () => {
     expect(gone).toMatchObject([{ alone: false }, { alone: true }]);
   });
 
-  test("says of terms in vain which were won, and where timeouts are too short for the network", async () => {
+  test("reports which failed terms had a winner, and whether timeouts are too short for the network", async () => {
     const lossy = { latency: [1, 20], loss: 0.3, seed: 7 };
     const won = await told({ servers: 5, leader: 5, network: lossy, steps: [{ fail: [5] }] });
     const wins = won.events.filter((event) => event.type === "won").length;
@@ -240,7 +240,7 @@ describe("an explanation", () => {
   });
 });
 
-test("a paused leader does not lead beside its successor; one that is cut off does", async () => {
+test("a paused leader does not overlap with its successor, but a partitioned one does", async () => {
   const kinds = async (step: object) => {
     const { parts } = presenter.explain(await told({ servers: 3, leader: 1, steps: [step] }));
     return parts.flatMap((part) => part.told.map(({ fact }) => fact.kind));
@@ -249,14 +249,14 @@ test("a paused leader does not lead beside its successor; one that is cut off do
   expect(await kinds({ partition: [[1], [2, 3]] })).toContain("two-leaders");
 });
 
-test("a leader that was paused leads on beside its successor until it reads of the higher term (§5.1, reads: §8)", async () => {
+test("a resumed leader overlaps with its successor until it sees the higher term (§5.1; reads: §8)", async () => {
   const trace = await told({ servers: 3, leader: 1, steps: [{ pause: [1] }, { resume: [1] }] });
   const facts = presenter.explain(trace).parts[1]?.told.map(({ fact }) => fact) ?? [];
   expect(facts).toContainEqual({ kind: "led-on", sid: 1, term: 1, beside: [trace.result?.leader], ms: 1 });
   expect(facts).toContainEqual(expect.objectContaining({ kind: "steps-down", sid: 1, was: 1, term: 2 }));
 });
 
-test("a write is not told as lost that a later step commits", async () => {
+test("a write that a later step commits is not reported as lost", async () => {
   const writtenIn = async (steps: readonly object[]) => {
     const trace = await told({ servers: 3, leader: 3, steps });
     const words = presenter.words("en") as FactMessages<Fact>;
@@ -274,7 +274,7 @@ test("a write is not told as lost that a later step commits", async () => {
   );
 });
 
-test("a write that nobody takes is told", async () => {
+test("a write that no leader accepts is reported", async () => {
   const kinds = async (steps: readonly object[]) => {
     const { parts } = presenter.explain(await told({ servers: 3, leader: 3, steps }));
     return parts.flatMap((part) => part.told.map(({ fact }) => fact.kind)).filter((kind) => /writ/.test(kind));
@@ -284,7 +284,7 @@ test("a write that nobody takes is told", async () => {
   expect(await kinds([{ fail: [3] }, { write: 1 }])).toEqual(["written"]);
 });
 
-test("nobody leads in term 0, but in traces of version 0.1", async () => {
+test("there is no leader in term 0, except in traces from version 0.1", async () => {
   const { out } = await run("simulate --protocol raft --servers 3 --leader 1 --fail 1".split(" "));
   expect(out).toContain("LEADS t1: it leads in term 1.");
   const { out: trace } = await run("simulate --protocol raft --servers 3 --leader 1 --fail 1 --json".split(" "));

@@ -94,7 +94,7 @@ describe("a candidate (§5.2)", () => {
     expect(one.effects).toContainEqual({ kind: "timer", name: "election", ms: [150, 300] });
   });
 
-  test("leads with a majority of all, not before", () => {
+  test("becomes leader only with a majority of all voters", () => {
     const one = new One(1).timeOut().hear(2, agrees(3));
     expect(one.server.role).toBe("candidate");
     expect(one.hear(2, agrees(3)).server.role).toBe("candidate");
@@ -113,7 +113,7 @@ describe("a candidate (§5.2)", () => {
 });
 
 describe("a voter", () => {
-  test("gives one vote a term, first come, first served (§5.2)", () => {
+  test("grants one vote per term, first come, first served (§5.2)", () => {
     const one = new One(1).hear(2, asks(3));
     expect(one.why).toEqual(["granted"]);
     expect(one.hear(3, asks(3)).why).toEqual(["already-voted"]);
@@ -150,7 +150,7 @@ describe("a voter", () => {
     expect(new One(1).hear(3, asks(4, term, index)).why).toEqual([why]);
   });
 
-  test("is in the higher term even if it refuses, and waits no longer for that", () => {
+  test("adopts a higher term even if it refuses the vote, without restarting its timer", () => {
     const one = new One(1).hear(3, asks(7, 2, 7));
     expect(one.server).toMatchObject({ currentTerm: 7, votedFor: null });
     expect(one.effects.some(({ kind }) => kind === "timer")).toBe(false);
@@ -158,7 +158,7 @@ describe("a voter", () => {
 });
 
 describe("a leader", () => {
-  test("begins with an entry of its own term (§8) and says where its log ends (§5.3)", () => {
+  test("starts with an entry of its own term (§8) and announces the end of its log (§5.3)", () => {
     const one = leader();
     expect(one.server.log).toEqual([
       { term: 2, count: 8 },
@@ -178,7 +178,7 @@ describe("a leader", () => {
     expect(one.server.commitIndex).toBe(9);
   });
 
-  test("tries an earlier place when a log does not fit (§5.3)", () => {
+  test("retries from an earlier index after a log mismatch (§5.3)", () => {
     const one = leader().hear(2, { kind: "AppendEntriesResult", term: 3, success: false, index: 8, retry: 6 });
     expect(one.sent).toEqual([
       sends(3, 5, 2, [
@@ -188,7 +188,7 @@ describe("a leader", () => {
     ]);
   });
 
-  test("gives everything to one that comes back with an empty disk", () => {
+  test("sends the whole log to a server that returns with an empty disk", () => {
     const one = leader().hear(2, { kind: "AppendEntriesResult", term: 3, success: true, index: 9 });
     one.give({ kind: "disconnected", from: 2 });
     one.hear(2, { kind: "AppendEntriesResult", term: 3, success: false, index: 9, retry: 1 });
@@ -207,7 +207,7 @@ describe("a leader", () => {
     expect(one.effects).toContainEqual({ kind: "cancel", name: "heartbeat" });
   });
 
-  test("holds back what only some get, and commits nothing of it, until the next step", () => {
+  test("does not commit entries with limited reach until the next step", () => {
     const one = leader();
     for (const sid of [2, 3]) one.hear(sid, { kind: "AppendEntriesResult", term: 3, success: true, index: 9 });
     one.give({ kind: "write", count: 2, reach: [2, 3] });
@@ -222,17 +222,17 @@ describe("a leader", () => {
 });
 
 describe("a follower (§5.3)", () => {
-  test("refuses entries whose predecessor it lacks, and says where to try", () => {
+  test("rejects entries whose predecessor it lacks, and returns the index to retry from", () => {
     const [answer] = new One(1).hear(2, sends(3, 12, 3, [{ term: 3, count: 1 }])).sent;
     expect(answer).toMatchObject({ success: false, index: 12, retry: 9 });
   });
 
-  test("refuses entries after another term, and names the first of its own of that term", () => {
+  test("rejects entries whose predecessor has another term, and returns its own first index of the conflicting term", () => {
     const [answer] = new One(1).hear(2, sends(3, 8, 1, [{ term: 3, count: 1 }])).sent;
     expect(answer).toMatchObject({ success: false, index: 8, retry: 1 });
   });
 
-  test("discards what conflicts, and keeps what does not", () => {
+  test("discards conflicting entries and keeps the rest", () => {
     const one = new One(1).hear(
       2,
       sends(3, 5, 2, [
@@ -255,7 +255,7 @@ describe("a follower (§5.3)", () => {
     expect(one.server.log).toEqual([{ term: 2, count: 8 }]);
   });
 
-  test("commits no more than what it has from the leader (figure 2)", () => {
+  test("commits no further than the entries received from the leader (figure 2)", () => {
     expect(new One(1).hear(2, sends(3, 5, 2, [], 8)).server.commitIndex).toBe(5);
   });
 });
@@ -263,14 +263,14 @@ describe("a follower (§5.3)", () => {
 describe("pre-vote (thesis, §9.6)", () => {
   const would = (asked: number): RaftMessage => ({ kind: "PreVoteResult", term: 2, asked, voteGranted: true });
 
-  test("begins no term before a majority would vote", () => {
+  test("starts no term until a majority would vote for the candidate", () => {
     const one = new One(1, five(true)).timeOut();
     expect(one.server).toMatchObject({ role: "pre-candidate", currentTerm: 2, votedFor: null });
     expect(one.hear(2, would(3)).server.currentTerm).toBe(2);
     expect(one.hear(3, would(3)).server).toMatchObject({ role: "candidate", currentTerm: 3, votedFor: 1 });
   });
 
-  test("binds nobody, and is refused while a leader is heard", () => {
+  test("is not binding, and is refused while the voter hears from a leader", () => {
     const asked: RaftMessage = { kind: "PreVote", term: 3, lastLogTerm: 2, lastLogIndex: 8 };
     const one = new One(2, five(true)).hear(1, asked);
     expect(one.why).toEqual(["granted"]);
@@ -282,7 +282,7 @@ describe("pre-vote (thesis, §9.6)", () => {
   });
 });
 
-test("an epoch is a term, a counter a place in the log, however large (zxids)", () => {
+test("a zxid's epoch becomes a term and its counter a log index, however large they are", () => {
   const server = createInitialServers(five(false, zxid(2, 2 ** 31))).get(2);
   expect(server?.log).toEqual([{ term: 2, count: 2 ** 31 }]);
 });

@@ -15,7 +15,7 @@ function traced({ cluster, options }: Run) {
   return { lines, result };
 }
 
-test("one leader a term, logs that match, nothing committed is lost", property, () => {
+test("each term has at most one leader, logs match, and no committed entry is lost", property, () => {
   const seen = { leaders: 0, ballots: 0, commits: 0, discards: 0 };
   fc.assert(
     fc.property(runOf(), (run) => {
@@ -32,7 +32,7 @@ test("one leader a term, logs that match, nothing committed is lost", property, 
   expect(seen.discards).toBeGreaterThan(20);
 });
 
-test("a leader comes, and commits what is written, once nothing fails any more", property, () => {
+test("after all failures end, a leader is elected and commits new writes", property, () => {
   fc.assert(
     fc.property(runOf({ calm: true }), (run) => {
       const { result } = traced(run);
@@ -88,7 +88,7 @@ const eventful: Run = {
   options: { electionTimeout: [150, 300], heartbeat: 50, preVote: false },
 };
 
-describe("a mutated trace is noticed:", () => {
+describe("the checker detects a mutated trace:", () => {
   const mutations: [string, (line: Line) => Line | undefined | Line[]][] = [
     [
       "a vote for another",

@@ -26,7 +26,7 @@ test("watches fire once, znodes end with their sessions, a partition has one own
   );
 });
 
-test("the herd is a watch for each partition and each other replica", property, async () => {
+test("losing the leader fires one watch per partition and remaining replica", property, async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 7 }),
@@ -47,7 +47,7 @@ test("the herd is a watch for each partition and each other replica", property, 
   );
 });
 
-test("a trace with a watch that fires twice, or a znode of a session that is over, is found out", async () => {
+test("the checker detects a watch that fires twice and a znode that outlives its session", async () => {
   const cluster = await read(
     JSON.stringify({ servers: 3, steps: [{ start: [1, 2, 3] }, { fail: [1] }, { fail: [2] }] }),
   );
@@ -60,7 +60,7 @@ test("a trace with a watch that fires twice, or a znode of a session that is ove
   expect(faultsIn(without)).not.toEqual([]);
 });
 
-test("eligible is who can race: not who is cut off when its znode goes", async () => {
+test("a server that is cut off when its znode is deleted is not eligible", async () => {
   const steps = [{ partition: [[1], [2, 3]] }, { heal: true }];
   const cluster = await read(JSON.stringify({ servers: 3, leader: 1, steps }));
   const found: (readonly number[])[] = [];

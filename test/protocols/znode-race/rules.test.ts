@@ -69,24 +69,24 @@ describe("a replica", () => {
     expect(one.believes).toEqual(["LOOKING", null, null]);
   });
 
-  test("leads the partition whose znode it created, and watches that as all others do", () => {
+  test("leads the partition whose znode it created, and watches that znode too", () => {
     const one = connected().hear(created(1));
     expect(one.believes).toEqual(["LEADING", 2, null]);
     expect(one.asked).toEqual([reads(1)]);
   });
 
-  test("that comes too late reads who was first, with a watch, and follows", () => {
+  test("reads and watches the winner's znode and follows it after losing the race", () => {
     const one = connected().hear(refused(1));
     expect([one.asked, one.believes]).toEqual([[reads(1)], ["LOOKING", null, null]]);
     expect(one.hear(heldBy(3, 1)).believes).toEqual(["FOLLOWING", 3, null]);
     expect(one.asked).toEqual([]);
   });
 
-  test("tries again when who was first is gone before it could be read", () => {
+  test("tries again if the winner's znode is deleted before it can be read", () => {
     expect(connected().hear(refused(1), nothingThere(1)).asked).toEqual([creates(1)]);
   });
 
-  test("tries again at once when its watch fires, whoever led", () => {
+  test("tries again as soon as its watch fires", () => {
     for (const [one, other] of [
       [leader(), 3],
       [follower(), 2],
@@ -96,7 +96,7 @@ describe("a replica", () => {
     }
   });
 
-  test("races for each partition apart; the first stands for the server", () => {
+  test("races for each partition separately, and reports the first partition's role as its state", () => {
     expect(leader().believes).toEqual(["LEADING", 2, 3]);
     expect(follower().believes).toEqual(["FOLLOWING", 3, 2]);
     expect(znodeRace.status(follower().state)).toEqual({ state: "FOLLOWING", leader: 3, leads: 1 });
@@ -105,20 +105,20 @@ describe("a replica", () => {
     expect(one.effects.filter((effect) => effect.kind === "event" && effect.event.type === "state")).toEqual([]);
   });
 
-  test("goes on as before while it is cut off: a leader believes to lead, though its session may be over", () => {
+  test("keeps its role while cut off, even if its session may have expired", () => {
     const one = leader().give({ kind: "timer", name: "silent" });
     expect([one.asked, one.believes]).toEqual([[], ["LEADING", 2, 3]]);
     expect(one.hear({ kind: "pong" }).asked).toEqual([]);
     expect(one.believes).toEqual(["LEADING", 2, 3]);
   });
 
-  test("knows of no leader when it learns that its session has expired, and races for all in the next", () => {
+  test("forgets all leaders when its session expires, and races for every partition in the next session", () => {
     const one = leader().hear({ kind: "expired", session: 7 });
     expect([one.asked, one.believes]).toEqual([[], ["LOOKING", null, null]]);
     expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(1, 9), creates(2, 9)]);
   });
 
-  test("knows nothing after a crash, and races for all in a session of its own", () => {
+  test("forgets everything in a crash, and races for every partition in a new session", () => {
     const one = leader();
     one.state = znodeRace.crash(one.state);
     expect(one.believes).toEqual(["DOWN", null, null]);
@@ -134,7 +134,7 @@ describe("a replica", () => {
 const inOffice = (address: Address) => new One(address).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
 
 describe("the service", () => {
-  test("gives the znode to who comes first, and to nobody else", () => {
+  test("grants the znode only to the first request", () => {
     const service = new One("zookeeper");
     for (const sid of [1, 2]) service.ask(sid, { kind: "connect", timeoutMs: 6000 });
     expect(service.ask(2, creates(1, 2)).sent).toMatchObject([{ to: 2, message: { kind: "created" } }]);
@@ -143,7 +143,7 @@ describe("the service", () => {
     ]);
   });
 
-  test("keeps a leader's znodes until its session ends, and then wakes all others for each of them: the herd", () => {
+  test("keeps a leader's znodes until its session ends, and then wakes all other replicas for each znode", () => {
     const service = inOffice("zookeeper").give({ kind: "disconnected", from: 2 });
     expect(service.sent).toEqual([]);
     expect(service.ask(1, creates(1, 1, "1")).sent).toMatchObject([{ to: 1, message: { reason: "exists" } }]);
@@ -156,14 +156,14 @@ describe("the service", () => {
     expect([woken(1), woken(2), service.sent.length]).toEqual([[1, 3], [1, 3], 4]);
   });
 
-  test("says before each step how many watches it holds: one for each replica of each partition", () => {
+  test("reports its number of watches before each step: one per replica of each partition", () => {
     expect(inOffice("zookeeper").give({ kind: "release" }).effects).toEqual([
       { kind: "event", event: { type: "holds", watches: 6 } },
     ]);
   });
 });
 
-describe("with a leader in office", () => {
+describe("with an initial leader", () => {
   const view = (change: Partial<ClusterView<RaceState>> = {}): ClusterView<RaceState> => ({
     states: new Map(([1, 2, 3, "zookeeper"] as const).map((address) => [address, inOffice(address).state])),
     running: () => true,
@@ -173,7 +173,7 @@ describe("with a leader in office", () => {
   const outcome = (change: Partial<ClusterView<RaceState>>) =>
     znodeRace.outcome(view(change), ofThree({ partitions: 2, sessionTimeout: 6000 }));
 
-  test("all take it for the leader of all partitions", () => {
+  test("all replicas see it as the leader of all partitions", () => {
     expect([1, 2, 3].map((sid) => inOffice(sid).believes)).toEqual([
       ["FOLLOWING", 2, 2],
       ["LEADING", 2, 2],
@@ -181,7 +181,7 @@ describe("with a leader in office", () => {
     ]);
   });
 
-  test("in office is who has the first partition's znode, believes to lead it and reaches ZooKeeper; eligible, whoever can ask for it", () => {
+  test("the leader owns the first partition's znode, knows it and reaches ZooKeeper; every connected server is eligible", () => {
     expect(outcome({})).toEqual({ leader: 2, eligible: [1, 2, 3], watches: 6 });
     expect(outcome({ running: (sid) => sid !== 2 })).toMatchObject({ leader: null, eligible: [1, 3] });
     // It is out of ZooKeeper's reach: it believes to lead, but its session ends soon.

@@ -61,31 +61,35 @@ function heldIn(events: readonly Traced[], path: string | undefined, leader: num
   return owner === null ? "no znode" : `S${owner}`;
 }
 
-test.each(subjects)("$name: the last row is how it ends, for any faults", property, async ({ name, leads, path }) => {
-  const loaded = await protocols[name]?.load();
-  if (!loaded) throw new Error(`no protocol ${name}`);
-  await fc.assert(
-    fc.asyncProperty(faulty(all), async (text) => {
-      const trace = await traceOf(loaded, name, text);
-      const events = trace.events as unknown as Traced[];
-      const cells =
-        boardOf(loaded, trace)
-          .rows.at(-1)
-          ?.cells.map((cell) => cell.text) ?? [];
-      const paused = pausedIn(events);
-      trace.result?.servers.forEach(({ sid, state }, column) => {
-        const cell = cells[column];
-        if (paused.has(sid)) expect(cell).toBe("paused");
-        else if (state === "DOWN") expect(["down", "stopped", "off"]).toContain(cell);
-        else expect(cell === leads, `S${sid} is ${state}, and shown as ${cell}`).toBe(state === "LEADING");
-      });
-      expect(cells.at(-1)).toMatch(new RegExp(`^${heldIn(events, path, trace.header.cluster.leader ?? null)}`));
-    }),
-    runs(100),
-  );
-});
+test.each(subjects)(
+  "$name: the last row matches the result, for any faults",
+  property,
+  async ({ name, leads, path }) => {
+    const loaded = await protocols[name]?.load();
+    if (!loaded) throw new Error(`no protocol ${name}`);
+    await fc.assert(
+      fc.asyncProperty(faulty(all), async (text) => {
+        const trace = await traceOf(loaded, name, text);
+        const events = trace.events as unknown as Traced[];
+        const cells =
+          boardOf(loaded, trace)
+            .rows.at(-1)
+            ?.cells.map((cell) => cell.text) ?? [];
+        const paused = pausedIn(events);
+        trace.result?.servers.forEach(({ sid, state }, column) => {
+          const cell = cells[column];
+          if (paused.has(sid)) expect(cell).toBe("paused");
+          else if (state === "DOWN") expect(["down", "stopped", "off"]).toContain(cell);
+          else expect(cell === leads, `S${sid} is ${state}, and shown as ${cell}`).toBe(state === "LEADING");
+        });
+        expect(cells.at(-1)).toMatch(new RegExp(`^${heldIn(events, path, trace.header.cluster.leader ?? null)}`));
+      }),
+      runs(100),
+    );
+  },
+);
 
-test("two leaders at once are seen as two, and the session that outlasts its server", async () => {
+test("the board shows two simultaneous leaders, and a session that outlives its server", async () => {
   const { out } = await run(["simulate", "znode-race-split-brain"]);
   expect(out).toMatch(/S1 pauses +paused +watches +watches +S1's znode/);
   expect(out).toMatch(/S1's session ends +paused +woken +woken +no znode/);
@@ -93,14 +97,14 @@ test("two leaders at once are seen as two, and the session that outlasts its ser
   expect(out).toContain("Two leaders at once, S1 and S2: for 41 ms.");
 });
 
-test("a herd is woken by a race, and one server by a latch", async () => {
+test("the board shows a race waking all servers, and a latch waking only one", async () => {
   const woken = async (name: string) =>
     (await run(["simulate", name])).out.match(/session ends .*/)?.[0].match(/woken/g);
   expect(await woken("znode-race-leader-fails")).toHaveLength(4);
   expect(await woken("latch-without-herd")).toHaveLength(1);
 });
 
-test("a replaced controller is known by its epoch, and refused", async () => {
+test("the board shows a stale controller being rejected because of its epoch", async () => {
   const { out } = await run(["simulate", "kafka-zombie-controller", "--lang", "zh-CN"]);
   expect(out).toMatch(/S3 迟到的消息 +拒绝 +拒绝 +控制器 +拒绝 +拒绝 +S1，epoch 2/);
 });

@@ -7,12 +7,12 @@ const says = (client: Client, message: Reply) => clientStep(client, { kind: "mes
 const timer = (client: Client, name: string) => clientStep<Reply>(client, { kind: "timer", name });
 const watch = (session: number): Reply => ({ kind: "watch", session, path: "/a", change: "deleted" });
 
-test("a process that starts asks for a session", () => {
+test("a starting client requests a session", () => {
   const { effects } = clientStep<Reply>(newClient(6000), { kind: "start", reason: "restart" });
   expect(effects).toEqual([{ kind: "send", to: "zookeeper", message: { kind: "connect", timeoutMs: 6000 } }]);
 });
 
-test("once it is connected it pings, and counts the silence", () => {
+test("a connected client pings and starts its read timeout", () => {
   const { client, effects, news } = says(newClient(6000), { kind: "connected", session: 4 });
   expect([client.session, news]).toEqual([4, "connected"]);
   expect(effects).toEqual([
@@ -27,11 +27,11 @@ test("once it is connected it pings, and counts the silence", () => {
   });
 });
 
-test("pings come as often as those of ClientCnxn", () => {
+test("the ping interval matches that of ClientCnxn", () => {
   expect([900, 3000, 6000, 9000, 30_000, 40_000].map(pingIntervalMs)).toEqual([300, 1000, 1000, 2000, 9000, 10_000]);
 });
 
-test("who has heard nothing for two thirds of the timeout is suspended until a ping is answered", () => {
+test("a client that hears nothing for two thirds of the timeout is suspended until a ping is answered", () => {
   const { client } = clientWithLeader(6000, 2);
   const silent = timer(client, "silent");
   expect(silent.news).toBe("suspended");
@@ -40,7 +40,7 @@ test("who has heard nothing for two thirds of the timeout is suspended until a p
   expect([back.news, back.client.suspended]).toEqual(["reconnected", false]);
 });
 
-test("a suspended client tries every second at least, however seldom it pings otherwise", () => {
+test("a suspended client retries at least once per second, whatever its ping interval", () => {
   const pingAfter = (timeoutMs: number) => {
     const { client, effects } = timer(clientWithLeader(timeoutMs, 2).client, "silent");
     return [...effects, ...timer(client, "ping").effects].filter(({ kind }) => kind === "timer");
@@ -51,7 +51,7 @@ test("a suspended client tries every second at least, however seldom it pings ot
   expect(pingAfter(900)).toEqual([{ ...everySecond, ms: 300 }]);
 });
 
-test("what comes to a suspended client counts when its session turns out to live on", () => {
+test("replies to a suspended client are delivered once its session proves to be alive", () => {
   const suspended = timer(clientWithLeader(6000, 2).client, "silent").client;
   const late = says(suspended, watch(2));
   expect(late).toMatchObject({ news: null, replies: [], effects: [] });
@@ -60,7 +60,7 @@ test("what comes to a suspended client counts when its session turns out to live
   expect(ended).toMatchObject({ news: "expired", replies: [], client: { session: null, late: [] } });
 });
 
-test("an expired session is left for a new one, once", () => {
+test("a client replaces an expired session exactly once", () => {
   const { client } = clientWithLeader(6000, 2);
   const { client: without, effects } = says(client, { kind: "expired", session: 2 });
   expect(effects.filter(({ kind }) => kind === "send")).toHaveLength(1);
@@ -69,6 +69,6 @@ test("an expired session is left for a new one, once", () => {
   expect(timer(without, "ping").effects).toEqual([]);
 });
 
-test("a watch of a session before does not concern it", () => {
+test("a client ignores watch notifications from an earlier session", () => {
   expect(says(clientWithLeader(6000, 2).client, watch(1)).replies).toEqual([]);
 });

@@ -11,7 +11,7 @@ leader: 1
 steps: [{ partition: [[1], [2, 3]] }]
 `;
 
-test("a leader that is cut off gives up as long before its session ends as there is between the two timeouts", async () => {
+test("a partitioned leader gives up before its session expires, by the difference between the two timeouts", async () => {
   const options = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true } as const;
   const cluster = await read(cutOff);
   const gaveUp = new Set<number>();

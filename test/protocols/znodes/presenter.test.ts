@@ -32,7 +32,7 @@ async function expiredIn(steps: readonly object[]) {
   return { facts: facts as unknown as { fact: { crashed: boolean; since: number }; lines: number[] }[], events };
 }
 
-test("a session ends because its server crashed, also when that was steps ago", async () => {
+test("a session expiry is attributed to a crash, even one from an earlier step", async () => {
   const steps = [{ fail: [1], for: 1000 }, { wait: 1000, for: 1000 }, { wait: 6000 }];
   const { facts, events } = await expiredIn(steps);
   const [first] = facts;
@@ -43,13 +43,13 @@ test("a session ends because its server crashed, also when that was steps ago", 
   expect(events[(first?.lines[0] ?? 0) - 2]).toMatchObject({ type: "state", sid: 1, to: "DOWN", t: 0 });
 });
 
-test("a session that was opened after a crash, and is then not heard of, is nobody's who crashed", async () => {
+test("the expiry of a session opened after a crash is not attributed to that crash", async () => {
   const steps = [{ fail: [1] }, { restart: [1] }, { pause: [1] }];
   const { facts } = await expiredIn(steps);
   expect(facts.map(({ fact }) => fact.crashed)).toEqual([true, false]);
 });
 
-test("a znode of an earlier session is taken for one's own, and the race after its end is another", async () => {
+test("a server mistakes the znode of its earlier session for its own, and that znode's deletion starts a separate race", async () => {
   const { parts } = await raced([{ fail: [1], for: 500 }, { restart: [1] }]);
   const [first, second] = parts[1]?.filter(({ kind }) => kind === "race") ?? [];
   expect(first).toEqual({ kind: "race", order: [1], winner: null });
@@ -57,7 +57,7 @@ test("a znode of an earlier session is taken for one's own, and the race after i
   expect(parts[1]?.map(({ kind }) => kind).slice(0, 5)).toEqual(["race", "own-znode", "gap", "expired", "herd"]);
 });
 
-test("views differ where somebody came to lead, and not where others only read who does", async () => {
+test("differing views are reported for a new leader, but not when servers only read the existing one", async () => {
   const { parts } = await raced([{ fail: [2] }, { fail: [3] }, { restart: [2, 3] }, { fail: [1] }]);
   const kinds = parts.map((facts) => facts.map(({ kind }) => kind));
   expect(kinds[2]).toContain("race");
@@ -65,7 +65,7 @@ test("views differ where somebody came to lead, and not where others only read w
   expect(kinds[3]).toContain("views");
 });
 
-test("where all creates were in vain nobody's share is told", async () => {
+test("no shares are reported if all creates failed", async () => {
   const { parts } = await raced([{ fail: [2] }, { restart: [2] }], 4);
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });
@@ -74,12 +74,12 @@ test("where all creates were in vain nobody's share is told", async () => {
   expect(say("zh-CN")).toBe("所有分区合计：尝试创建 4 次，全部失败。");
 });
 
-test("two leaders until the next step are told so: how long that was waited for says nothing", async () => {
+test("an overlap that lasts until the next step is reported as such, without a duration", async () => {
   const { parts } = await raced([{ partition: [[1], [2, 3]] }, { heal: true }]);
   expect(parts[0]).toContainEqual(expect.objectContaining({ kind: "two", one: 1, until: 2 }));
 });
 
-test("a table says that a session's znodes go only where it had some", async () => {
+test("a table mentions deleted znodes only if the session had some", async () => {
   const { trace } = await raced([{ fail: [1, 3] }]);
   const [section] = viewOf(trace as never).steps;
   const blocks = JSON.stringify(
@@ -89,7 +89,7 @@ test("a table says that a session's znodes go only where it had some", async () 
   expect(blocks).toContain('session of S3 expires"');
 });
 
-test("Curator's line is told in the order in which it moved", async () => {
+test("Curator's queue changes are reported in chronological order", async () => {
   const steps = [{ fail: [1, 2] }];
   const options = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
   for (const seed of [1, 2, 3, 4, 5]) {
@@ -104,7 +104,7 @@ test("Curator's line is told in the order in which it moved", async () => {
 });
 
 /** LeaderSelector.WrappedListener.stateChanged; a latch has a policy instead (LeaderLatch.handleStateChange). */
-test("a selector that stops by itself is said to do so under a condition", async () => {
+test("the explanation states the condition under which a selector stops by itself", async () => {
   const split = [{ partition: [[1], [2, 3]] }];
   const latch = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 60_000, autoRequeue: true };
   const notes = async (options: object, steps: object[]) => {

@@ -17,7 +17,7 @@ test.each(names)("%s has a board that fits one screen", async (name) => {
   }
 });
 
-test.each(names)("%s is explained on one screen, and in short by its first lines", async (name) => {
+test.each(names)("%s is explained on one screen, and its first lines are the brief explanation", async (name) => {
   for (const lang of languages) {
     const { out } = await run(["explain", name, "--lang", lang]);
     const brief = await run(["explain", name, "--lang", lang, "--brief"]);
@@ -29,7 +29,7 @@ test.each(names)("%s is explained on one screen, and in short by its first lines
   }
 });
 
-test.each(names)("%s: a server is S3, in whatever is told of it", async (name) => {
+test.each(names)("%s: all output names servers in the form S3", async (name) => {
   const texts = await Promise.all(
     [["explain"], ["explain", "--full"], ["simulate"], ["simulate", "--messages"]].map(
       async ([command = "", ...more]) => (await run([command, name, ...more])).out,
@@ -39,7 +39,7 @@ test.each(names)("%s: a server is S3, in whatever is told of it", async (name) =
   expect(told.filter((line) => /\b(server|broker|controller|leader) \d+\b(?! times)/i.test(line))).toEqual([]);
 });
 
-test("one step alone is explained, and one that there is not is refused", async () => {
+test("--step explains a single step, and rejects a step that does not exist", async () => {
   const { out } = await run(["explain", "kafka-zombie-controller", "--step", "4"]);
   expect(out).toContain("S1 is");
   expect(out).not.toContain("S4 fails");
@@ -47,19 +47,19 @@ test("one step alone is explained, and one that there is not is refused", async 
   expect([code, err]).toEqual([2, expect.stringContaining("--step")]);
 });
 
-test("at a cold start nobody led before, and who came later did not race", async () => {
+test("after a cold start no previous leader is reported, and late servers are not counted in the race", async () => {
   const args = ["five-server-cold-start", "--protocol", "kafka-controller"];
   expect((await run(["simulate", ...args])).out).not.toContain("at first");
   expect((await run(["explain", ...args])).out).toMatch(/S2-S5 +came when \/controller was taken/);
 });
 
-test("a sentence that a thousand lines prove says how many they are, not which", async () => {
+test("a sentence with a thousand trace lines cites their number instead of listing them", async () => {
   const { out } = await run(["explain", "kafka-herd", "--source"]);
   expect(out).toMatch(/\b334 lines from \d+ to \d+/);
   expect(out.split("\n").length).toBeLessThan(80);
 });
 
-test("partitions with a live leader are not asked about: no selector is named for them", async () => {
+test("no selector is named for partitions whose leader is live", async () => {
   const { out } = await run(["explain", "kafka-controller-fails", "--full"]);
   expect(out.replaceAll(/\s+/g, " ")).toContain(
     "orders-1 and orders-3 keep their leader: it is live, so no election is held.",

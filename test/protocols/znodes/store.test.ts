@@ -8,13 +8,13 @@ function withThree(paths: readonly string[] = []): Service {
   return service;
 }
 
-test("connecting opens a session, with a timer of its timeout", () => {
+test("connecting opens a session and starts its expiry timer", () => {
   const service = new Service().ask(7, { kind: "connect", timeoutMs: 4000 });
   expect(service.said).toEqual([[7, { kind: "connected", session: 1 }]]);
   expect(service.effects).toContainEqual({ kind: "timer", name: "session-1", ms: 4000 });
 });
 
-test("whatever a client says puts its session's end off", () => {
+test("every client request postpones the session's expiry", () => {
   const service = withThree();
   for (const request of [
     { kind: "ping", session: 2 },
@@ -29,7 +29,7 @@ test("whatever a client says puts its session's end off", () => {
   }
 });
 
-test("a session that expires takes its ephemeral znodes and watches along, and its client learns of it when it speaks", () => {
+test("an expired session loses its ephemeral znodes and watches, and its client finds out at its next request", () => {
   const service = withThree()
     .ask(1, create(1, "/a"))
     .ask(1, create(1, "/b", { lasting: true }));
@@ -46,7 +46,7 @@ test("a session that expires takes its ephemeral znodes and watches along, and i
   expect(service.timer("session-1").effects).toEqual([]);
 });
 
-test("a process that crashed takes its watches along, its session and znodes stay until that expires", () => {
+test("a crashed client loses its watches, but its session and znodes remain until the session expires", () => {
   const service = withThree().ask(1, create(1, "/a"));
   service.ask(1, { kind: "exists", session: 1, path: "/b", watch: true });
   service.disconnected(1);
@@ -81,7 +81,7 @@ test("sequential znodes count every child that their parent ever had, in ten dig
   expect(service.said[0]?.[1]).toEqual({ kind: "names", path: "/latch", names: ["other", "n-0000000002"] });
 });
 
-test("nothing is created twice, or where there is no parent", () => {
+test("a create fails if the znode exists or its parent does not", () => {
   const service = withThree().ask(1, create(1, "/a")).ask(2, create(2, "/a"));
   expect(service.said[0]?.[1]).toMatchObject({ kind: "failed", reason: "exists", znode: { owner: 1 } });
   expect(service.told).toEqual([
@@ -91,7 +91,7 @@ test("nothing is created twice, or where there is no parent", () => {
   expect(service.said[0]?.[1]).toMatchObject({ kind: "failed", reason: "none", znode: null });
 });
 
-test("data is set at the version that was read, or at any", () => {
+test("a set succeeds with the matching version or with -1", () => {
   const service = withThree().ask(1, create(1, "/a"));
   const set = (version: number) => service.ask(2, { kind: "set", session: 2, path: "/a", data: "new", version }).said;
   expect(set(1)[0]?.[1]).toMatchObject({ kind: "failed", reason: "version", znode: { version: 0 } });
@@ -100,7 +100,7 @@ test("data is set at the version that was read, or at any", () => {
   expect(set(-1)[0]?.[1]).toMatchObject({ kind: "done", znode: { version: 2, czxid: 1 } });
 });
 
-test("a watch fires once for each that set it, however often, and is then gone", () => {
+test("a watch fires once per session, however often it was set, and is then removed", () => {
   const service = withThree().ask(1, create(1, "/a"));
   for (const session of [3, 2, 3]) service.ask(session, { kind: "get", session, path: "/a", watch: true });
   expect(service.store.held).toBe(2);
@@ -111,7 +111,7 @@ test("a watch fires once for each that set it, however often, and is then gone",
   expect(service.store.held).toBe(0);
 });
 
-test("exists leaves a watch on what is not there yet, getData does not", () => {
+test("exists sets a watch on a missing znode, but getData does not", () => {
   const service = withThree();
   service.ask(2, { kind: "exists", session: 2, path: "/a", watch: true });
   expect(service.said).toEqual([[2, { kind: "znode", path: "/a", znode: null }]]);
@@ -121,7 +121,7 @@ test("exists leaves a watch on what is not there yet, getData does not", () => {
   expect(service.said.slice(1)).toEqual([[2, { kind: "watch", session: 2, path: "/a", change: "created" }]]);
 });
 
-test("a child watch tells of children that come and go, not of their data", () => {
+test("a child watch fires when children are added or removed, but not when their data changes", () => {
   const service = withThree(["/q"]);
   const watch = () => service.ask(2, { kind: "children", session: 2, path: "/q", watch: true });
   watch().ask(1, create(1, "/q/a"));
@@ -132,7 +132,7 @@ test("a child watch tells of children that come and go, not of their data", () =
   expect(service.said.at(-1)).toEqual([2, { kind: "watch", session: 2, path: "/q", change: "children" }]);
 });
 
-test("who watches a znode and its children hears of its deletion once, and holds neither watch then", () => {
+test("a session that watches a znode and its children is notified once of its deletion, and loses both watches", () => {
   const service = withThree(["/q"]);
   service.ask(2, { kind: "children", session: 2, path: "/q", watch: true });
   service.ask(2, { kind: "exists", session: 2, path: "/q", watch: true });
@@ -141,13 +141,13 @@ test("who watches a znode and its children hears of its deletion once, and holds
   expect(service.store.held).toBe(0);
 });
 
-test("what has children stays", () => {
+test("a znode with children cannot be deleted", () => {
   const service = withThree(["/q"]).ask(1, create(1, "/q/a"));
   service.ask(2, { kind: "delete", session: 2, path: "/q" });
   expect(service.said[0]?.[1]).toMatchObject({ kind: "failed", reason: "children" });
 });
 
-test("a step leaves the service that it began with as it was", () => {
+test("a step does not mutate the previous store", () => {
   const service = withThree().ask(1, create(1, "/a"));
   const before = service.store;
   service.ask(2, { kind: "exists", session: 2, path: "/a", watch: true }).timer("session-1");

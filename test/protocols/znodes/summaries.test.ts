@@ -31,7 +31,7 @@ async function told(protocol: string, description: object) {
 const at = (events: readonly Line[], fields: object) =>
   events.find((event) => Object.entries(fields).every(([key, value]) => event[key] === value))?.t ?? Number.NaN;
 
-test("znode-race: every replica watches every partition, all wake, all try, one of each wins", async () => {
+test("znode-race: all replicas wake and race for every partition, and one wins each", async () => {
   const { summary, fact, proof, events } = await told("znode-race", {
     servers: 5,
     steps: [{ fail: [1] }],
@@ -60,7 +60,7 @@ test.each([
   ["the leader", 1, 2],
   ["one in the middle", 3, null],
   ["the last", 5, null],
-])("curator: of %s only the one behind it hears", async (_, gone, next) => {
+])("curator: losing %s wakes only the server behind it", async (_, gone, next) => {
   const { summary, fact, events } = await told("curator", { servers: 5, steps: [{ fail: [gone] }] });
   const fired = events.filter(({ type, change }) => type === "watch" && change === "fired");
   expect(fired.map(({ sid }) => sid)).toEqual(gone === 5 ? [] : [gone + 1]);
@@ -74,7 +74,7 @@ test.each([
   ["nobody else has", [], "lost"],
   ["the next leader has", [2], "kept"],
   ["only one that does not lead next has", [3], "lost"],
-])("kafka-controller: what %s is told so; who is left wakes and tries once", async (_, reach, write) => {
+])("kafka-controller: reports the outcome of a write that %s, and each remaining broker wakes and tries once", async (_, reach, write) => {
   const steps = [{ write: { n: 2, reach } }, { fail: [1] }];
   const { summary, events } = await told("kafka-controller", { servers: 4, steps });
   // Partition topic-0 goes to the first in-sync replica that is up.
