@@ -52,7 +52,7 @@ describe("the reported differences", () => {
       "No leader under zookeeper and raft: 2 of 5 servers are up, and 3 are needed.",
     ]);
     expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
-      "No leader under zookeeper: 2 of 5 servers are up, and 3 are needed. curator has one: it asks a ZooKeeper that runs elsewhere, and needs no majority of these servers.",
+      "No leader under zookeeper: 2 of 5 servers are up, and 3 are needed. curator has one: it uses an external ZooKeeper, and needs no majority of these servers.",
     ]);
     // Enough are up: the numbers do not say why.
     expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["No leader under raft."]);
@@ -66,7 +66,7 @@ describe("the reported differences", () => {
       row("curator", { ...waiting, withoutLeaderMs: 6001 }),
     ];
     expect(told(...rows)).toEqual([
-      "curator waits for the failed server's ZooKeeper session to expire (a setting, sessionTimeout).",
+      "curator waits for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).",
     ]);
     expect(told(...rows, row("znode-race", { ...waiting, withoutLeaderMs: 6003 }))[0]).toMatch(
       /^curator and znode-race wait /,
@@ -129,7 +129,7 @@ describe("the reported differences", () => {
         lasting("kafka-controller", 2),
       ),
     ).toEqual([
-      "Under raft and kafka-controller the other servers refuse the old leader. Under znode-race an old leader can still write to other systems: they must refuse it (fencing). Under elasticsearch two masters both go on if minimum_master_nodes is less than a majority.",
+      "Under raft and kafka-controller the other servers reject the old leader. Under znode-race an old leader can still write to other systems, which must reject it (fencing). Under elasticsearch both masters keep working if minimum_master_nodes is less than a majority.",
     ]);
     // For a moment only: it steps down, whatever that setting is.
     expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
@@ -152,7 +152,7 @@ describe("the reported differences", () => {
   test("point out the protocols in which all servers watch one znode", () => {
     const rows = [row("zookeeper"), row("curator", { watches: 1 }), row("znode-race", { watches: 4 })];
     expect(told(...rows)).toEqual([
-      "Under znode-race all servers watch one znode, and all wake when it goes (herd effect); under curator each watches the one before it.",
+      "Under znode-race all servers watch one znode, and all wake up when it is deleted (herd effect). Under curator each server watches only the one before it.",
     ]);
   });
 
@@ -173,7 +173,7 @@ describe("the reported differences", () => {
       { leader: null, runs: 1 },
     ];
     expect(told(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
-      "Who leads is chance under raft: see how often, below.",
+      "The leader varies randomly under raft: see the counts below.",
     ]);
     // Nor is it told that 2 alone could have been elected.
     const several = row("znode-race", { eligible: [1, 2] });

@@ -13,7 +13,7 @@ type Told = {
 const fates = {
   kept: "kept",
   lost: "lost",
-  split: "kept in part",
+  split: "partly kept",
   open: "not decided yet",
 };
 
@@ -32,19 +32,19 @@ const difference: Told = {
     const why = short ? shortText(short) : split && "no side of the split network has a majority";
     const text = `No leader under ${list(without)}${why ? `: ${why}` : ""}.`;
     if (!short || elsewhere.length === 0) return text;
-    const [have, need] = elsewhere.length === 1 ? ["has one: it asks", "needs"] : ["have one: they ask", "need"];
-    return `${text} ${list(elsewhere)} ${have} a ZooKeeper that runs elsewhere, and ${need} no majority of these servers.`;
+    const [have, need] = elsewhere.length === 1 ? ["has one: it uses", "needs"] : ["have one: they use", "need"];
+    return `${text} ${list(elsewhere)} ${have} an external ZooKeeper, and ${need} no majority of these servers.`;
   },
   sessions: ({ waiting: { protocols } }) =>
-    `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (a setting, sessionTimeout).`,
+    `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
   two: ({ unguarded, refused, both }) =>
     [
-      ...(refused.length > 0 ? [`Under ${list(refused)} the other servers refuse the old leader.`] : []),
+      ...(refused.length > 0 ? [`Under ${list(refused)} the other servers reject the old leader.`] : []),
       ...(unguarded.length > 0
-        ? [`Under ${list(unguarded)} an old leader can still write to other systems: they must refuse it (fencing).`]
+        ? [`Under ${list(unguarded)} an old leader can still write to other systems, which must reject it (fencing).`]
         : []),
       ...(both.length > 0
-        ? [`Under ${list(both)} two masters both go on if minimum_master_nodes is less than a majority.`]
+        ? [`Under ${list(both)} both masters keep working if minimum_master_nodes is less than a majority.`]
         : []),
     ].join(" "),
   writes: ({ fates: groups }) => {
@@ -57,10 +57,10 @@ const difference: Told = {
     ].join(" ");
   },
   chance: ({ protocols }) =>
-    `Who leads is chance under ${list(protocols.map(({ protocol }) => protocol))}: see how often, below.`,
+    `The leader varies randomly under ${list(protocols.map(({ protocol }) => protocol))}: see the counts below.`,
   watches: ({ groups }) => {
     const [herd, line] = groupByWatchPattern(groups);
-    return `Under ${list(herd)} all servers watch one znode, and all wake when it goes (herd effect); under ${list(line)} each watches the one before it.`;
+    return `Under ${list(herd)} all servers watch one znode, and all wake up when it is deleted (herd effect). Under ${list(line)} each server watches only the one before it.`;
   },
 };
 
@@ -94,11 +94,11 @@ export const en = {
     writes: { none: "-: there were none", outside: "elsewhere: the protocol only elects" },
   },
   /** Explains the "to step N" cells, which mark periods that only a later step ended. */
-  ofSteps: (steps: readonly number[]) => `To step ${steps.join(", ")}: until something that step did.`,
+  ofSteps: (steps: readonly number[]) => `To step ${steps.join(", ")}: this lasted until that step ended it.`,
   /** Says which of several runs the tables show. */
-  ofSeed: (seed: number) => `The two tables are of seed ${seed}.`,
+  ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   /** Explains a leader that is shown in brackets. */
-  believing: "In brackets: still believes it is the leader, but is not.",
+  believing: "In brackets: a server that wrongly believes it is still the leader.",
   nobody: "none",
   nothing: "-",
   toTheEnd: "to the end",
@@ -126,11 +126,10 @@ export const en = {
   runs: (count: number, first: number, last: number) =>
     count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
   medianAndWorst: "median / worst, times in ms",
-  single: (protocols: readonly string[]) =>
-    `Chance has no say under ${list(protocols)}: every run is the same, and one was made.`,
+  single: (protocols: readonly string[]) => `There is no randomness under ${list(protocols)}, so one run is enough.`,
   /** For protocols that use randomness but gave the same result in every run. */
   alike: (protocols: readonly string[]) =>
-    `Chance changes nothing under ${list(protocols)}: every run has the same leader and the same time without one.`,
+    `Randomness changes nothing under ${list(protocols)}: every run has the same leader and the same time without one.`,
   /** Lists the number of runs that each leader won. */
   led: (leaders: Runs["leaders"]) =>
     leaders.map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${runs}`).join(", "),
@@ -140,8 +139,7 @@ export const en = {
 
   /** The progress line shown while a protocol's runs are simulated. */
   running: (protocol: string, done: number, of: number) => `${protocol}: ${done} of ${of} runs`,
-  leftOut: (protocol: string, why: string) =>
-    `note: ${protocol} has no use for this description, and is left out: ${why}`,
+  leftOut: (protocol: string, why: string) => `note: ${protocol} does not support this scenario and is skipped: ${why}`,
 };
 
 /** The `compare` messages that every language must provide. */

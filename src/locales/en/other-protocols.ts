@@ -5,8 +5,8 @@ import type { ServersByState } from "./tables.ts";
 
 const takes = (sids: readonly number[], office: string) =>
   sids.length === 1
-    ? `${servers(sids)} takes itself for the ${office}`
-    : `${servers(sids)} take themselves for the ${office}`;
+    ? `${servers(sids)} considers itself the ${office}`
+    : `${servers(sids)} consider themselves the ${office}`;
 
 /** English messages shared by the tables and explanations of all protocols except ZooKeeper's own. */
 export const en = {
@@ -17,18 +17,18 @@ export const en = {
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
   /** Describes the final state. `others` are the other servers that also consider themselves leader. */
   end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
-    const one = leader === null ? `nobody is the ${office}` : `S${leader} is the ${office}`;
+    const one = leader === null ? `there is no ${office}` : `S${leader} is the ${office}`;
     const too = others.length === 0 ? "" : `; ${takes(others, office)}${leader === null ? "" : ", too"}`;
     return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;
   },
   /** The answer for a truncated trace. */
   atCut: (office: string, leading: readonly number[]) => {
     const [one, ...more] = leading;
-    const who = one === undefined ? `nobody is the ${office}` : `S${one} is the ${office}`;
-    return `Where the trace is cut, ${more.length > 0 ? takes(leading, office) : who}.`;
+    const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
+    return `At the point where the trace is cut off, ${more.length > 0 ? takes(leading, office) : who}.`;
   },
   /** The note next to the heading of the step in which a trace is truncated. */
-  upToCut: (at: string | undefined) => (at === undefined ? "up to the cut" : `${at}, up to the cut`),
+  upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),
   /** Heading of the notes on how current releases differ and on what the simulation omits. */
   today: "In today's releases",
   /** Cites the trace lines that prove a sentence. */
@@ -71,7 +71,7 @@ export const protocolBoard = {
   vacancy: (office: string, times: readonly number[]) => {
     const [first = 0] = times;
     if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;
-    return `No ${office} ${times.length} times, for ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in all.`;
+    return `No ${office} ${times.length} times, for ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`;
   },
   vacantFromThen: (office: string) => `No ${office} from then on.`,
 };

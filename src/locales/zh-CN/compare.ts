@@ -81,7 +81,7 @@ export const zhCN: CompareMessages = {
           ? [`使用 ${list(unguarded)} 时，旧 Leader 仍可能写入其他系统，要由对方拒绝（fencing）。`]
           : []),
         ...(both.length > 0
-          ? [`使用 ${list(both)} 时，如果 minimum_master_nodes 不到半数以上，两个 master 会各自继续工作（脑裂）。`]
+          ? [`使用 ${list(both)} 时，如果 minimum_master_nodes 没有过半，两个 master 会各自继续工作（脑裂）。`]
           : []),
       ].join(""),
     writes: ({ fates: groups }) => {
@@ -113,5 +113,5 @@ export const zhCN: CompareMessages = {
   became: (writes) => `写入：${writes.map(({ write, runs }) => `${zhCN.write[write]} ${runs} 次`).join("，")}`,
 
   running: (protocol, done, of) => `${protocol}：已运行 ${done} / ${of} 次`,
-  leftOut: (protocol, why) => `注意：${protocol} 无法使用这份描述，不参加比较：${why}`,
+  leftOut: (protocol, why) => `注意：${protocol} 不支持这个场景，不参加比较：${why}`,
 };

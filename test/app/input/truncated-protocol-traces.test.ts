@@ -32,13 +32,13 @@ describe.each(Object.keys(protocols))("a trace of %s that is cut short", (name) 
       expect({ code, err }).toEqual({ code: 0, err: "" });
       const leading = leadingAt(cut, 3);
       expect(leading.length).toBeLessThan(2);
-      const [who = "nobody"] = leading.map((sid) => `S${sid}`);
+      const [who = "there is no"] = leading.map((sid) => `S${sid} is the`);
       expect(told.split("\n")[0]).toMatch(
-        new RegExp(`^Where the trace is cut, ${who} is the (leader|controller|master)\\.$`),
+        new RegExp(`^At the point where the trace is cut off, ${who} (leader|controller|master)\\.$`),
       );
       const { out: full } = await run(["explain", "cut.ndjson", "--full"], { files });
       expect(full.split("\n")[0]).toBe(told.split("\n")[0]);
-      expect(full).toContain("up to the cut\n");
+      expect(full).toContain("until the trace ends\n");
       for (const text of [told, full]) {
         expect(text).toContain(`The trace is cut after line ${length}`);
         expect(text).not.toMatch(/to the end|Why not the others|Why nobody was elected/);

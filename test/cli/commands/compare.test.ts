@@ -184,7 +184,7 @@ describe("a protocol that cannot run the scenario", () => {
         .map((line) => line.split(",")[0]),
     ).toEqual(others);
     expect(err).toBe(
-      `zk-elect: note: kafka-controller has no use for this description, and is left out: ${why(`${file}:${place}`)}\n`,
+      `zk-elect: note: kafka-controller does not support this scenario and is skipped: ${why(`${file}:${place}`)}\n`,
     );
   });
 

@@ -23,11 +23,11 @@ const recipe = v.picklist(
 const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
   recipe: optional(
     recipe,
-    "As in Curator 5.9. LeaderLatch, the default: one leads until it closes; LeaderSelector: they lead in turns",
+    "The recipe, as in Curator 5.9. LeaderLatch (default): a server leads until it closes its latch. LeaderSelector: the servers lead in turns",
   ),
   sessionTimeout: optional(
     integer(300, 600_000, "milliseconds"),
-    "After how many ms of silence ZooKeeper ends a session; default 40000: Curator asks for 60000, and a ZooKeeper server with tickTime 2000 grants 4000 to 40000 (2 to 20 ticks)",
+    "Session timeout in ms; default 40000. Curator asks for 60000, and a ZooKeeper server with tickTime 2000 grants 4000 to 40000 (2 to 20 ticks)",
   ),
   turnMs: optional(
     integer(1, 600_000, "milliseconds"),
@@ -35,7 +35,7 @@ const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
   ),
   autoRequeue: optional(
     v.boolean(expectedMessage(["either", "true", "false"])),
-    "LeaderSelector: whether it queues again after its turn; default true (in Curator false)",
+    "LeaderSelector: whether a server rejoins the queue after its turn; default true (Curator's own default is false)",
   ),
 });
 

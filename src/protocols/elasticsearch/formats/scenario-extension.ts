@@ -11,26 +11,29 @@ import { defaultOrder, majority, type ZenOptions } from "../rules/options.ts";
 const ms = integer(1, maxMs, "milliseconds");
 
 const faultDetection = objectSchema(["objectSuchAs", "{ interval: 1000, timeout: 30000, retries: 3 }"], {
-  interval: optional(ms, "From the answer to a ping until the next one, in ms; default 1000"),
+  interval: optional(ms, "Delay between a ping's reply and the next ping, in ms; default 1000"),
   timeout: optional(ms, "How long a ping may stay unanswered, in ms; default 30000"),
-  retries: optional(integer(1, 1_000), "After so many unanswered pings in a row the other side is given up; default 3"),
+  retries: optional(
+    integer(1, 1_000),
+    "Number of consecutive unanswered pings after which the peer is considered failed; default 3",
+  ),
 });
 
 const schema = objectSchema(["objectSuchAs", "{ minimumMasterNodes: 2 }"], {
   minimumMasterNodes: optional(
     integer(1, maxServers),
-    "discovery.zen.minimum_master_nodes, gone in 7.0: how many master-eligible nodes an election needs; default: more than half, as recommended (in Elasticsearch one is enough unless it is set)",
+    "discovery.zen.minimum_master_nodes, removed in 7.0: the number of master-eligible nodes that an election needs; default: more than half, as recommended (Elasticsearch's own default is one)",
   ),
   order: optional(
     v.picklist(["id", "version"], expectedMessage(["either", "id", "version"])),
-    "Who comes first: version, the default, the newest cluster state and then the lowest id, as in 5.0 to 6.8; id, the lowest id alone, as up to 1.3",
+    "How candidates are ranked. version (default): by newest cluster state and then lowest id, as in 5.0 to 6.8. id: only by lowest id, as up to 1.3",
   ),
-  pingTimeout: optional(ms, "How long a node collects answers to its pings before it chooses, in ms; default 3000"),
+  pingTimeout: optional(ms, "How long a node collects ping replies before it chooses a master, in ms; default 3000"),
   joinTimeout: optional(
     ms,
-    "How long a node waits to be let in, in ms; who is elected waits half as long for joins; default 20 times pingTimeout",
+    "How long a node waits for its join to be accepted, in ms; a self-elected node waits half as long for joins; default 20 times pingTimeout",
   ),
-  faultDetection: optional(faultDetection, "How a master and its nodes notice that the other side is gone"),
+  faultDetection: optional(faultDetection, "How a master and its nodes detect each other's failure"),
 });
 
 export const elasticsearchExtension: ProtocolExtension<ZenOptions> = {

@@ -42,8 +42,8 @@ const name = v.pipe(
 const partition = objectSchema(
   ["objectSuchAs", "{ name: orders-0, replicas: [1, 2, 3] }"],
   {
-    name: required(name, "Its name, unique"),
-    replicas: required(sids, "Brokers that hold it, the preferred leader first"),
+    name: required(name, "The partition's unique name"),
+    replicas: required(sids, "The brokers that hold the partition, preferred leader first"),
     isr: optional(
       maybeSids,
       "Replicas in sync before the first step; default: those with as many records as the leader",
@@ -66,15 +66,15 @@ const noPartitions = reject((input) => [
 const schema = objectSchema(["objectSuchAs", "{ partitions: 3 }"], {
   partitions: optional(
     partitions,
-    "Partitions, or a number of them, spread over the brokers; default 1, on all brokers",
+    "A list of partitions, or the number of partitions to spread over the brokers; default 1, on all brokers",
   ),
   replicationFactor: optional(
     integer(1, maxServers),
-    "With a number of partitions: brokers that hold each; default 3, or all when there are fewer",
+    "Number of replicas per partition, if partitions is a number; default 3, or all brokers if there are fewer",
   ),
   uncleanElection: optional(
     flag,
-    "unclean.leader.election.enable: a replica out of sync may lead; default false, as since Kafka 0.11",
+    "unclean.leader.election.enable: whether an out-of-sync replica may become leader; default false, as since Kafka 0.11",
   ),
   sessionTimeout: optional(
     positiveMs,

@@ -14,11 +14,14 @@ const range = v.strictTuple([timeout, timeout], expectedMessage(["latencyRange"]
 const yesOrNo = v.boolean(expectedMessage(["either", "true", "false"]));
 
 const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], heartbeat: 50, preVote: false }"], {
-  electionTimeout: optional(range, "Each election timeout is drawn from this range, in ms; default [150, 300]"),
-  heartbeat: optional(timeout, "How often a leader makes itself heard, in ms; default 50"),
+  electionTimeout: optional(
+    range,
+    "Each election timeout is chosen at random from this range, in ms; default [150, 300]",
+  ),
+  heartbeat: optional(timeout, "Interval between a leader's heartbeats, in ms; default 50"),
   preVote: optional(
     yesOrNo,
-    "Ask who would vote for it before a term begins, as etcd does by default since 3.5; default false, as in the paper",
+    "Whether a server checks that it could win before it starts a term, as etcd does by default since 3.5; default false, as in the paper",
   ),
 });
 

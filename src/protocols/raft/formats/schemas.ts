@@ -2,13 +2,13 @@ import * as v from "valibot";
 import { nonNegativeInteger, sid, time as t } from "../../../trace/format/schema-fields.ts";
 
 const term = nonNegativeInteger("Raft's term");
-const index = nonNegativeInteger("place in the log, from 1");
+const index = nonNegativeInteger("log index, starting at 1");
 const entries = v.pipe(
-  v.array(v.looseObject({ term, count: nonNegativeInteger("entries in a row") })),
-  v.description("runs of entries of a term"),
+  v.array(v.looseObject({ term, count: nonNegativeInteger("number of consecutive entries") })),
+  v.description("the entries, as runs with the same term"),
 );
 const logEnd = {
-  lastLogTerm: nonNegativeInteger("term of the last entry of its log"),
+  lastLogTerm: nonNegativeInteger("term of the last entry in this server's log"),
   lastLogIndex: nonNegativeInteger("index of that entry"),
 };
 
@@ -18,8 +18,8 @@ export const schemas = [
     type: v.literal("candidate"),
     t,
     sid,
-    term: v.pipe(term, v.description("the term for which it asks")),
-    pre: v.pipe(v.boolean(), v.description("only asks who would vote for it; no term begins")),
+    term: v.pipe(term, v.description("the term for which the server requests votes")),
+    pre: v.pipe(v.boolean(), v.description("true for a pre-vote, which does not start a term")),
     cause: v.picklist(["timeout", "pre-vote"]),
     ...logEnd,
   }),
@@ -50,7 +50,9 @@ export const schemas = [
     first: index,
     last: index,
     entries,
-    noop: v.optional(v.pipe(v.literal(true), v.description("the entry with which a leader begins its term"))),
+    noop: v.optional(
+      v.pipe(v.literal(true), v.description("set for the empty entry that a leader appends at the start of its term")),
+    ),
   }),
   v.looseObject({ type: v.literal("discard"), t, sid, leader: sid, term, first: index, last: index, entries }),
   v.looseObject({
@@ -59,6 +61,6 @@ export const schemas = [
     sid,
     term,
     index,
-    was: nonNegativeInteger("what it knew to be committed before"),
+    was: nonNegativeInteger("the previous commit index"),
   }),
 ];

@@ -10,9 +10,9 @@ const sessionTimeout = integer(300, 600_000, "milliseconds");
 const shape = objectSchema(["objectSuchAs", "{ partitions: 1000 }"], {
   partitions: optional(
     partitions,
-    "Partitions, each with a leader of its own and a replica on every server; default 1",
+    "Number of partitions, each with its own leader and a replica on every server; default 1",
   ),
-  sessionTimeout: optional(sessionTimeout, "After how many ms of silence ZooKeeper ends a session; default 6000"),
+  sessionTimeout: optional(sessionTimeout, "Session timeout in ms; default 6000"),
 });
 
 /** The scenario options of znode-race. Any cluster is valid, because the race does not depend on a server's data. */
