@@ -45,6 +45,8 @@ export type Block =
       readonly text: string;
       readonly note?: string;
       readonly whole?: boolean;
+      /** Makes the entry an item, with this number, of a list that is nested in the entry above. */
+      readonly step?: number;
     }
   /** A shell command. It is never wrapped, so that it can be copied. */
   | { readonly kind: "command"; readonly text: string }

@@ -22,6 +22,7 @@ function blockMarkdown(block: Block): string {
     case "line":
       return block.tone === "strong" || block.tone === "bad" ? `**${escaped(block.text)}**` : escaped(block.text);
     case "entry": {
+      if (block.step !== undefined) return `  ${block.step}. ${escaped(block.text)}`;
       // Markdown shows changed votes in bold, so drop the `*` marker.
       const label = block.label ? `**${escaped(block.label.replace(/^\* /, ""))}** ` : "";
       return `- ${label}${escaped(block.text)}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;

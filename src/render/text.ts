@@ -14,7 +14,7 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
     if (previous && gapBefore(block, previous)) parts.push("");
     if (block.kind === "entry") {
       if (previous?.kind !== "entry") labelWidth = widestLabel(blocks, at);
-      parts.push(entryText(block, labelWidth, style));
+      parts.push(block.step === undefined ? entryText(block, labelWidth, style) : stepText(block, style));
     } else parts.push(blockText(block, style));
     previous = block;
   }
@@ -58,6 +58,12 @@ function entryText({ label, text, note, whole }: Entry, labelWidth: number, { ch
   const [first = "", ...rest] = whole ? [text] : wrap(text, width - hang.length);
   const notes = note === undefined ? [] : wrap(note, width - hang.length).map((line) => hang + chalk.dim(line));
   return [start + first, ...rest.map((line) => hang + line), ...notes].join("\n");
+}
+
+/** Renders an item of a numbered list with a hanging indent. */
+function stepText({ step, text }: Entry, { width }: Style): string {
+  const marker = `${indent}${indent}${step}. `;
+  return marker + wrap(text, width - marker.length).join(`\n${" ".repeat(marker.length)}`);
 }
 
 function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style): string {

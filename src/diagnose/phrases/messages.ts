@@ -7,9 +7,9 @@ export type Messages<Kinds extends Kind = Kind> = {
   readonly [K in Kinds]: {
     /** What is wrong, and where. */
     readonly what: (finding: FindingOf<K>) => string;
-    /** What it leads to. */
+    /** The effect on the ensemble or its clients. */
     readonly effect: (finding: FindingOf<K>) => string;
-    /** How to fix it. */
+    /** The fix. Write several steps with `numberSteps`, which the report prints as a numbered list. */
     readonly cure: (finding: FindingOf<K>) => string;
   };
 };

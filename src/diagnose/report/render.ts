@@ -91,8 +91,15 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
   const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
   const others = namesFirst ? sids.slice(1) : [];
   const seen = first?.at && last?.at ? words.seen(...timesOf(first.at, last.at), count) : "";
-  const texts = [words.weight(severity, seen, others), words.effect(effect), ...words.cure(cure).split("\n")];
-  return [{ kind: "heading", text: what }, ...lines, ...texts.map((text): Block => ({ kind: "entry", text }))];
+  const texts = [words.weight(severity, seen, others), words.effect(effect)];
+  const entries = texts.map((text): Block => ({ kind: "entry", text }));
+  return [{ kind: "heading", text: what }, ...lines, ...entries, ...words.cure(cure).split("\n").map(fixLineBlock)];
+}
+
+/** Converts one line of a fix to a block. A line from `numberSteps` becomes an item of a numbered list. */
+function fixLineBlock(line: string): Block {
+  const [, step, text = ""] = /^(\d+)\. (.*)$/.exec(line) ?? [];
+  return step ? { kind: "entry", step: Number(step), text } : { kind: "entry", text: line.trimEnd() };
 }
 
 /** Longest text of a line that is shown. */

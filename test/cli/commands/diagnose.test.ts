@@ -18,20 +18,21 @@ duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
   Error, first 09:57:27, last 09:57:30, 5 times
   Effect: Only one of them has a part in elections; the others take each for S2.
-  Cure: Correct the myid files (in containers ZOO_MY_ID) so that each id is
-  there once, then restart the servers that had the wrong id, one at a time
-  (while there is a leader, wait for each server to rejoin).
+  Fix: Correct the myid files (in containers ZOO_MY_ID) so that each id is there
+  once, then restart the servers that had the wrong id, one at a time (while
+  there is a leader, wait for each server to rejoin).
 
-1 problem found in 3 logs of 2 servers and 3 configurations (1 election). As the
-logs end, nobody is shown to lead with a quorum. There is no log of S3.
+1 problem found in 3 logs of 2 servers and 3 configurations (1 election). These
+logs do not show a leader with a quorum. There is no log of S3.
 `);
   });
 
   test("reports a healthy ensemble", async () => {
     expect(await runIn(folder, ["diagnose", "leader-crash/zookeeper-*.log", "leader-crash"])).toEqual({
       code: 0,
-      out: `No problem found in 5 logs of 5 servers and 5 configurations (4 elections). As
-the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
+      out: `No problem found in 5 logs of 5 servers and 5 configurations (4 elections). At
+the end of the logs, S5 leads and S1, S2 and S4 follow. S3 has been missing
+since 09:53:45.
 
   09:53:45  the leader changed to S5; service was back after 546 ms.
 `,
@@ -43,7 +44,7 @@ the logs end, S5 leads, S1, S2 and S4 follow; S3 has been gone since 09:53:45.
     const { code, out } = await runIn(folder, ["diagnose", "3.5.8-seq3-leader-killed", "no-quorum"]);
     expect(code).toBe(1);
     expect(out).toMatch(
-      /^These are logs of 2 ensembles, and each is told by itself:\n3\.5\.8-seq3-leader-killed and no-quorum\./,
+      /^These logs are from 2 ensembles, which are diagnosed separately:\n3\.5\.8-seq3-leader-killed and no-quorum\./,
     );
     const alone = await Promise.all(
       ["3.5.8-seq3-leader-killed", "no-quorum"].map(async (name) => {
@@ -116,7 +117,8 @@ describe("input files", () => {
     expect(await run(["diagnose", ...Object.keys(files)], { files })).toMatchObject({
       code: 0,
       out: `No problem found in 1 log of 2 servers, 1 configuration and 1 myid file (1
-election). As the logs end, S1 leads, S2 follows. There is no log of S3.
+election). At the end of the logs, S1 leads and S2 follows. There is no log of
+S3.
 `,
       err: "",
     });
@@ -149,7 +151,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     const files = { "zk1.log": lines.replaceAll(" WARN ", " INFO "), "zoo.cfg": cfg([1, 2, 3]) };
     const { code, out } = await run(["diagnose", "zk1.log", "zoo.cfg"], { files });
     expect(code).toBe(4);
-    expect(out).toMatch(/^Not decided: These look like the last 2 lines /);
+    expect(out).toMatch(/^Inconclusive: This looks like only the last 2 lines /);
     expect(out).toContain("kubectl logs --tail=-1");
   });
 
@@ -221,7 +223,7 @@ election). As the logs end, S1 leads, S2 follows. There is no log of S3.
     const { code, out } = await run(["diagnose", "a:b.cfg", "--format", "github"], { files });
     expect(code).toBe(1);
     expect(out).toMatch(
-      /^::error file=a%3Ab\.cfg,line=9,title=bad-server-line::server\.4=100%25 .*%0AEffect: .*%0ACure: .*\n$/,
+      /^::error file=a%3Ab\.cfg,line=9,title=bad-server-line::server\.4=100%25 .*%0AEffect: .*%0AFix: .*\n$/,
     );
   });
 

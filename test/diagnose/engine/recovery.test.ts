@@ -31,7 +31,7 @@ test("who leads without the data it had has lost them for all", async () => {
   expect(findings[0]).toMatchObject({ kind: "data-lost", severity: "error", sids: [2] });
 });
 
-test("a post that ends with servers that serve tells of what was mended", async () => {
+test("a post that ends with servers that serve tells of what already resolved", async () => {
   const said = [0, 30, 60].flatMap((seconds): Said[] =>
     [2, 3].map((to) => [
       seconds,
@@ -74,7 +74,7 @@ test("what kept a server from its start is over where the same terminal shows la
     `[root@${host} bin]# ./zkServer.sh start-foreground\nUsing config: ${config}\n# 8080 is taken\nUnable to start AdminServer, exiting abnormally\n`;
   const told = async (text: string) => {
     const { code, out } = await run(["diagnose", "a"], { files: { a: text } });
-    return [code, out.includes("was mended")];
+    return [code, out.includes("already resolved")];
   };
   expect(await told(fails("vm") + status("vm", "Mode: standalone"))).toEqual([0, true]);
   expect(await told(fails("vm") + status("vm", "Mode: leader"))).toEqual([0, true]);

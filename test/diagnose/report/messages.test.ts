@@ -27,7 +27,7 @@ describe.each(languages)("%s", (language) => {
       const text = told[part]?.(finding) ?? "";
       // Only a fix may have several lines: the steps of a procedure.
       if (part !== "cure") expect(text).not.toContain("\n");
-      expect(text).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/su);
+      expect(text.trimStart()).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/su);
       expect(text).not.toMatch(/undefined|NaN|\[object|null| {2}/);
       if (isChinese) expect(text).toMatch(/\p{Script=Han}/u);
       // Marks are full-width, and nothing stands between one and what follows.

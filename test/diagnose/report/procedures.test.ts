@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
-import { buildDiagnosisBlocks, describeFinding } from "../../../src/diagnose/report/render.ts";
+import { describeFinding } from "../../../src/diagnose/report/render.ts";
+import { run } from "../../cli/fake-io.ts";
 import { logOf } from "../support/log-builder.ts";
-import { diagnosed } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";
 
 const en = diagnoseMessagesOf("en");
@@ -114,8 +114,20 @@ test("a fix for a past fault of an unidentified server shows no placeholder id",
   expect(describeFinding(finding, en).cure).toContain("Stop the server.");
 });
 
-test("each step is printed on its own line", async () => {
+describe("numbered steps", () => {
   const log = logOf(1, [0, "LOOKING"], [1, "FOLLOWING"], [5, "Got zxid 0x100000009 expected 0x100000005"]);
-  const blocks = buildDiagnosisBlocks(await diagnosed({ "zk1.log": log }), en);
-  expect(blocks).toContainEqual({ kind: "entry", text: "2. Stop S1." });
+  const print = async (...flags: string[]) =>
+    (await run(["diagnose", "zk1.log", ...flags], { files: { "zk1.log": log } })).out;
+
+  test("have a hanging indent in the terminal", async () => {
+    expect(await print()).toMatch(/^ {2}Fix: .*\n {4}1\. Check .*\n(?: {7}\S.*\n)+ {4}2\. Stop S1\.$/m);
+  });
+
+  test("are a nested list in Markdown", async () => {
+    expect(await print("-f", "markdown")).toMatch(/^- Fix: .*\n {2}1\. Check .*\n {2}2\. Stop S1\.$/m);
+  });
+
+  test("are separate lines in a GitHub annotation, where rehearse.sh reads them", async () => {
+    expect(await print("-f", "github")).toContain("%0A2. Stop S1.%0A3. ");
+  });
 });

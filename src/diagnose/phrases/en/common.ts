@@ -6,6 +6,7 @@ import type { FirewallTool } from "../../model/findings/hosts.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
 import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import type { AbortProblem } from "../../model/findings/startup.ts";
+import { numberSteps } from "../shared/procedures.ts";
 import { restart } from "./procedures.ts";
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
@@ -16,16 +17,20 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
 };
 
 /** The effect of a startup failure that is over. */
-export const servedAfterRestart = "It was gone until it started again; after that it served.";
+export const servedAfterRestart = "The server was unavailable until it restarted, and served after that.";
 
 /** Returns the fix for votes that only travel in one direction. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
-  return `See that ${servers(from)} can connect to ${servers(to)} at the election port (3888 by default), and the other way round, then ${restart(from)}: the old connection is dead. Where a firewall drops idle connections, let it keep them longer, or set the system property zookeeper.tcpKeepAlive=true. No data need be deleted.`;
+  return numberSteps([
+    `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default), and the other way round.`,
+    "If a firewall drops idle connections, raise its idle timeout, or set the system property zookeeper.tcpKeepAlive=true.",
+    `To replace the old connection, ${restart(from)}. You do not need to delete any data.`,
+  ]);
 }
 
 export const portPurposes = {
-  admin: "AdminServer's port",
-  metrics: "port for metrics",
+  admin: "AdminServer port",
+  metrics: "metrics port",
   client: "client port",
   quorum: "quorum port",
   election: "election port",
@@ -34,7 +39,7 @@ export const portPurposes = {
 export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
   peers.length > 1 && peers.every((peer) => sids.includes(peer));
 
-export const hearsOnlyItself = "Each of them hears its own vote alone: nobody can be elected.";
+export const hearsOnlyItself = "Each server receives only its own vote, so no leader can be elected.";
 
 export const Servers = (sids: readonly number[]) =>
   sids.length === 0 ? "A server" : `${pluralForm(sids, "Server", "Servers")} ${servers(sids)}`;
@@ -58,35 +63,36 @@ export function duration(ms: number): string {
   return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
 }
 
-/** The time of day of a timestamp. */
+/** Returns the time of day in a timestamp. */
 export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
-/** Describes the quorum without the absent servers. */
+/** Returns a sentence about the quorum without the absent servers, or "" if the quorum is unknown. */
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
-    const few = `${left.length === 0 ? "the others are" : `${servers(left)} ${pluralForm(left, "is", "are")}`} no quorum`;
+    const minority = `${left.length === 0 ? "The other servers are" : `${servers(left)} ${pluralForm(left, "is", "are")}`} not a quorum.`;
     return leader === null
-      ? `${few}, and whether ${servers(elsewhere)} have a leader only their logs tell`
-      : `${few}, and ${servers(elsewhere)} serve without ${left.length === 1 ? "it" : "them"}`;
+      ? `${minority} Only the logs of ${servers(elsewhere)} can show whether there is a leader.`
+      : `${minority} ${servers(elsewhere)} ${pluralForm(elsewhere, "keeps", "keep")} serving.`;
   }
   const { have, need, of, unit } = support;
   const spare = have - need;
+  const bareQuorum = `${servers(left)} ${pluralForm(left, "is", "are")} a bare quorum`;
+  const stillQuorum = `${servers(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (spare < 0)
-      return `without ${servers(without)} only ${formatSupport(support)} can be had, ${need} are needed: nobody can be elected`;
-    return spare === 0 ? `${servers(left)} are a bare quorum` : `${servers(left)} still have a quorum of ${of} groups`;
+      return `Without ${servers(without)}, only ${formatSupport(support)} are available and ${need} are needed, so no leader can be elected.`;
+    return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
   }
   if (spare < 0)
-    return `${have === 0 ? "nobody is" : `only ${servers(left)} ${pluralForm(left, "is", "are")}`} left of ${of}, and ${need} are needed: nobody can be elected`;
-  if (spare === 0) return `${servers(left)} are a bare quorum, so the next failure stops the ensemble`;
-  return `${servers(left)} still have a quorum, and ${plural(spare, "more server")} may fail`;
+    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of ${of}, so no leader can be elected.`;
+  if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
+  return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }
 
-export const withQuorumState = (text: string, standing: QuorumState) => {
-  const more = quorumStateText(standing);
-  return more === "" ? `${text}.` : `${text}; ${more}.`;
-};
+/** Ends the sentence `text`, and adds one about the remaining quorum. */
+export const withQuorumState = (text: string, standing: QuorumState) =>
+  `${text}. ${quorumStateText(standing)}`.trimEnd();
 
 /** The command that opens ports, for each firewall. */
 export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
@@ -108,23 +114,23 @@ export const openPortsFix = (
 ) =>
   closed.length > 0 || open.length > 1
     ? openPortCommands[by](closed.length > 0 ? closed : open)
-    : `${openPortCommands[by](open)}; and so with the quorum port, the first one in the server lines`;
+    : `${openPortCommands[by](open)}; do the same for the quorum port, which is the first port in the server lines`;
 
 /** Returns the hint for hosts that were pinged. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
-    ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping: ${pluralForm(sids, "it is", "they are")} off, or ${pluralForm(sids, "has another address", "have other addresses")} by now. See ip addr there, and correct /etc/hosts.`
-    : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group turns the connection away: open the election and the quorum port there (${openPortsFix(open)}).`;
+    ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
+    : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)} (${openPortsFix(open)}).`;
 
 /** Returns the hint for hosts whose firewalls are off. */
 export const noFirewallHint = (sids: readonly number[]) =>
-  `The firewall of ${servers(sids)} is off, so it is something else: see that the ${pluralForm(sids, "machine is", "machines are")} up and ${pluralForm(sids, "answers", "answer")} a ping, that the address in that line is ${pluralForm(sids, "its own", "their own")} (/etc/hosts), and what stands between (security group, network of the virtual machines).`;
+  `The firewall of ${servers(sids)} is off, so the cause is elsewhere. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network in between (security groups, virtual machine networks).`;
 
 /** Returns the hint for a running host with no route, which is how firewalld rejects connections. */
 export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
   unwalled
     ? noFirewallHint(sids)
-    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If ping gets an answer, a firewall there turns the connection away: open the election and the quorum port (${openPortsFix(open)}).`;
+    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If ping gets an answer, a firewall probably blocks the connection: open the election and quorum ports (${openPortsFix(open)}).`;
 
 /** "S1, S2 and zk3", "a machine" */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
@@ -132,57 +138,59 @@ export function serversAndHosts(sids: readonly number[], hosts: readonly string[
   return all.length === 0 ? "a machine" : list(all);
 }
 
+/** The fix for each reason why a server aborts its startup. */
 export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   sources:
-    "Install the package that has the program: its name ends in -bin.tar.gz, that of Kafka begins with kafka_2. The other one has the sources alone.",
-  "old-java": "Start it with a newer Java: set JAVA_HOME, and see java -version.",
-  "no-java": "Install Java, or set JAVA_HOME to the folder of the one that there is.",
-  jars: "Jars of another version are on its class path, or some are missing: unpack the whole release (apache-zookeeper-VERSION-bin.tar.gz) into an empty folder, or use the official image.",
-  kdc: "The Kerberos server does not answer: start it, open its port 88 for UDP and TCP, or correct its address (kdc) in krb5.conf.",
-  jaas: "Check that section of its JAAS file (java.security.auth.login.config), Server for clients, QuorumServer and QuorumLearner between servers: module, user and password, or keytab and principal.",
+    "Install the binary package, not the source package. Its name ends in -bin.tar.gz (for Kafka, it starts with kafka_2).",
+  "old-java": "Start the server with a newer Java: set JAVA_HOME, and check with java -version.",
+  "no-java": "Install Java, or set JAVA_HOME to the folder of the installed Java.",
+  jars: "The class path probably lacks some jars, or has jars of another version. Unpack the whole release (apache-zookeeper-VERSION-bin.tar.gz) into an empty folder, or use the official image.",
+  kdc: "The Kerberos server does not respond. Check that it is running, that its port 88 is open for UDP and TCP, and that its address (kdc) in krb5.conf is correct.",
+  jaas: "Check the module and the credentials (user and password, or keytab and principal) in the JAAS file (java.security.auth.login.config). The section Server is for clients; QuorumServer and QuorumLearner are for connections between servers.",
   cgroups:
-    "Its Java is too old for the cgroups of that machine: use an image with a newer one. Until then set JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport.",
+    "This Java is too old for the cgroups of the host. Use an image with a newer Java. As a workaround, set JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport.",
   option:
-    "Correct that option among those for its JVM (SERVER_JVMFLAGS, JVMFLAGS, conf/java.env, KAFKA_OPTS), or take it out: this version of Java does not take it.",
-  agent: "Correct the path of that agent (-javaagent) in the options for its JVM, or take it out.",
+    "This version of Java rejects that option. Correct or remove the option (in SERVER_JVMFLAGS, JVMFLAGS, conf/java.env or KAFKA_OPTS).",
+  agent: "Correct the path of the agent (-javaagent) in the JVM options, or remove that option.",
   "agent-port":
-    "Give JMX or the agent (-javaagent) another port, or none: something else has it, maybe a server that runs already.",
-  cpu: "Use an image for the CPU of that machine (arm64 or amd64): a newer one, or docker pull --platform.",
-  shell: "Start the script by itself or with bash, not with sh: it is written for bash.",
+    "The port of JMX or of the agent (-javaagent) is in use. Check whether a server is already running. If not, choose another port, or remove the port setting.",
+  cpu: "Use an image that is built for the CPU of the host (arm64 or amd64). Choose a newer tag, or use docker pull --platform.",
+  shell: "The script needs bash. Run the script directly or with bash, not with sh.",
   script:
-    "Save the script with line ends of Linux (LF, not CRLF) and build the image anew, or correct the path of the command.",
-  ordinal: "Run it as a StatefulSet: its id comes from the number at the end of the name of its pod.",
+    "Save the script with Unix line endings (LF, not CRLF) and rebuild the image, or correct the path of the command.",
+  ordinal: "Run the servers as a StatefulSet. The server id comes from the number at the end of the pod name.",
   arguments:
-    "Start it with the path of zoo.cfg alone: of several arguments it takes the first for a port. On Windows that is zkServer.cmd with nothing behind it; only zkServer.sh knows start.",
+    "Pass only the path of zoo.cfg. With several arguments, ZooKeeper reads the first as a port. On Windows, run zkServer.cmd without arguments: only zkServer.sh accepts start.",
   running:
-    "See whether that process is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start again.",
+    "Check whether that process is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
   variable:
-    "Set the variable that it names for that container: environment in a compose file or pod, -e NAME=VALUE with docker run.",
+    "Set the named variable for the container: under environment in a compose file, under env in a pod, or with docker run -e NAME=VALUE.",
   netty:
-    "Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg, or take secureClientPort out of it.",
+    "Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg, or remove secureClientPort from zoo.cfg.",
   program:
-    "The folder of that path is not there, or has another version in it: start script and image do not fit each other. Take an image with a tag of its own in place of latest, and pull it anew; by hand, correct the path.",
-  missing: "Make the folder that it names (mkdir -p), and give it to the user that runs ZooKeeper.",
+    "The start script probably does not match the image: that folder is missing or holds another version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
+  missing: "Create the named folder (mkdir -p), and make the user that runs ZooKeeper its owner.",
   quotes:
-    "Set JAVA_HOME without quotes, and to a path without brackets, such as C:\\PROGRA~2\\Java\\jre8 for C:\\Program Files (x86).",
+    "Set JAVA_HOME without quotes, to a path without parentheses. For example, write C:\\PROGRA~2\\Java\\jre8 for a Java in C:\\Program Files (x86).",
   output:
-    "See the end of its output (logs/zookeeper-*.out, or zookeeper.out): the reason stands there. Give that file, too.",
-  daemon: "Mend what Docker names: a path to be mounted, a command, a network, a port; then start the container again.",
+    "Look for the reason at the end of the console output (logs/zookeeper-*.out or zookeeper.out), or pass that file to diagnose too.",
+  daemon:
+    "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
   "name-taken":
-    "Start the container that there is (docker start). To replace the container, first copy its dataDir and dataLogDir to a safe place (docker cp), then remove the container (docker rm).",
+    "Start the existing container (docker start). To replace the container, first copy its dataDir and dataLogDir to a safe place (docker cp), then remove the container (docker rm).",
   supervisor:
-    "Mend the unit of systemd: Type=forking with PIDFile= as zkServer.sh start writes it (zookeeper_server.pid in dataDir), or Type=simple with zkServer.sh start-foreground.",
-  "own-name": "Write its own host name into /etc/hosts, with the address of that machine.",
+    "Correct the systemd unit. Use Type=forking with PIDFile= set to the file that zkServer.sh start writes (zookeeper_server.pid in dataDir), or use Type=simple with zkServer.sh start-foreground.",
+  "own-name": "Add the host's own name and address to /etc/hosts.",
   "large-id":
-    "Give it a smaller id, in its myid file and in server.N on all servers; or take zookeeper.extendedTypesEnabled away where nobody needs nodes with a TTL.",
+    "Give the server a smaller id, in its myid file and in the server.N lines on all servers. If you do not need TTL nodes, you can remove zookeeper.extendedTypesEnabled instead.",
   authority:
-    "None of the CA certificates that its pod has signed its own: see in the log of the operator whether it renews them (with Strimzi the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes belong together).",
-  other: "Mend what that line names, then start it again.",
+    "The server's certificate is not signed by any CA certificate in its pod. Check in the operator's log whether the certificates are being renewed. With Strimzi, the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes must match.",
+  other: "Correct the problem that the quoted line names, then start the server again.",
 };
 
 /** Where to find the log of a server that each supervisor starts. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
-  Exhibitor: "zookeeper.out, in the folder of ZooKeeper or from which Exhibitor was started",
+  Exhibitor: "zookeeper.out, in the ZooKeeper folder or in the folder where Exhibitor was started",
   Supervisor: "supervisorctl tail -100000 zookeeper",
-  Monit: "zookeeper*.out or *.log in its folder of logs",
+  Monit: "zookeeper*.out or *.log in the log folder of ZooKeeper",
 };

@@ -1,4 +1,4 @@
-/** Several containers that are started from one description. */
+/** Simplified Chinese phrases for replicas: several containers that start from one definition. */
 import type { Scaled } from "../../../deployment/compose.ts";
 import type { Setup } from "../../../deployment/images.ts";
 import { listFor } from "../shared/containers.ts";
@@ -7,7 +7,7 @@ export function copiesOf({ as, name }: Scaled): string {
   return `${name} 的各个${as === "service" ? "容器" : " Pod "}`;
 }
 
-/** How each of several that are started from one description gets an id of its own, by the variables of its image. */
+/** Explains how to give each replica its own server id, with the variables of its image. */
 export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
     return `这个镜像只能单机运行，要换用支持集群的镜像，例如 zookeeper:3.9。${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;

@@ -43,40 +43,44 @@ const findings: Messages = {
   ...topologyMessages,
 };
 
-/** Everything a diagnosis says, in English. The other languages have the same keys. */
+/** All English messages of a diagnosis. The other languages have the same keys. */
 export const texts = {
   findings,
-  /** A sentence about a server of which no id is known: it has "S-1" for it. `isFirst`: it is the first of three. */
+  /**
+   * Replaces "S-1", the placeholder for a server whose id is unknown.
+   *
+   * @param isFirst whether the text is the heading of the finding, which introduces the server
+   */
   nameless: (text: string, isFirst: boolean) =>
     text
-      .replace(/^(?:Servers? )?S-1\b/, isFirst ? "A server" : "It")
-      .replace(/^Leader S-1\b/, "A leader")
+      .replace(/^(?:Servers? )?S-1\b/, isFirst ? "A server" : "The server")
+      .replace(/^Leader S-1\b/, isFirst ? "A leader" : "The leader")
+      .replace(/(?<=\. )S-1\b/g, "The server")
       .replace(/\bleader S-1\b/gi, "the leader")
       .replace(/\bserver\.-1\b/g, "server.N")
       .replace(/\bS-1\b/g, "the server"),
-  /** Of what kept a server from its start, where it has started since. */
-  past: { what: inPast, effect: servedAfterRestart, cure: "None is needed: it was mended." },
-  /** Of what passed by itself. */
+  /** Messages for a problem that was corrected before the logs end. */
+  past: { what: inPast, effect: servedAfterRestart, cure: "None needed. The problem is already resolved." },
+  /** Messages for a problem that ended without a visible correction, and so may return. */
   over: {
     effect: (sids: readonly number[]) =>
-      `That is over: in the end ${sids.length === 0 ? "all" : servers(sids)} ${pluralForm(sids, "serves", "serve")}.`,
-    cure: (text: string) => `If it comes again: ${text}`,
+      `The problem has ended. ${sids.length === 0 ? "The servers are" : `${servers(sids)} ${pluralForm(sids, "is", "are")}`} serving at the end of the logs.`,
+    cure: (text: string) => `If the problem returns: ${text}`,
   },
   effect: (text: string) => `Effect: ${text}`,
-  cure: (text: string) => `Cure: ${text}`,
+  cure: (text: string) => `Fix: ${text}`,
   notes: "Notes",
-  /** How bad it is, and when it was seen; "" where that is not known. */
-  /** How bad it is, when it was seen, and who else has the same. */
+  /** The severity, when the problem was seen ("" if unknown), and the other servers that have the same problem. */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {
     const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
     return others.length === 0
       ? weight
       : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same`;
   },
-  /** When a line came first and last, and how often. */
+  /** The first and last time of a log message, and its count. */
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `first ${from}, last ${to}, ${count} times`,
-  /** The closing line, or the only one; null where it is not known whether there are problems. */
+  /** The summary line. `problems` is null if the diagnosis is inconclusive. */
   looked: (
     problems: number | null,
     { logs, configs, myids, answers, dataFiles, servers: sids, elections }: Diagnosis["looked"],
@@ -85,47 +89,50 @@ export const texts = {
       ...(logs > 0 ? [`${plural(logs, "log")}${sids.length > 0 ? ` of ${plural(sids.length, "server")}` : ""}`] : []),
       ...(configs > 0 ? [plural(configs, "configuration")] : []),
       ...(myids > 0 ? [plural(myids, "myid file")] : []),
-      ...(answers > 0 ? [plural(answers, "answer")] : []),
+      ...(answers > 0 ? [plural(answers, "status output")] : []),
       ...(dataFiles > 0 ? [plural(dataFiles, "data file")] : []),
     ];
     const what = problems === 0 ? "No problem" : plural(problems ?? 0, "problem");
-    return `${problems === null ? "Looked at" : `${what} found in`} ${list(parts)}${elections > 0 ? ` (${plural(elections, "election")})` : ""}.`;
+    return `${problems === null ? "Checked" : `${what} found in`} ${list(parts) || "the input"}${elections > 0 ? ` (${plural(elections, "election")})` : ""}.`;
   },
-  /** Where logs of several were given, the first line; and the title of each. */
+  /** The first line of a report about several ensembles. */
   ensembles: (names: readonly string[]) =>
-    `These are logs of ${names.length} ensembles, and each is told by itself: ${list(names)}.`,
+    `These logs are from ${names.length} ensembles, which are diagnosed separately: ${list(names)}.`,
   ensemble: (name: string) => `Ensemble ${name}`,
-  undecided: (why: string) => `Not decided: ${why}`,
-  /** Between two sentences. */
+  undecided: (why: string) => `Inconclusive: ${why}`,
+  /** The separator between two sentences. */
   space: " ",
-  /** Who serves, and of whom nothing is known. */
-  service: ({ leader, elected, isSeen, following, missing, missingSince, unlogged }: Leadership) => {
-    const follow =
-      following.length === 0 ? "" : `, ${servers(following)} ${pluralForm(following, "follows", "follow")}`;
-    const gone =
-      missingSince === null
-        ? `${pluralForm(missing, "is", "are")} missing`
-        : `${pluralForm(missing, "has", "have")} been gone since ${timeOf(missingSince)}`;
-    const away = missing.length === 0 ? "" : `; ${servers(missing)} ${gone}`;
-    const led =
-      leader === null
-        ? elected === null
-          ? isSeen
-            ? "By their own answers one server leads, and the others follow."
-            : "As the logs end, nobody is shown to lead with a quorum."
-          : `As the logs end, S${elected} is elected, but no quorum is shown to follow it.`
-        : `${isSeen ? "As the logs end" : "By its own log"}, S${leader} leads${follow}${away}.`;
-    const unseen = unlogged.length === 0 ? "" : `There is no log of ${servers(unlogged)}.`;
-    return [led, unseen].filter(Boolean).join(" ");
+  /** Names the leader, the followers, the missing servers and the servers without a log. */
+  service: (service: Leadership) => {
+    const { unlogged } = service;
+    return `${describeLeader(service)}${unlogged.length === 0 ? "" : ` There is no log of ${servers(unlogged)}.`}`;
   },
-  /** Why nothing can be said for sure, and how to get what is missing. */
+  /** Explains why the diagnosis is inconclusive, and how to get the missing evidence. */
   doubt: (doubt: Doubt, service: Leadership) => doubtText(doubt, service),
-  /** Many changes as one line. */
+  /** Summarizes many leader changes in one line. */
   changes: (count: number, from: string, to: string, longestMs: number) =>
-    `The leader changed ${count} times, from ${from} to ${to}${longestMs === 0 ? "" : `; service was gone for up to ${duration(longestMs)}`}. --json has them all.`,
+    `The leader changed ${count} times, from ${from} to ${to}.${longestMs === 0 ? "" : ` The longest outage lasted ${duration(longestMs)}.`} Use --json to list every change.`,
   change: (at: string, { leader, before, recoveryMs }: LeaderChange) =>
     `${at}  ${before === null ? `S${leader} was elected` : before === leader ? `S${leader} was elected again` : `the leader changed to S${leader}`}${recoveryMs === null ? "" : `; service was back after ${recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs)}`}.`,
 };
 
-/** What a language must provide to tell a diagnosis. */
+function describeLeader({ leader, elected, isSeen, following, missing, missingSince }: Leadership): string {
+  if (leader === null) {
+    if (elected !== null)
+      return `S${elected} was elected, but these logs do not show that a quorum follows S${elected}.`;
+    return isSeen
+      ? "The status output shows one leader, and the other servers follow."
+      : "These logs do not show a leader with a quorum.";
+  }
+  const source = isSeen ? "At the end of the logs" : "According to its own log";
+  const follow =
+    following.length === 0 ? "" : ` and ${servers(following)} ${pluralForm(following, "follows", "follow")}`;
+  const absence =
+    missingSince === null
+      ? `${pluralForm(missing, "is", "are")} missing`
+      : `${pluralForm(missing, "has", "have")} been missing since ${timeOf(missingSince)}`;
+  return `${source}, S${leader} leads${follow}.${missing.length === 0 ? "" : ` ${servers(missing)} ${absence}.`}`;
+}
+
+/** The messages that a language must provide for a diagnosis. */
 export type DiagnoseMessages = typeof texts;

@@ -1,120 +1,120 @@
-/** Why it cannot be said whether all is well, and how to get what is missing. */
+/** English messages for an inconclusive diagnosis. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import { serverLogLocations, verb } from "../../phrases/en/common.ts";
 
-const whole =
-  "kubectl logs --tail=-1 POD (with -l alone kubectl gives the last 10 lines), docker compose logs --no-color, or the log files";
+const howToGetLogs =
+  "Use the log files, docker compose logs --no-color, or kubectl logs --tail=-1 POD (with -l, kubectl prints only the last 10 lines by default).";
 
-/** Two sentences: what is not known, and the way to it. */
+const checkStatusOrLogs = `Run zkServer.sh status on each server, or provide the server logs. ${howToGetLogs}`;
+
+/** Returns why the diagnosis is inconclusive, and how to get the missing evidence. */
 export function doubtText(
   doubt: Doubt,
   { leader, elected, following, unlogged }: Leadership,
 ): { why: string; get: string } {
   const others = unlogged.length === 0 ? "all servers" : servers(unlogged);
+  const hasLeader = leader === null ? "There is a leader" : `S${leader} leads`;
   switch (doubt.why) {
     case "few-lines":
       return {
-        why: `These look like the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log: nothing is wrong in them, but they do not show who leads.`,
-        get: `Give the whole logs: ${whole}.`,
+        why: `This looks like only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. The input shows no problem, but does not show who the leader is.`,
+        get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "excerpt":
       return {
-        why: `${elected === null ? "" : `S${elected} is elected. `}Nothing is wrong in these lines, but others are left out between them, which may tell more.`,
-        get: `Give the whole logs: ${whole}.`,
+        why: `${elected === null ? "" : `S${elected} was elected. `}These lines show no problem, but they are an excerpt. The omitted lines may show one.`,
+        get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "one-view":
-      if (following.length === 0) {
-        return {
-          why: `S${doubt.leader} leads, but loses its followers as its log ends.`,
-          get: `Give the logs of ${others}, too: ${whole}.`,
-        };
-      }
       return {
-        why: `${servers(following)} ${doubt.leader === null ? `${pluralForm(following, "has", "have")} a leader` : `${pluralForm(following, "follows", "follow")} S${doubt.leader}`}; whether a quorum does is not shown.`,
-        get: `Give the logs of ${others}, too: ${whole}.`,
+        why:
+          following.length === 0
+            ? `S${doubt.leader} leads, but is losing its followers at the end of its log.`
+            : `${servers(following)} ${pluralForm(following, "follows", "follow")} ${doubt.leader === null ? "a leader" : `S${doubt.leader}`}, but the input does not show whether that leader has a quorum.`,
+        get: `Also provide the logs of ${others}. ${howToGetLogs}`,
       };
     case "election":
       return {
         why:
           elected === null
-            ? "An election goes on, or has only just ended, as the logs end."
-            : `S${elected} is elected, and nothing is wrong up to there; the logs end before a quorum is shown to follow it.`,
-        get: `Give the logs of ${others} until now: ${whole}.`,
+            ? "The logs end during an election, or just after one."
+            : `S${elected} was elected without a problem, but the logs end before they show that a quorum follows S${elected}.`,
+        get: `Provide up-to-date logs of ${others}. ${howToGetLogs}`,
       };
     case "no-log":
       return {
-        why: "The server writes no log: it finds no configuration for one.",
-        get: "Put log4j.properties (up to 3.7) or logback.xml (from 3.8) of the release into the folder of zoo.cfg, start with zkServer.sh, and give the log that it writes then. Until then ask each server: echo srvr | nc HOST 2181.",
+        why: "The server writes no log, because it cannot find a logging configuration.",
+        get: "Copy log4j.properties (up to 3.7) or logback.xml (from 3.8) from the release into the folder of zoo.cfg. Start the server with zkServer.sh, and provide the new log. Meanwhile, check each server with echo srvr | nc HOST 2181.",
       };
     case "joining":
       return {
-        why: `${leader === null ? "There is a leader" : `S${leader} leads`}, and ${servers(doubt.sids)} still ${verb(doubt.sids, "looks", "look")} for one as the logs end.`,
-        get: `Ask ${servers(doubt.sids)} in a minute (zkServer.sh status), or give the rest of the logs: ${whole}.`,
+        why: `${hasLeader}, but ${servers(doubt.sids)} ${verb(doubt.sids, "is", "are")} still LOOKING at the end of the logs.`,
+        get: `Run zkServer.sh status on ${servers(doubt.sids)} in a minute, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "awaited":
       return {
-        why: `${leader === null ? "There is a leader" : `S${leader} leads`}, but the logs were cut off soon after the start, when ${servers(doubt.sids)} could not be reached yet.`,
-        get: `Ask ${servers(doubt.sids)} (zkServer.sh status), or give the rest of the logs: ${whole}.`,
+        why: `${hasLeader}, but the logs end soon after startup, when ${servers(doubt.sids)} could not be reached yet.`,
+        get: `Run zkServer.sh status on ${servers(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "served":
       return {
-        why: "The server runs: a client got a session from it at last. Whether it is one of several, and who leads, is not shown.",
-        get: "Ask it: zkServer.sh status, or echo srvr | nc HOST 2181.",
+        why: "The server is running: a client established a session. The input does not show whether the server is in an ensemble, or who the leader is.",
+        get: "Check the server with zkServer.sh status or echo srvr | nc HOST 2181.",
       };
     case "starting":
       return {
-        why: "The log ends while the server starts, and nothing is wrong up to there.",
-        get: `If more follows, give it, too: ${whole}. If nothing does for a minute, see what the server waits for (jstack PID): often a name server, a slow disk, or random numbers (-Djava.security.egd=file:/dev/./urandom).`,
+        why: "The log ends during startup, and shows no problem up to that point.",
+        get: `If the log continues, provide the rest. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. Common causes are DNS, a slow disk and a lack of entropy (try -Djava.security.egd=file:/dev/./urandom).`,
       };
     case "no-states":
       return {
-        why: "The logs do not say who leads: they have warnings alone, or begin later.",
-        get: `Ask each server (echo srvr | nc HOST 2181), or give whole logs of level INFO: ${whole}.`,
+        why: "These logs do not show who the leader is. They may contain only warnings, or start after the election.",
+        get: `Check each server with echo srvr | nc HOST 2181, or provide complete logs at level INFO. ${howToGetLogs}`,
       };
     case "times":
       return {
-        why: "The logs are of different times, and do not show together who led.",
-        get: `Give the logs of all servers from the same time: ${whole}.`,
+        why: "The logs cover different periods, so they cannot be combined to show who the leader was.",
+        get: `Provide the logs of all servers for the same period. ${howToGetLogs}`,
       };
     case "client":
       return {
-        why: "This is the log of a client: it shows whether servers answer, but not why they do not.",
-        get: `Give the logs of the ZooKeeper servers: ${whole}.`,
+        why: "This is a client log. It shows whether the servers respond, but not why a server fails.",
+        get: `Provide the logs of the ZooKeeper servers. ${howToGetLogs}`,
       };
     case "answers":
       return {
-        why: "There is nothing here but what is said of servers at one moment, and it shows no leader with a quorum.",
-        get: `Give the answers of all servers, or their logs: ${whole}.`,
+        why: "The input has only status output from one moment, and does not show a leader with a quorum.",
+        get: `Provide the status output or the logs of all servers. ${howToGetLogs}`,
       };
     case "machines":
       return {
         why:
           doubt.leader === null
-            ? "This shows the machines (processes, ports, firewalls), and nothing in it is wrong; who leads it does not show."
-            : `Nothing is wrong with these ports. ${doubt.leader} leads, since only a leader listens on the quorum port (2888); whether the others follow they do not show.`,
-        get: `Ask each server (zkServer.sh status), or give its log: ${whole}.`,
+            ? "The input describes only the hosts (processes, ports, firewalls). It shows no problem, but does not show who the leader is."
+            : `These ports show no problem. ${doubt.leader} leads, because only a leader listens on the quorum port (2888). The input does not show whether the other servers follow.`,
+        get: checkStatusOrLogs,
       };
     case "supervisor":
       return {
-        why: `This is the log of ${doubt.by}, which starts and watches ZooKeeper${doubt.serves ? ", and says that it serves" : ""}; who leads it does not show.`,
-        get: `Give ZooKeeper's own log (${serverLogLocations[doubt.by]}), or ask each server: echo srvr | nc HOST 2181.`,
+        why: `This is the log of ${doubt.by}, which starts and monitors ZooKeeper. It ${doubt.serves ? "reports that ZooKeeper is serving, but " : ""}does not show who the leader is.`,
+        get: `Provide ZooKeeper's own log (${serverLogLocations[doubt.by]}), or check each server with echo srvr | nc HOST 2181.`,
       };
     case "data":
       return {
-        why: "Nothing is wrong in these files of a data directory, but they do not show whether the servers run, or who leads.",
-        get: `Ask each server (zkServer.sh status), or give its log: ${whole}.`,
+        why: "These data directory files show no problem, but do not show whether the servers are running or who the leader is.",
+        get: checkStatusOrLogs,
       };
     case "unread":
       return {
-        why: `Nothing is wrong in the configuration, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not understood, and may say otherwise.`,
-        get: "Ask each server how it is (zkServer.sh status), or give its log.",
+        why: `The configuration shows no problem, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not recognized, and may show one.`,
+        get: "Run zkServer.sh status on each server, or provide the server logs.",
       };
     case "mixed":
       return {
-        why: `These are logs of ${doubt.groups.length} ensembles: ${list(doubt.groups.map(([first]) => `${first} …`))}.`,
-        get: `Diagnose each by itself: ${list(doubt.groups.map((files) => `zk-elect diagnose ${files.join(" ")}`))}.`,
+        why: `These logs are from ${doubt.groups.length} ensembles: ${list(doubt.groups.map(([first]) => `${first} …`))}.`,
+        get: `Diagnose each ensemble separately: ${list(doubt.groups.map((files) => `zk-elect diagnose ${files.join(" ")}`))}.`,
       };
   }
 }

@@ -41,13 +41,13 @@ const findings: Messages = {
   ...topologyMessages,
 };
 
-/** Everything a diagnosis says, in simplified Chinese. */
+/** All simplified Chinese messages of a diagnosis. */
 export const texts: DiagnoseMessages = {
   findings,
   nameless: (text, isFirst) =>
     text
       .replace(/Leader S-1\b/g, "Leader")
-      .replace(/^S-1(?: (?=\p{Script=Han}))?/u, isFirst ? "某台服务器" : "它")
+      .replace(/^S-1(?: (?=\p{Script=Han}))?/u, isFirst ? "某台服务器" : "这台服务器")
       .replace(/server\.-1\b/g, "server.N")
       .replace(/(?:(?<=\p{Script=Han}) )?S-1(?: (?=\p{Script=Han}))?/gu, "这台服务器"),
   past: {
@@ -56,15 +56,16 @@ export const texts: DiagnoseMessages = {
     cure: "无需处理：问题已经解决。",
   },
   over: {
-    effect: (sids) => `已经过去，最后${sids.length === 0 ? "各台服务器都" : ` ${servers(sids)} `}在提供服务。`,
+    effect: (sids) =>
+      `问题已经消失，日志结束时${sids.length === 0 ? "各台服务器都" : ` ${servers(sids)} `}在提供服务。`,
     cure: (text) => `如果再次出现：${text}`,
   },
   effect: (text) => `影响：${text}`,
-  cure: (text) => `处理：${text}`,
+  cure: (text) => `解决方法：${text}`,
   notes: "提示",
   weight: (severity, seen, others) => {
     const weight = [{ error: "错误", warning: "警告", note: "提示" }[severity], seen].filter(Boolean).join("，");
-    return others.length === 0 ? weight : `${weight}；${servers(others)} 也有`;
+    return others.length === 0 ? weight : `${weight}；${servers(others)} 也有同样的问题`;
   },
   seen: (from, to, count) => (count === 1 ? `时间 ${from}` : `首次 ${from}，末次 ${to}，共 ${count} 次`),
   looked: (problems, { logs, configs, myids, answers, dataFiles, servers: sids, elections }) => {
@@ -72,34 +73,34 @@ export const texts: DiagnoseMessages = {
       ...(logs > 0 ? [`${sids.length > 0 ? `${sids.length} 台服务器的 ` : ""}${logs} 份日志`] : []),
       ...(configs > 0 ? [`${configs} 份配置`] : []),
       ...(myids > 0 ? [`${myids} 个 myid 文件`] : []),
-      ...(answers > 0 ? [`${answers} 个应答`] : []),
+      ...(answers > 0 ? [`${answers} 份状态输出`] : []),
       ...(dataFiles > 0 ? [`${dataFiles} 个数据文件`] : []),
     ];
     const what = problems === 0 ? "没有发现问题" : `发现 ${problems} 个问题`;
-    if (problems === null) return `看过的有 ${list(parts)}。`;
-    return `在 ${list(parts)}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
+    if (problems === null) return parts.length === 0 ? "已检查输入。" : `已检查 ${list(parts)}。`;
+    return `在${parts.length === 0 ? "输入" : ` ${list(parts)}`}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
   },
-  ensembles: (names) => `这些日志来自 ${names.length} 个集群，下面分别说明：${list(names)}。`,
+  ensembles: (names) => `这些日志来自 ${names.length} 个集群，下面分别诊断：${list(names)}。`,
   ensemble: (name) => `集群 ${name}`,
   undecided: (why) => `无法判断：${why}`,
   space: "",
   service: ({ leader, elected, isSeen, following, missing, missingSince, unlogged }) => {
     const follow = following.length === 0 ? "" : `，${servers(following)} 跟随它`;
-    const gone = missingSince === null ? "不在其中" : `自 ${timeOf(missingSince)} 起已不在`;
+    const gone = missingSince === null ? "缺席" : `自 ${timeOf(missingSince)} 起缺席`;
     const away = missing.length === 0 ? "" : `；${servers(missing)} ${gone}`;
     const led =
       leader === null
         ? elected === null
           ? isSeen
-            ? "据服务器自己的应答，有一台是 Leader，其他的跟随它。"
-            : "日志结束时，看不出哪个 Leader 有过半的跟随者。"
+            ? "状态输出显示有一台 Leader，其他服务器都在跟随。"
+            : "从这些日志看不出有得到过半支持的 Leader。"
           : `日志结束时 S${elected} 已当选，但看不出有过半的服务器跟随它。`
-        : `${isSeen ? "日志结束时" : "从它自己的日志看"}，S${leader} 是 Leader${follow}${away}。`;
+        : `${isSeen ? "日志结束时" : "根据其自身的日志"}，S${leader} 是 Leader${follow}${away}。`;
     return `${led}${unlogged.length === 0 ? "" : `没有 ${servers(unlogged)} 的日志。`}`;
   },
   doubt: doubtText,
   changes: (count, from, to, longestMs) =>
-    `从 ${from} 到 ${to}，Leader 换了 ${count} 次${longestMs === 0 ? "" : `；服务最长中断 ${duration(longestMs)}`}。--json 列出全部。`,
+    `从 ${from} 到 ${to}，Leader 换了 ${count} 次${longestMs === 0 ? "" : `；服务最长中断 ${duration(longestMs)}`}。用 --json 可以列出每一次变更。`,
   change: (at, { leader, before: was, recoveryMs }) =>
     `${at}  ${was === null ? `S${leader} 当选` : was === leader ? `S${leader} 再次当选` : `Leader 变为 S${leader}`}${recoveryMs === null ? "" : `；${padBeforeChinese(recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs))}后恢复服务`}。`,
 };

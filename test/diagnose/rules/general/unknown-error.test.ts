@@ -161,6 +161,6 @@ test("a server that writes no log is not taken for one whose log is short", asyn
   const { code, out } = await run(["diagnose", "zookeeper.out"], { files: { "zookeeper.out": text } });
   expect([code, out.split("\n")[0]]).toEqual([
     4,
-    "Not decided: The server writes no log: it finds no configuration for one.",
+    "Inconclusive: The server writes no log, because it cannot find a logging",
   ]);
 });

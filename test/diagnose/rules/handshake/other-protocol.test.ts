@@ -97,5 +97,5 @@ test("a client that says no more than its surroundings and that it closed its se
   const says = (text: string) => `2026-11-22 10:00:00 | INFO | [main] | ${text} | org.apache.zookeeper.ZooKeeper\n`;
   const log = says("Client environment:os.name=Linux") + says("Session: 0x250e7a6128d0131 closed");
   const { code, out } = await run(["diagnose", "app.log"], { files: { "app.log": log } });
-  expect([code, out]).toEqual([4, expect.stringContaining("This is the log of a client")]);
+  expect([code, out]).toEqual([4, expect.stringContaining("This is a client log")]);
 });
