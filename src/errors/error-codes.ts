@@ -197,6 +197,7 @@ export type ErrorCode = Readonly<
   | ["leaderWeightless", sid: number]
   | ["leaderStarts", sid: number, by: MessagePart]
   | ["leaderDown", sid: number]
+  | ["allDown"]
   /** A step refers to the leader, but the input does not say which server that is. */
   | ["leaderUnsaid"]
   /** A sentence says that something happens to a number of servers, without naming them. */

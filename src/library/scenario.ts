@@ -50,6 +50,8 @@ export interface ClusterDescription {
   readonly protocol?: string;
   readonly epoch?: number;
   readonly leader?: number | null;
+  /** Servers that are down from the start. */
+  readonly down?: readonly number[];
   readonly committed?: ZxidText;
   readonly commitLogCount?: number;
   readonly release?: "3.8.0" | "3.8.5" | "3.9.3";

@@ -142,6 +142,7 @@ const problems: Samples<ErrorCode> = {
   leaderObserves: ["leaderObserves", 4],
   leaderWeightless: ["leaderWeightless", 4],
   leaderStarts: ["leaderStarts", 2, ["written", "--start"]],
+  allDown: ["allDown"],
   leaderDown: ["leaderDown", 3],
   unsettled: ["unsettled", 2_000_000, 12],
   electionTooLarge: ["electionTooLarge", 2000, 5_000_000],

@@ -10,6 +10,7 @@ const singleUseFlags = {
   epoch: "<epochs>",
   observers: "<sids>",
   leader: "<sid>",
+  down: "<sids>",
   start: "<sids>",
   partition: "<sides>",
   seed: "<n>",

@@ -42,6 +42,8 @@ export function formatNotice(notice: Notice, language: Language): string {
       return messages.bareHex(notice.zxid);
     case "redundant-start":
       return messages.startsTogether(notice.sids);
+    case "fail-without-leader":
+      return messages.failWithoutLeader(notice.sids);
     case "pod-order":
       return messages.pods[notice.order](notice.sids);
     case "servers-not-started":

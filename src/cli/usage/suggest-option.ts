@@ -9,7 +9,7 @@ import { quote } from "../../errors/quote.ts";
 import { builtinScenarios } from "../../scenario/importers/builtins.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 
-const scenarioOptions = `servers zxid epoch observers leader start fail restart pause resume partition heal write wipe latency loss seed`;
+const scenarioOptions = `servers zxid epoch observers leader down start fail restart pause resume partition heal write wipe latency loss seed`;
 const outputOptions = "format json output lang ascii no-color";
 
 /**
@@ -60,7 +60,7 @@ function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io:
 /** Patterns for the options that take a list, each with a pattern for one value. */
 const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
-    /^--(?:servers?|zxid|epoch|observers|start|fail|restart|pause|resume|wipe|partition)$/,
+    /^--(?:servers?|zxid|epoch|observers|down|start|fail|restart|pause|resume|wipe|partition)$/,
     /^(?:S?\d|0x)[\da-f:x,+/]*$/i,
   ],
   [/^--(?:protocols?|answers)$/, /^[a-z][a-z-]*,?$/i],

@@ -186,6 +186,7 @@ export const en: ErrorMessages = {
   restartDown: (sid, word = "restart") => `server ${sid} is down; use ${word}`,
   leaderObserves: (sid) => `server ${sid} is an observer and cannot lead`,
   leaderWeightless: (sid) => `server ${sid} has weight 0 and cannot lead`,
+  allDown: "all servers are down, so there is nothing to run; leave at least one server out of this list",
   leaderStarts: (sid, by) =>
     `server ${sid} is the initial leader, so it is already up, but ${formatPart(by)} starts it; remove ${formatPart(by)} or the leader`,
   unclearSentence: (found) =>

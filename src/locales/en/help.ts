@@ -72,6 +72,7 @@ export const en = {
     epoch: "currentEpoch of each server, or one for all",
     observers: "servers that do not vote: 4,5",
     leader: "the initial leader",
+    down: "servers that are down from the start: 3,5",
     start: "servers to start, in order; 1+2,3 starts 1 and 2 together",
     fail: "servers that crash together; repeat the option to crash them in turn",
     restart: "crashed servers to restart",

@@ -72,6 +72,9 @@ export const en = {
   /** Warns about a decimal zxid that looks like the hexadecimal suffix of a ZooKeeper data file name. */
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in log file names, write 0x${zxid}`,
+  /** Warns that `--fail` comes after an implicit first election. */
+  failWithoutLeader: (sids: readonly number[]) =>
+    `note: before --fail, all servers elect a leader, which makes their zxids equal; to skip that election, use --down ${sids.join(",")} instead, or add --leader SID`,
   /** Warns that a single `start` step starts all its servers at the same time. */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,

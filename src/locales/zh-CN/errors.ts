@@ -181,6 +181,7 @@ export const zhCN: ErrorMessages = {
     `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,
   leaderObserves: (sid) => `服务器 ${sid} 是观察者，不能当 Leader`,
   leaderWeightless: (sid) => `服务器 ${sid} 的权重为 0，不能当 Leader`,
+  allDown: "所有服务器都已宕机，无法运行；请至少从列表中去掉一台",
   leaderStarts: (sid, by) =>
     `服务器 ${sid} 在第一个步骤之前已是 Leader，${padBeforeChinese(formatPart(by))}却又启动它；请去掉${padWithinChinese(formatPart(by))}或 Leader`,
   unclearSentence: (found) =>

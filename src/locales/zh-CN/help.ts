@@ -59,6 +59,7 @@ export const zhCN: HelpMessages = {
     epoch: "每台服务器的 currentEpoch，只写一个则全部相同",
     observers: "哪些服务器没有投票权：4,5",
     leader: "起初的 Leader",
+    down: "一开始就已宕机的服务器：3,5",
     start: "依次启动哪些服务器；1+2,3 表示 1 和 2 一起启动",
     fail: "哪些服务器同时宕机；重复使用表示依次宕机",
     restart: "哪些宕机的服务器重新启动",

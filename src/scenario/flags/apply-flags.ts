@@ -49,6 +49,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const data: Data = { ...written };
   // Other zxids are another history, of which the file does not say what is committed.
   if (values.zxid) delete data.committed;
+  if (values.down) data.down = values.down;
   if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
   const entries = chooseServers(written.servers, values.servers);
   const faults: LocatedError[] = [...(base?.faults ?? [])];
@@ -101,8 +102,8 @@ function setPods(data: Data, pods: PodOrder | undefined, off: readonly unknown[]
   return steps;
 }
 
-function changesOutcome({ servers, zxid, epoch, observers, leader, steps, loss }: FlagValues): boolean {
-  return [servers, zxid, epoch, observers, leader, steps, loss].some((value) => value !== undefined);
+function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, loss }: FlagValues): boolean {
+  return [servers, zxid, epoch, observers, leader, down, steps, loss].some((value) => value !== undefined);
 }
 
 /** The servers that the flag names, as the file has them or new; those of the file when there is no flag. */
@@ -191,7 +192,8 @@ function setInitialLeader(
   // Where the network is split before anything else happens, the servers start cut off from each other.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
-    const starts = down.length > 0 ? down : [{ start: sidsIn(data.servers) }];
+    const starts =
+      down.length > 0 ? down : [{ start: sidsIn(data.servers).filter((sid) => ![data.down].flat().includes(sid)) }];
     steps.splice(1, 0, ...starts.map((step) => ({ flag: "partition", step }) as const));
   }
   const before = steps.some(({ step }) => "start" in step) ? [] : down;
@@ -263,7 +265,7 @@ function flagPlace(
     case "network":
       return index === "latency" || index === "loss" || index === "seed" ? flag(index) : undefined;
     default:
-      return field === "leader" ? flag(field) : undefined;
+      return field === "leader" || field === "down" ? flag(field) : undefined;
   }
 
   function serverPlace(): InputLocation | undefined {

@@ -31,6 +31,8 @@ export interface ScenarioFlags {
   observers?: string | undefined;
   /** The sid of the leader before the first step. */
   leader?: string | undefined;
+  /** Servers that are down from the start: `3,5`. */
+  down?: string | undefined;
   /** In the order in which they were given. */
   steps?: readonly StepFlag[] | undefined;
   seed?: string | undefined;
@@ -54,6 +56,7 @@ export interface FlagValues {
   epoch?: number[];
   observers?: number[];
   leader?: number;
+  down?: number[];
   steps?: StepValue[];
   seed?: number;
   latency?: number | number[];
@@ -73,6 +76,7 @@ const forms: Readonly<Record<SingleFlag | StepFlag["flag"], Form>> = {
   zxid: { pattern: new RegExp(`^${zxidItem}(,${zxidItem})*$`, "u"), expected: ["zxidForAll"] },
   epoch: { pattern: /^\d+(,\d+)*$/, expected: ["epochForAll"] },
   observers: together,
+  down: together,
   leader: { pattern: /^\d+$/, expected: ["anySid"] },
   start: { pattern: /^\d+([+,]\d+)*$/, expected: ["startOrder"] },
   ...{ fail: together, restart: together, pause: together, resume: together, wipe: together },
@@ -85,7 +89,7 @@ const forms: Readonly<Record<SingleFlag | StepFlag["flag"], Form>> = {
 };
 
 /** Flags whose values are server ids, which may be written as servers are named: `S3`, `zk3`. */
-const ofSids: readonly string[] = ["servers", "observers", "leader", ...stepFlags];
+const ofSids: readonly string[] = ["servers", "observers", "leader", "down", ...stepFlags];
 
 /** @throws {InputError} naming each flag that is malformed, as `--zxid` */
 export function parseFlags(flags: ScenarioFlags): FlagValues {
@@ -105,6 +109,7 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
     ...parse("epoch", integers),
     ...parse("observers", integers),
     ...parse("leader", Number),
+    ...parse("down", integers),
     ...parse("seed", Number),
     ...parse("latency", (text) => (text.includes("-") ? integers(text) : Number(text))),
     ...parse("loss", Number),

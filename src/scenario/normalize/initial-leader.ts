@@ -6,7 +6,7 @@ import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
-import type { ServerCondition } from "./step-preconditions.ts";
+import { checkNamed, type ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
@@ -20,21 +20,49 @@ function starts(steps: readonly Step[]): Map<number, number> {
   return first;
 }
 
-/** There is no leader and no step starts anybody: then everybody starts first, in this step. */
-export function implicitStartSteps(leader: number | null, servers: readonly Server[], steps: readonly Step[]): Step[] {
-  if (leader !== null || starts(steps).size > 0) return [];
-  return [{ action: { kind: "start", sids: servers.map((server) => server.sid) } }];
+/** Who leads and who is down before the first step, and the steps as the user wrote them. */
+export interface Opening {
+  readonly leader: number | null;
+  readonly down: readonly number[];
+  readonly servers: readonly Server[];
+  readonly steps: readonly Step[];
 }
 
-/** The condition of each server, in sid order, when the first step of `steps` as the user wrote them begins. */
-export function initialConditions(
-  leader: number | null,
-  servers: readonly Server[],
-  steps: readonly Step[],
-): Map<number, ServerCondition> {
+/** Returns whether the servers start by themselves: there is no leader, and steps start at most servers that are down. */
+function startsImplicitly({ leader, down, steps }: Opening): boolean {
+  return leader === null && [...starts(steps).keys()].every((sid) => down.includes(sid));
+}
+
+/**
+ * Returns the step that comes before the written ones, if any. With a leader, the servers that are down fail. Without
+ * one, the other servers start together, unless the written steps start them.
+ */
+export function implicitFirstSteps(opening: Opening): Step[] {
+  const { leader, down, servers } = opening;
+  if (leader !== null) return down.length === 0 ? [] : [{ action: { kind: "fail", sids: [...down] } }];
+  const sids = servers.map(({ sid }) => sid).filter((sid) => !down.includes(sid));
+  return startsImplicitly(opening) ? [{ action: { kind: "start", sids } }] : [];
+}
+
+/** Returns the condition of each server, in sid order, when the first written step begins. */
+export function initialConditions(opening: Opening): Map<number, ServerCondition> {
+  const { leader, down, servers, steps } = opening;
   const started = starts(steps);
-  const others: ServerCondition = leader !== null || started.size === 0 ? "up" : "absent";
-  return new Map(servers.map(({ sid }) => [sid, started.has(sid) ? "absent" : others]));
+  const others: ServerCondition = leader !== null || startsImplicitly(opening) ? "up" : "absent";
+  const conditionOf = (sid: number): ServerCondition => {
+    if (down.includes(sid)) return leader === null ? "absent" : "down";
+    return started.has(sid) ? "absent" : others;
+  };
+  return new Map(servers.map(({ sid }) => [sid, conditionOf(sid)]));
+}
+
+/** Checks that `down` names servers of the cluster, each once, and that it leaves a server to start. */
+export function checkDownServers(opening: Opening, report: Report): void {
+  const { down, servers } = opening;
+  checkNamed(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);
+  if (startsImplicitly(opening) && servers.every(({ sid }) => down.includes(sid))) {
+    report({ path: ["down"], fault: ["allDown"] });
+  }
 }
 
 /**

@@ -10,7 +10,13 @@ import { type Description, describeLocation, type ValidationIssue } from "../mod
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { checkShape } from "../schema/check-shape.ts";
 import { rewriteFlagErrors } from "./flag-errors.ts";
-import { checkExpectedLeader, checkInitialLeader, implicitStartSteps, initialConditions } from "./initial-leader.ts";
+import {
+  checkDownServers,
+  checkExpectedLeader,
+  checkInitialLeader,
+  implicitFirstSteps,
+  initialConditions,
+} from "./initial-leader.ts";
 import { normalizeNetwork, normalizeTiming } from "./network.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
 import { checkCommitted } from "./server-history.ts";
@@ -65,10 +71,11 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   if (whole("servers", "steps")) checkWriteTargets(steps, servers, report);
   if (whole("steps")) checkCrashPoints(steps, report);
   if (whole("servers")) checkCuts(data.steps ?? [], servers, report);
-  const before = initialConditions(leader, servers, steps);
-  if (whole("servers", "leader", "steps")) {
+  const opening = { leader, down: data.down ?? [], servers, steps };
+  if (whole("servers", "leader", "down", "steps")) {
+    checkDownServers(opening, report);
     if (leader !== null) checkInitialLeader(leader, servers, steps, called, report);
-    const conditions = checkStepPreconditions(before, steps, parts, report);
+    const conditions = checkStepPreconditions(initialConditions(opening), steps, parts, report);
     const expected = whole("expect") ? data.expect?.leader : null;
     if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
   }
@@ -89,7 +96,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
     commitLogCount: data.commitLogCount ?? defaultCommitLogCount,
     ...(data.release !== undefined && data.release !== defaultRelease && { release: data.release }),
     until: data.until ?? "established",
-    steps: [...implicitStartSteps(leader, servers, steps), ...completePartitions(steps, servers)],
+    steps: [...implicitFirstSteps(opening), ...completePartitions(steps, servers)],
     network,
     timing,
     ...(data.expect && { expect: { leader: data.expect.leader } }),

@@ -75,7 +75,7 @@ export function checkStepPreconditions(
 }
 
 /** Those of `sids` that exist, once each, with their paths. */
-function checkNamed(
+export function checkNamed(
   path: Path,
   sids: readonly number[],
   known: ReadonlyMap<number, unknown>,

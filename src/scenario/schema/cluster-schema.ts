@@ -162,6 +162,10 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
       servers: required(servers, "The configured servers"),
       epoch: optional(epoch, "Default for every server's epoch"),
       leader: optional(leader, "In office before the first step, every server up but those that a start step names"),
+      down: optional(
+        listSchema(sid, ["sids", "[3, 5]"], maxServers, 0),
+        "Servers that are down from the start. They count towards the size of the quorum, but do not vote",
+      ),
       committed: optional(
         zxid,
         "Last zxid committed before the first step; default: with a leader in office, what a quorum has logged",

@@ -3,6 +3,7 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { findNotice, type ImportNotice } from "../model/notice.ts";
 import { findAssumedZxids } from "../normalize/default-zxids.ts";
+import { findFailWithoutLeader } from "./fail-without-leader.ts";
 import { findFollowersAhead } from "./follower-ahead.ts";
 import { findMissingHexPrefix } from "./missing-hex-prefix.ts";
 import { findMissingServers } from "./missing-servers.ts";
@@ -21,6 +22,7 @@ export type ScenarioNotice =
   | ({ readonly kind: "missing-servers" } & Found<typeof findMissingServers>)
   | { readonly kind: "missing-hex-prefix"; readonly zxid: string }
   | { readonly kind: "redundant-start"; readonly sids: readonly number[] }
+  | { readonly kind: "fail-without-leader"; readonly sids: readonly number[] }
   | { readonly kind: "pod-order"; readonly order: PodOrder; readonly sids: readonly number[] }
   | { readonly kind: "servers-not-started"; readonly sids: readonly number[] }
   | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
@@ -38,6 +40,7 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
   const missing = findMissingServers(description, cluster);
   const bareZxid = findMissingHexPrefix(data);
   const startedTogether = findRedundantStart(description, cluster);
+  const failing = isZooKeeper && findFailWithoutLeader(description, cluster);
   const external = findNotice(notices, "external-servers");
   const pairs = detectSidsAsEpochs(data);
   const candidates: (ScenarioNotice | false | undefined)[] = [
@@ -55,6 +58,7 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
     missing && { ...missing, kind: "missing-servers" },
     bareZxid !== undefined && { kind: "missing-hex-prefix", zxid: bareZxid },
     startedTogether && { kind: "redundant-start", sids: startedTogether },
+    failing && { kind: "fail-without-leader", sids: failing },
     pods && { kind: "pod-order", order: pods, sids: sidsExcept(off) },
     off.length > 0 && { kind: "servers-not-started", sids: off },
     external && { ...external, local: sidsExcept(external.sids) },
