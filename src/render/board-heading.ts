@@ -2,9 +2,6 @@ import type { BoardMessages } from "../locales/en/board.ts";
 import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./blocks.ts";
 
-/** A board with more rows repeats its result at the end, because the headline may have scrolled out of view. */
-export const maxRowsWithoutRepeat = 12;
-
 interface Heading {
   /** The scenario's title, or what happened. */
   readonly subject: string | undefined;

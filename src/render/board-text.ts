@@ -13,7 +13,7 @@ import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./width.ts";
 type TextStyle = Pick<Style, "chalk" | "width">;
 
 /** A label longer than this is broken, so that the columns stay near. */
-const widestLabel = 26;
+const widestLabel = 30;
 const narrowestLabel = 12;
 /** Before a cell: a blank, and the place of the `*`. */
 const margin = 2;
@@ -35,14 +35,17 @@ interface Candidate {
  */
 export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
   const whole = dropShortOnlyRows(board);
-  const { short, shortest } = board.legends ?? {};
+  const { tight, narrow, short, shortest } = board.legends ?? {};
   // Who shares a column shows that it votes for itself, and no numbers: these have rows of their own.
   const neighbours = mergeEqualColumns(board, join, true);
   const alike = mergeEqualColumns(board, join, false);
   const shared = mergeEqualColumns(whole, join, false);
+  // The first candidates keep every vote whole.
+  const complete = [...nearer(whole), ...nearer(shortenCells(whole, "tight"), tight)];
+  const best = shortestOf(complete, style);
+  if (best) return best;
   const candidates: Candidate[] = [
-    ...nearer(whole),
-    ...nearer(shortenCells(whole, "tight")),
+    ...(narrow === undefined ? [] : nearer(shortenCells(whole, "narrow"), narrow)),
     ...nearer(shortenCells(board, "short"), short),
     { board: neighbours, gap: margin },
     { board: shortenCells(neighbours, "short"), gap: margin, legend: short },
@@ -70,6 +73,17 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
     from = to;
   }
   return parts.flat();
+}
+
+/** Draws the candidate that fits and needs the fewest lines. Abbreviated cells must save more than a line or two. */
+function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[] | undefined {
+  let best: { readonly lines: string[]; readonly cost: number } | undefined;
+  for (const candidate of candidates.filter((one) => leastWidth(one) <= style.width)) {
+    const drawn = lines(candidate, style);
+    const cost = drawn.length + (candidate.board === candidates[0]?.board ? 0 : 2);
+    if (!best || cost < best.cost) best = { lines: drawn, cost };
+  }
+  return best?.lines;
 }
 
 /** That board, and where its cells are still told apart, with its columns nearer to each other. */
@@ -131,7 +145,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
   const { board, gap, legend } = candidate;
   const widths = columnWidths(candidate);
   // If a single column is too wide for the line, the line overflows and the labels stay readable.
-  const labels = Math.min(labelWidth(board), Math.max(narrowestLabel, width - bodyWidth(candidate)));
+  const labels = Math.min(labelWidth(board) + margin - gap, Math.max(narrowestLabel, width - bodyWidth(candidate)));
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
   const blanks = " ".repeat(gap);
   const heads = headLines(candidate);
@@ -144,7 +158,10 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
     // Without a margin, the `*` of the first column would touch the label.
-    const [first = "", ...rest] = wrapLabel(row.label, labels - indent.length - (margin - gap));
+    const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
+    // A label that would take many short lines gets one line above its cells instead.
+    const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
+    const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
     const cells = row.cells.map((cell, column) => {
       const mark = cell.changed ? chalk.yellow.bold("*") : " ";
       const space = " ".repeat(gap - 1);
@@ -153,7 +170,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
     const count =
       row.count === undefined ? "" : " ".repeat(margin) + (row.decides ? chalk.green(row.count) : row.count);
     const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
-    return [line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
+    return [...above.map((text) => indent + text), line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
   });
   return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
 }

@@ -23,9 +23,9 @@ function blockMarkdown(block: Block): string {
       return block.tone === "strong" || block.tone === "bad" ? `**${escaped(block.text)}**` : escaped(block.text);
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escaped(block.text)}`;
-      // Markdown shows changed votes in bold, so drop the `*` marker.
-      const label = block.label ? `**${escaped(block.label.replace(/^\* /, ""))}** ` : "";
-      return `- ${label}${escaped(block.text)}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;
+      const label = block.label ? `**${escaped(block.label)}** ` : "";
+      // In Markdown a changed vote is bold and has no star, so its reason needs none.
+      return `- ${label}${escaped(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;
     }
     case "command":
       return `\`\`\`sh\n${block.text}\n\`\`\``;

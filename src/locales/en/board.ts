@@ -3,8 +3,9 @@ import type { StateReason, StepAction } from "../../trace/format/events.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 import { parseLinkNames } from "../shared/links.ts";
 import { serverLabel } from "../shared/lists.ts";
-import { formatSpan, isEnough, type Span } from "../shared/numbers.ts";
+import { formatSpan, type Span } from "../shared/numbers.ts";
 import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/steps.ts";
+import { type CandidateCount, isOneEach } from "../shared/vote-counts.ts";
 import {
   capitalize,
   duration,
@@ -30,6 +31,45 @@ interface Written {
 /** What the zxids of votes are: those of writes, none at all, or the beginning of an epoch. */
 type Held = "writes" | "nothing" | "epoch";
 
+/** The field in which one vote beats another. */
+export type BetterBy = "peerEpoch" | "zxid" | "sid";
+
+/** Why a server does not lead although a reader would expect it to. */
+export type PassedOverReason =
+  /**
+   * When the leader was elected, the server had not started (`late`), was down (`back`), or was down after it had led
+   * (`led`). `early`: it voted while the leader still followed another server. `leading`: it was LEADING itself.
+   * `uncounted`: the leader decided without its vote for any other reason.
+   */
+  | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
+  | { readonly kind: "slow"; readonly latency: Span }
+  /** `side` is what all servers on its side of the network amount to. */
+  | { readonly kind: "cut-off"; readonly side: Support };
+
+const staysLeader = "A leader stays until it fails or loses its majority.";
+
+function passedOverText(leader: number, why: PassedOverReason): string {
+  switch (why.kind) {
+    case "late":
+      return `It started after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
+    case "back":
+    case "led":
+      return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
+    case "early":
+      return `It voted while S${leader} was still FOLLOWING, and S${leader} was then elected without counting that vote.`;
+    case "leading":
+      return `It was still waiting for followers as LEADING, so it was not voting when S${leader} was elected.`;
+    case "uncounted":
+      return `S${leader} had a majority and decided before it counted that vote.`;
+    case "weightless":
+      return "Its weight is 0, and such a server cannot lead.";
+    case "slow":
+      return `Its vote takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
+    case "cut-off":
+      return `It was cut off: its side of the network has only ${formatSupport(why.side)}${why.side.unit === "votes" ? " votes" : ""}.`;
+  }
+}
+
 /** Why clients may have been told that writes succeeded which are lost all the same. */
 interface Doubt {
   /** A quorum had them; an observer had; or most of the members that had any data, beside those that had none. */
@@ -43,9 +83,9 @@ function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
   const told = `told that ${pluralForm(count, "it", "they")} succeeded`;
   switch (why) {
     case "observer":
-      return `An observer gets only committed writes, so clients were ${told}: no running ensemble comes to such a start.`;
+      return `An observer gets only committed writes, so clients were ${told}: a real ensemble cannot reach this initial state.`;
     case "quorum":
-      return `A quorum had ${them(count)}, so clients may have been ${told}.${isOddStart ? " No running ensemble comes to such a start, but for a fault like ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${them(count)}, so clients may have been ${told}.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
       return `If ${shortServers(empty)}, which had no data, ${pluralForm(empty, "is a new member", "are new members")}, ${pluralForm(count, "it was", "they were")} committed before that, and clients were told so.`;
   }
@@ -94,7 +134,7 @@ function stepText(action: StepAction, leader: number | undefined): string {
   if (wipe)
     return `${shortServers(extractNumbers(wipe))} ${pluralForm(extractNumbers(wipe), "gets an empty disk", "get empty disks")}`;
   if (cut) return `messages ${formatLinks(parseLinkNames(cut))} stop`;
-  if (heal) return "the network is whole";
+  if (heal) return "the network heals";
   if (wait !== undefined) return `${Number(wait)} ms pass`;
   if (write !== undefined) {
     const { count, reach } = parseWriteStep(write);
@@ -109,30 +149,27 @@ export const en = {
   server: (sid: number) => `S${sid}`,
   /** Above a column that several share. */
   columns: (sids: readonly number[]) => serverLabel(sids),
+  /** Cells. ZooKeeper's own board has its state names in place of the first three. */
   holding: {
-    vote: "",
-    looking: "no vote",
     follows: "follows",
     observes: "observes",
     leads: "LEADS",
-    elected: "elected",
     off: "off",
     stopped: "stopped",
     down: "down",
     paused: "paused",
     silent: "silent",
+    unknown: "unknown",
   },
-  followsWhom: (leader: number) => `follows S${leader}`,
   itself: "itself",
-  mostVotes: "most votes",
-  /** @param sides what the best vote has on each side of the network */
-  count: (sides: readonly Support[], check: string) => {
-    const isDecided = sides.some(isEnough);
-    const texts = sides.map((support, at) => {
-      if (support.guessed || (!isDecided && at < sides.length - 1)) return String(support.have);
-      return `${formatSupport(support)}${isEnough(support) ? ` ${check}` : ""}`;
+  votesHeading: "votes",
+  /** @param counts the highest first */
+  count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
+    if (isOneEach(counts)) return "1 each";
+    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
+      return `S${vote.leader}: ${unit === "groups" ? plural(have, "group") : have}${isEnough ? ` ${check}` : ""}`;
     });
-    return texts.join(" | ");
+    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
   /** How many voted for the leader, on an arrow. */
@@ -157,19 +194,30 @@ export const en = {
   /** @param anewIn the election epoch in which servers begin anew */
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,
-  joined: (sids: readonly number[], leader: number | undefined) =>
-    `${shortServers(sids)} ${leader === undefined ? pluralForm(sids, "decides", "decide") : `${pluralForm(sids, "chooses", "choose")} S${leader}`}`,
+  withFirstRound: (label: string) => `${label}, round 1`,
+  firstVotes: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "votes", "vote")} too`,
+  giveUp: (time: string, sids: readonly number[]) =>
+    `${time}: ${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up`,
+  goDown: (time: string, sids: readonly number[]) =>
+    `${time}: ${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}`,
+  /** @param isJoin whether the leader was elected without these servers */
+  joined: (sids: readonly number[], leader: number | undefined, isJoin: boolean) => {
+    if (leader === undefined) return `${shortServers(sids)} decide`;
+    const verb = isJoin ? pluralForm(sids, "joins", "join") : pluralForm(sids, "chooses", "choose");
+    return `${shortServers(sids)} ${verb} S${leader}`;
+  },
   nobody: "nobody is elected",
   /** In the middle of an election. */
   logsEnd: "the logs end",
   /** What has been shown comes again. */
   again: (ms: number) => `again every ${duration(ms)}`,
-  lastWrite: "last write is",
-  epoch: "epoch is",
-  /** Where cells have no room for whole votes. */
-  shortVote: (leader: number) => `In the cells below, "S${leader}" means a vote for S${leader}.`,
-  shortestVote: (leader: number) =>
-    `In the cells below, "S${leader}" means a vote for S${leader}; once that LEADS, its follower.`,
+  lastWrite: "last zxid",
+  epoch: "epoch",
+  /** Explains the cells if they have no room for whole votes and states. */
+  shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
+  shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
+  shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
+  shortStates: "other states are abbreviated",
   sides: (sides: readonly (readonly number[])[]) =>
     `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
@@ -189,15 +237,23 @@ export const en = {
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
   leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
-  nothingHappens: (leader: number) =>
-    `Nothing happens here, and a leader stays until it fails or loses its majority. To see an election, let it fail: --fail ${leader}`,
-  becomes: (leader: number) => `S${leader} becomes the leader`,
-  becomesAgain: (leader: number) => `S${leader} is elected again`,
-  becomesAndStays: (leader: number) => `S${leader} becomes the leader, and stays leader`,
-  stays: (leader: number) => `S${leader} stays the leader`,
-  leadsAtTheEnd: (leader: number) => `S${leader} leads in the end`,
-  nobodyLeads: "nobody leads",
-  endsOpen: "the logs end before anybody is elected",
+  nothingHappens: (leader: number) => `Nothing happens here. ${staysLeader} To see an election, add --fail ${leader}`,
+  leaderOutcome: {
+    stays: (leader: number) => `S${leader} stays the leader`,
+    is: (leader: number) => `S${leader} is the leader`,
+    becomes: (leader: number) => `S${leader} becomes the leader`,
+    "becomes-again": (leader: number) => `S${leader} is elected again`,
+    "becomes-and-stays": (leader: number) => `S${leader} becomes and stays the leader`,
+    last: (leader: number) => `S${leader} leads in the end`,
+    "without-majority": (leader: number) => `S${leader} is LEADING, but no majority follows it`,
+  },
+  severalLeaders: (sids: readonly number[]) => `${shortServers(sids)} are LEADING at the same time`,
+  noLeaderOutcome: {
+    none: "there is no leader",
+    deserted: "no leader has a majority",
+    open: "the logs end before a leader is elected",
+    unknown: "the logs do not show who the leader is",
+  },
   /** Those who belong to the ensemble since a reconfiguration. */
   members: (at: string | undefined, sids: readonly number[]) =>
     `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
@@ -206,7 +262,7 @@ export const en = {
     `Since the members changed, ${shortServers(voters)} ${pluralForm(voters, "votes", "vote")}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
   /** Servers that run, and are on no list. */
   strangers: (sids: readonly number[]) =>
-    `${shortServers(sids)} ${pluralForm(sids, "is no member, and has", "are no members, and have")} no vote.`,
+    `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
   /**
    * @param others who has no vote that counts
    * @param groups who is in which, of hierarchical quorums
@@ -229,72 +285,83 @@ export const en = {
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
-  /** @param isWrite whether a write has that zxid */
-  vote: (vote: string, leader: number, zxid: string | undefined, epoch: number | undefined, isWrite: boolean) =>
-    `${vote}: a vote for S${leader}, ${epoch === undefined ? "" : `whose epoch is ${epoch} and `}${zxid === undefined ? "which has no writes" : `whose ${isWrite ? "last write" : "zxid"} is ${zxid}`}.`,
+  vote: (vote: string, leader: number, zxid: string, epoch: number | undefined) =>
+    `${vote} is a vote for S${leader}, whose zxid is ${zxid}${epoch === undefined ? "" : ` and whose epoch is ${epoch}`}.`,
   split: (epoch: bigint, counter: bigint) =>
     counter === 0n
-      ? `${epoch}:0 is where epoch ${epoch} begins, and no write.`
+      ? `${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
       : epoch === 0n
         ? `0:${counter} is write ${counter}; the number before the colon rises with each new leader.`
         : `${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
-  rule: (withEpoch: boolean): string =>
-    withEpoch
-      ? "The higher epoch wins; of equals, the newer last write (zxid), then the larger server id (sid)."
-      : "The newer last write (zxid) wins; of equals, the larger server id (sid).",
+  rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
+  notServing: (isLog: boolean): string =>
+    isLog
+      ? "(LEADING) means elected, but the logs do not show it serving clients."
+      : "(LEADING) means elected, but not serving clients yet.",
+  unknownState: '"unknown" means that the logs do not show the state of that server.',
 
   /** What the description says of single links of its network; empty where it says nothing. */
   network: formatNetwork,
 
   // Below the board.
-  changed: "* changed its vote",
+  /** @param numbers the two numbers that decided, such as `8 > 7` */
   reason: (
-    rule: "peerEpoch" | "zxid" | "sid" | "restart",
+    rule: BetterBy | "restart",
     sids: readonly number[],
     to: number | undefined,
-    sign: string | undefined,
-    held: Held,
+    numbers: string | undefined,
   ) => {
     const why = {
       peerEpoch: "higher epoch",
-      zxid: held === "epoch" ? "higher zxid" : "newer last write",
-      sid: {
-        writes: "same last write, larger id",
-        nothing: "larger id, since nobody has any writes",
-        epoch: "same zxid, larger id",
-      }[held],
-      restart: "begins again, in a newer election",
+      zxid: "higher zxid",
+      sid: "same zxid, higher sid",
+      restart: "voting began again in a newer election",
     }[rule];
-    return `${shortServers(sids)} to ${to === undefined ? "the better vote" : `S${to}`}: ${why}${sign === undefined ? "" : ` (${sign})`}`;
+    const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
+    return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
   /** The same reason in several elections. */
-  always: (rule: "peerEpoch" | "zxid" | "sid" | "restart", held: Held) =>
-    `each time to the ${
-      {
-        peerEpoch: "vote with the higher epoch",
-        zxid: held === "epoch" ? "higher zxid" : "newer last write",
-        sid: `larger id: ${{ writes: "the last writes", nothing: "nobody has any writes", epoch: "the zxids" }[held]}${held === "nothing" ? "" : " are the same"}`,
-        restart: "vote of a newer election",
-      }[rule]
-    }`,
+  always: (rule: BetterBy | "restart", held: Held) =>
+    ({
+      peerEpoch: "Each changed vote went to a higher epoch",
+      zxid: "Each changed vote went to a higher zxid",
+      sid: `Each changed vote went to a higher sid, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
+      restart: "Each vote changed because voting began again in a newer election",
+    })[rule],
+  overlap: (sids: readonly number[], ms: number, isOver: boolean) =>
+    isOver
+      ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
+      : `${shortServers(sids)} are LEADING at the same time.`,
+  /** Real servers may have different server lists, and then each leader can have a majority of its own list. */
+  overlapMeaning: (isLog: boolean) =>
+    `${isLog ? "If their server lists are the same, only" : "Only"} one can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
+  lateVotes: (sids: readonly number[], leader: number) =>
+    `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${pluralForm(sids, "changes", "change")} nothing, because S${leader} is already the leader.`,
+  passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
+    const question =
+      why.kind === "led" || by === undefined
+        ? `Why does S${sid} not lead again?`
+        : `Why not S${sid}, whose ${by === "peerEpoch" ? "epoch" : by} is higher?`;
+    return `${question} ${passedOverText(leader, why)}`;
+  },
   and: (texts: readonly string[]) => list(texts),
   range: (from: string, to: string) => `${from} to ${to}`,
-  sends: (leader: number, sids: readonly number[], what: Written, snapshot: boolean) =>
-    `${shortServers(sids)} lacked ${write(what)} and got ${them(what.count)} from S${leader}${snapshot ? ", with a snapshot" : ""}.`,
-  /** @param most how many any of them lacked */
+  sends: (leader: number, sids: readonly number[], { text, count }: Written, snapshot: boolean) =>
+    `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
+  /** @param most the highest number of writes that one of the servers was missing */
   sendsAll: (leader: number, sids: readonly number[], most: number) =>
-    `${shortServers(sids)} lacked up to ${writes(most)} and got them from S${leader}.`,
-  /** Somebody's newer election: what its number is, and what it is not. */
+    `S${leader} sent ${shortServers(sids)} the writes that they were missing, up to ${most} each.`,
+  /** Readers may mistake the election epoch for the epoch that is compared in votes. */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
-    `${there === undefined ? "Another server" : `S${there}`} is in election ${epoch} already, so ${shortServers(sids)} ${pluralForm(sids, "begins", "begin")} anew in it. That is only its number (electionEpoch; n.round in logs): nobody wins by it.`,
+    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. This number (electionEpoch, n.round in logs) does not decide who wins.`,
   /** A step that comes to no end. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
-    `Left alone, this goes on for ever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
+    `This repeats for ever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${pluralForm(sids, "it", "they")} joined.`,
   /** @param epoch in which nobody has written anything @param wins who would have won the last election otherwise */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `Had a client written anything in epoch ${epoch}, all would have the same last write, and S${wins} would win${isSame ? ", too," : ""} by its larger id.`,
+    `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
   deleted: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(what)}`;
     return doubt
@@ -303,10 +370,10 @@ export const en = {
   },
   /** Of a TRUNC (ZOOKEEPER-1549). */
   staysInTree: (what: Written, sids: readonly number[]) =>
-    `${shortServers(sids)} ${pluralForm(sids, "cuts", "cut")} ${write(what)} off ${pluralForm(sids, "its log", "their logs")}, but not out of the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Whoever reads from ${shortServers(sids)} sees ${them(what.count)} for good.`,
+    `${shortServers(sids)} ${pluralForm(sids, "cuts", "cut")} ${write(what)} off ${pluralForm(sids, "its log", "their logs")}, but not out of the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(what.count)}.`,
   /** QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
-    `S${sid} does not start: its last write is ${zxid}, and its epoch (the file currentEpoch) is older than that. It ends at once, and has no vote.`,
+    `S${sid} does not start: its last write is ${zxid}, and its epoch (the file currentEpoch) is older than that. It exits at once and does not vote.`,
   /** Such a write on its way to others. */
   comesBack: (what: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(what))}, which ${pluralForm(what.count, "was", "were")} never committed, ${pluralForm(what.count, "comes", "come")} back: S${leader} still had ${them(what.count)} in its data, and sends that to ${shortServers(sids)} as a snapshot.`,
@@ -318,7 +385,7 @@ export const en = {
   },
   /** Of a write that had been committed. */
   undone: (what: Written, leader: number, left: readonly number[]) =>
-    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: S${leader} leads without ${them(what.count)}, since the newer epoch wins first. A server had written that epoch and crashed before it wrote its data, as ZooKeeper up to 3.8.4 and 3.9.1 can (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(what.count)}.` : ""}`,
+    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: S${leader} leads without ${them(what.count)}, because the epoch is compared first. Up to ZooKeeper 3.8.4 and 3.9.1, a crash between saving an epoch and saving the data can cause this (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(what.count)}.` : ""}`,
   survived: (what: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not lost: ${shortServers(sids)} had logged ${them(what.count)} by then, and S${leader}, one of them, leads.`,
   open: (what: Written, sids: readonly number[]) =>
@@ -326,24 +393,7 @@ export const en = {
   /** @param wiped who had them on a disk that was replaced by an empty one */
   committedLost: (what: Written, wiped: readonly number[]) =>
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(what.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
-  kept: "No write is lost that more than half of the servers had.",
-  late: (sid: number, leader: number, isNewer: boolean) =>
-    `Why not S${sid}, ${isNewer ? "which came with the newest write" : "whose id is the largest"}? It started when S${leader} led already, and a leader stays until it fails or loses its majority.`,
-  /** A leader that failed and came back. */
-  ledBefore: (sid: number, leader: number) =>
-    `Why does S${sid} not lead again? S${leader} led already when it came back, and a leader stays until it fails or loses its majority.`,
-  back: (sid: number, leader: number, isNewer: boolean) =>
-    `Why not S${sid}, ${isNewer ? "which came back with the newest write" : "whose id is the largest"}? S${leader} led already when it came back, and a leader stays until it fails or loses its majority.`,
-  /** @param latency how long its vote took to that leader, in ms */
-  slowVote: (sid: number, leader: number, isNewer: boolean, latency: Span) =>
-    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? Its vote took ${formatSpan(latency, " to ")} ms to S${leader}, which was elected by then.`,
-  earlyVote: (sid: number, leader: number, isNewer: boolean) =>
-    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? It voted when the others still had a leader, and they did not count that. It sends its vote again only after a wait; S${leader} was elected by then.`,
-  /** @param side how many votes there are where it can be heard */
-  cutOff: (sid: number, isNewer: boolean, side: Support) =>
-    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? It was cut off: its side of the network has only ${formatSupport(side)}${side.unit === "votes" ? " votes" : ""}.`,
-  weightless: (sid: number, isNewer: boolean) =>
-    `Why not S${sid}, ${isNewer ? "which had the newest write" : "whose id is the largest"}? Its weight is 0, and such a server cannot lead.`,
+  kept: "Every write that a majority had is kept.",
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) => `Expected was ${leader === null ? "no leader" : `S${leader}`}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,

@@ -1,9 +1,10 @@
 import type { StepAction } from "../../trace/format/events.ts";
-import type { BoardMessages } from "../en/board.ts";
+import type { BoardMessages, PassedOverReason } from "../en/board.ts";
 import { parseLinkNames } from "../shared/links.ts";
 import { serverLabel } from "../shared/lists.ts";
-import { formatSpan, isEnough } from "../shared/numbers.ts";
+import { formatSpan } from "../shared/numbers.ts";
 import { extractNumbers, formatCrashPoint, parseWriteStep } from "../shared/steps.ts";
+import { isOneEach } from "../shared/vote-counts.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.ts";
 import { linksText, networkText } from "./links.ts";
 import { zhCN as service } from "./outages.ts";
@@ -54,36 +55,53 @@ function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<BoardMessa
   }
 }
 
+const staysLeader = "只有 Leader 宕机或失去过半支持，才会重新选举。";
+
+function passedOverText(leader: number, why: PassedOverReason): string {
+  switch (why.kind) {
+    case "late":
+      return `它启动时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
+    case "back":
+    case "led":
+      return `它恢复时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
+    case "early":
+      return `它投票时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
+    case "leading":
+      return `S${leader} 当选时，它还处于 LEADING 状态等待跟随者，没有参加投票。`;
+    case "uncounted":
+      return `S${leader} 得票过半，在统计到这张票之前就作出了决定。`;
+    case "weightless":
+      return "它的权重为 0，不能当选。";
+    case "slow":
+      return `它的选票要 ${formatSpan(why.latency, " 至 ")} ms 才能送到 S${leader}，S${leader} 没有等到就当选了。`;
+    case "cut-off":
+      return `它被网络分区隔开，所在一侧只有 ${why.side.have}/${why.side.of} ${why.side.unit === "votes" ? "票" : "组"}。`;
+  }
+}
+
 /** The words of the board, in simplified Chinese. */
 export const zhCN: BoardMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),
   holding: {
-    vote: "",
-    looking: "无选票",
     follows: "跟随",
     observes: "观察",
     leads: "Leader",
-    elected: "当选",
     off: "未启动",
     stopped: "已停止",
     down: "宕机",
     paused: "暂停",
     silent: "无响应",
+    unknown: "未知",
   },
-  followsWhom: (leader) => `跟随 S${leader}`,
   itself: "投自己",
-  mostVotes: "最高得票",
-  count: (sides) => {
-    const isDecided = sides.some(isEnough);
-    const texts = sides.map((support, at) => {
-      const { have, of, unit, guessed } = support;
-      if (guessed || (!isDecided && at < sides.length - 1)) return String(have);
-      const whole = `${have}/${of}`;
-      if (unit === "groups") return `${whole} 组${isEnough(support) ? "过半" : ""}`;
-      return `${whole}${isEnough(support) ? " 过半" : ""}`;
+  votesHeading: "得票",
+  count: (counts, maxCandidates) => {
+    if (isOneEach(counts)) return "各 1 票";
+    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
+      return `S${vote.leader}: ${have}${unit === "groups" ? " 组" : ""}${isEnough ? " 过半" : ""}`;
     });
-    return texts.join(" | ");
+    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
   votes: ({ have, of, unit, guessed }) => (guessed ? `${have} 票` : `${have}/${of} ${unit === "votes" ? "票" : "组"}`),
@@ -98,14 +116,21 @@ export const zhCN: BoardMessages = {
   moreSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略（--full 可全部显示）`,
   round: (round, anewIn) => `第 ${round} 轮交换${anewIn === undefined ? "" : `，选举 ${anewIn}`}`,
   elected: (leader) => `S${leader} 当选`,
-  joined: (sids, leader) => `${servers(sids)} ${leader === undefined ? "作出决定" : `选定 S${leader}`}`,
+  withFirstRound: (label) => `${label}，第 1 轮交换`,
+  firstVotes: (sids) => `${servers(sids)} 也投票`,
+  giveUp: (time, sids) => `${time}：${servers(sids)} 放弃`,
+  goDown: (time, sids) => `${time}：${servers(sids)} 停止`,
+  joined: (sids, leader, isJoin) =>
+    `${servers(sids)} ${leader === undefined ? "作出决定" : `${isJoin ? "跟随" : "选定"} S${leader}`}`,
   again: (ms) => `每隔 ${duration(ms)}重复`,
   nobody: "无人当选",
   logsEnd: "日志结束",
-  lastWrite: "最后写入",
+  lastWrite: "最新 zxid",
   epoch: "epoch",
-  shortVote: (leader) => `下表中，“S${leader}”表示投给 S${leader}。`,
-  shortestVote: (leader) => `下表中，“S${leader}”表示投给 S${leader}；在它成为 Leader 之后，表示跟随它。`,
+  shortCells: (parts) => `下表中，${parts.join("；")}。`,
+  shortVote: (leader) => `“S${leader}”表示投给 S${leader}`,
+  shortFollower: (arrow, leader) => `“${arrow}S${leader}”表示 FOLLOWING S${leader}`,
+  shortStates: "其他状态用缩写",
   sides: (sides) => `网络分区：${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
   headline: (subject, outcome) =>
@@ -120,15 +145,23 @@ export const zhCN: BoardMessages = {
   leaderLeaves: (leader, how) =>
     `Leader S${leader} ${{ exits: "退出", down: "停止运行", silent: "无响应", "gives-up": "放弃领导" }[how]}`,
   leaderDeserted: (leader) => `Leader S${leader} 失去过半的跟随者`,
-  nothingHappens: (leader) =>
-    `这里什么也没有发生；只有 Leader 宕机或失去过半的跟随者，才会重新选举。想看选举，可以让它宕机：--fail ${leader}`,
-  becomes: (leader) => `S${leader} 当选 Leader`,
-  becomesAgain: (leader) => `S${leader} 再次当选`,
-  becomesAndStays: (leader) => `S${leader} 当选 Leader，之后没有再换`,
-  stays: (leader) => `Leader 仍是 S${leader}`,
-  leadsAtTheEnd: (leader) => `最后的 Leader 是 S${leader}`,
-  nobodyLeads: "没有 Leader",
-  endsOpen: "日志结束时选举还在进行",
+  nothingHappens: (leader) => `这里什么也没有发生。${staysLeader}想看选举，请加上 --fail ${leader}`,
+  leaderOutcome: {
+    stays: (leader) => `Leader 仍是 S${leader}`,
+    is: (leader) => `Leader 是 S${leader}`,
+    becomes: (leader) => `S${leader} 当选 Leader`,
+    "becomes-again": (leader) => `S${leader} 再次当选`,
+    "becomes-and-stays": (leader) => `S${leader} 当选 Leader，之后没有再换`,
+    last: (leader) => `最后的 Leader 是 S${leader}`,
+    "without-majority": (leader) => `S${leader} 处于 LEADING 状态，但跟随它的服务器没有过半`,
+  },
+  severalLeaders: (sids) => `${servers(sids)} 同时处于 LEADING 状态`,
+  noLeaderOutcome: {
+    none: "没有 Leader",
+    deserted: "没有得到过半支持的 Leader",
+    open: "日志结束时选举还在进行",
+    unknown: "从日志看不出谁是 Leader",
+  },
   members: (at, sids) => `${at === undefined ? "" : `${at} `}成员变为 ${servers(sids)}`,
   neededSince: (voters, { need }) => `成员变更后，由 ${servers(voters)} 投票，需要 ${need} 票。`,
   strangers: (sids) => `${servers(sids)} 不是成员，没有投票权。`,
@@ -145,8 +178,8 @@ export const zhCN: BoardMessages = {
     }
     return `${voters} 台服务器${aside}，需要 ${need} 票。`;
   },
-  vote: (vote, leader, zxid, epoch, isWrite) =>
-    `${vote} 是投给 S${leader} 的选票，S${leader} ${epoch === undefined ? "" : `的 epoch 是 ${epoch}，`}${zxid === undefined ? "还没有写入" : `${isWrite ? "最后一次写入" : `${epoch === undefined ? "的 " : ""}zxid `}是 ${zxid}`}。`,
+  vote: (vote, leader, zxid, epoch) =>
+    `${vote} 表示投给 S${leader}，它的 zxid 是 ${zxid}${epoch === undefined ? "" : `，epoch 是 ${epoch}`}。`,
   split: (epoch, counter) =>
     counter === 0n
       ? `${epoch}:0 是 epoch ${epoch} 的起点，不是写入。`
@@ -154,33 +187,46 @@ export const zhCN: BoardMessages = {
         ? `0:${counter} 是第 ${counter} 次写入；每换一任 Leader，冒号前的数就增大。`
         : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每换一任 Leader，epoch 加 1。`,
   network: networkText,
-  rule: (withEpoch) =>
-    withEpoch
-      ? "epoch 较大者胜；相同时，最后一次写入（zxid）较新者胜；再相同时，服务器 ID（sid）较大者胜。"
-      : "最后一次写入（zxid）较新者胜；相同时，服务器 ID（sid）较大者胜。",
+  rule: "先比 epoch，再比 zxid（最新的事务 ID），最后比 sid（myid），大的胜出。",
+  notServing: (isLog) =>
+    isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",
+  unknownState: "“未知”表示从日志看不出这台服务器的状态。",
 
-  changed: "* 改投的原因",
-  reason: (rule, sids, to, sign, held) => {
+  reason: (rule, sids, to, numbers) => {
     const why = {
       peerEpoch: "epoch 更大",
-      zxid: held === "epoch" ? "zxid 更大" : "写入较新",
-      sid: { writes: "写入相同，ID 更大", nothing: "都没有写入，ID 更大", epoch: "zxid 相同，ID 更大" }[held],
-      restart: "加入较新的选举，重新开始",
+      zxid: "zxid 更大",
+      sid: "zxid 相同，sid 更大",
+      restart: "进入新的选举轮次，重新投票",
     }[rule];
-    return `${servers(sids)} 改投 ${to === undefined ? "更优的选票" : `S${to}`}：${why}${sign === undefined ? "" : `（${sign}）`}`;
+    return `${servers(sids)} 改投${to === undefined ? "" : ` S${to}`}：${why}${numbers === undefined ? "" : `（${numbers}）`}`;
   },
   always: (rule, held) =>
     ({
-      peerEpoch: "每次都改投 epoch 较大的",
-      zxid: held === "epoch" ? "每次都改投 zxid 较大的" : "每次都改投写入较新的",
-      sid: `${{ writes: "写入都相同", nothing: "都没有写入", epoch: "zxid 都相同" }[held]}，每次都改投 ID 较大的`,
-      restart: "每次都改投较新选举中的选票",
+      peerEpoch: "每次都改投 epoch 更大的服务器",
+      zxid: "每次都改投 zxid 更大的服务器",
+      sid: `zxid ${held === "nothing" ? "都是 0" : "相同"}，所以每次都改投 sid 更大的服务器`,
+      restart: "每次改投都是因为进入了新的选举轮次",
     })[rule],
+  overlap: (sids, ms, isOver) =>
+    isOver
+      ? `${servers(sids)} 曾同时处于 LEADING 状态，共 ${duration(ms)}。`
+      : `${servers(sids)} 同时处于 LEADING 状态。`,
+  overlapMeaning: (isLog) =>
+    `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交事务；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
+  lateVotes: (sids, leader) => `${servers(sids)} 投给自己的票不起作用，因为 S${leader} 已经是 Leader。`,
+  passedOver: (sid, leader, by, why) => {
+    const question =
+      why.kind === "led" || by === undefined
+        ? `S${sid} 为什么没有重新成为 Leader？`
+        : `S${sid} 的 ${by === "peerEpoch" ? "epoch" : by} 更大，为什么没有当选？`;
+    return `${question}${passedOverText(leader, why)}`;
+  },
   and: (texts) => list(texts),
   range: (from, to) => `${from} 到 ${to}`,
   sends: (leader, sids, { text }, snapshot) =>
-    `${servers(sids)} 缺少写入 ${text}，由 S${leader} 补上${snapshot ? "（以快照的形式）" : ""}。`,
-  sendsAll: (leader, sids, most) => `${servers(sids)} 最多缺少 ${most} 次写入，由 S${leader} 补上。`,
+    `${servers(sids)} 缺少 zxid 为 ${text} 的事务，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
+  sendsAll: (leader, sids, most) => `${servers(sids)} 最多缺少 ${most} 个事务，由 S${leader} 同步补齐。`,
   newerElection: (sids, epoch, there) =>
     `${there === undefined ? "有服务器" : `S${there} `}已在选举 ${epoch} 中，${servers(sids)} 便加入它，重新投票。${epoch} 是选举轮次（日志中的 n.round），不决定谁胜出。`,
   repeats: (ms, choices) =>
@@ -188,40 +234,27 @@ export const zhCN: BoardMessages = {
   fromSnapshot: (zxid, sids, leader) =>
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
   afterAnyWrite: (epoch, wins, isSame) =>
-    `如果客户端在 epoch ${epoch} 中写入过任何数据，大家最后的写入就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 ID 更大而当选。`,
+    `如果客户端在 epoch ${epoch} 中写入过任何数据，各服务器的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
   deleted: ({ text, count }, sids, doubt) =>
     doubt
-      ? `${servers(sids)} 删除写入 ${text}。${doubtText(doubt)}`
-      : `${servers(sids)} 删除写入 ${text}：其他服务器都没有，这${count > 1 ? "些" : "次"}写入也从未向客户端确认过。`,
+      ? `${servers(sids)} 删除 zxid 为 ${text} 的事务。${doubtText(doubt)}`
+      : `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
   staysInTree: ({ text }, sids) =>
-    `${servers(sids)} 把写入 ${text} 从日志中截掉，数据里却一直留着：最近的快照里有（ZOOKEEPER-1549）。从 ${servers(sids)} 读的客户端会一直看到。`,
+    `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，数据里却一直留着：最近的快照里有（ZOOKEEPER-1549）。从 ${servers(sids)} 读的客户端会一直看到。`,
   cannotStart: (sid, zxid) =>
     `S${sid} 无法启动：最后的写入是 ${zxid}，而它的 epoch（文件 currentEpoch）比这更旧。它会立即退出，不参加投票。`,
   comesBack: ({ text }, leader, sids) =>
-    `从未提交的写入 ${text} 又回来了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
+    `zxid 为 ${text} 的事务从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
   lost: ({ text }, sids, doubt) =>
-    `写入 ${text} 丢失：只有 ${servers(sids)} 有${doubt ? `。${doubtText(doubt)}` : "，也从未向客户端确认过。"}`,
+    `zxid 为 ${text} 的事务丢失：只有 ${servers(sids)} 有${doubt ? `。${doubtText(doubt)}` : "，也从未向客户端确认过。"}`,
   undone: ({ text }, leader, left) =>
-    `写入 ${text} 丢失，尽管已向客户端确认过：S${leader} 没有它也当选，因为先比 epoch。有服务器写入了新的 epoch，还没写数据就崩溃了；3.8.4、3.9.1 及以前的版本会这样（ZOOKEEPER-4643）。${left.length > 0 ? `只有 ${servers(left)} 还留着。` : ""}`,
+    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 没有它也当选，因为先比 epoch。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${left.length > 0 ? `只有 ${servers(left)} 还留着。` : ""}`,
   survived: ({ text }, leader, sids) =>
-    `写入 ${text} 没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
-  open: ({ text }, sids) => `写入 ${text} 尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
-  committedLost: ({ text }, wiped) => `写入 ${text} 丢失，尽管已向客户端确认过：${servers(wiped)} 有，但换上了空磁盘。`,
+    `zxid 为 ${text} 的事务没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
+  open: ({ text }, sids) => `zxid 为 ${text} 的事务尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
+  committedLost: ({ text }, wiped) =>
+    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 有，但换上了空磁盘。`,
   kept: "过半服务器已有的写入，都没有丢失。",
-  late: (sid, leader, isNewer) =>
-    `S${sid} ${isNewer ? "启动时写入最新" : "的 ID 最大"}，为什么没有当选？它启动时 S${leader} 已经是 Leader；只有 Leader 宕机，或它和跟随者合起来不再过半，才会重新选举。`,
-  ledBefore: (sid, leader) =>
-    `S${sid} 恢复后，为什么没有重新成为 Leader？那时 S${leader} 已经是 Leader；只有 Leader 宕机，或它和跟随者合起来不再过半，才会重新选举。`,
-  back: (sid, leader, isNewer) =>
-    `S${sid} ${isNewer ? "恢复时写入最新" : "的 ID 最大"}，为什么没有当选？它恢复时 S${leader} 已经是 Leader；只有 Leader 宕机，或它和跟随者合起来不再过半，才会重新选举。`,
-  slowVote: (sid, leader, isNewer, latency) =>
-    `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？它的选票要 ${formatSpan(latency, " 至 ")} ms 才送到 S${leader}，而那时 S${leader} 已经当选。`,
-  earlyVote: (sid, leader, isNewer) =>
-    `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？它投票时其他服务器还有 Leader，不统计选票；它要等一段时间才重发，而那时 S${leader} 已经当选。`,
-  cutOff: (sid, isNewer, { have, of, unit }) =>
-    `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？网络把它隔开了，它那一侧只有 ${have}/${of} ${unit === "votes" ? "票" : "组"}。`,
-  weightless: (sid, isNewer) =>
-    `S${sid} ${isNewer ? "的写入最新" : "的 ID 最大"}，为什么没有当选？它的权重为 0，不能当选。`,
   ends: (text) => `${text}。`,
   expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,
   noService: (outages) => `${service.noService(outages)}。`,

@@ -13,7 +13,7 @@ import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts
 import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
 import { maxSlideRows } from "../../render/board/fold.ts";
-import { buildBoardHeading, maxRowsWithoutRepeat } from "../../render/board-heading.ts";
+import { buildBoardHeading } from "../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
 import { sanitize } from "../../text/sanitize.ts";
@@ -69,6 +69,9 @@ export function renderProtocolBoard<E extends OwnEvent>(
     ...buildFailedExpectationBlocks(trace, words.expected),
   ];
 }
+
+/** A board with more rows repeats its result at the end, because the headline may have scrolled out of view. */
+const maxRowsWithoutRepeat = 12;
 
 /** Returns the row with the servers' states before the first step shown, or no row if no server had started. */
 function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {

@@ -8,9 +8,12 @@ export interface Board {
   /** Above the counts; absent where nothing is counted. */
   readonly counts?: string;
   readonly rows: readonly BoardRow[];
-  /** What cells mean that are written short, or shortest. */
-  readonly legends?: Readonly<Record<"short" | "shortest", string>>;
+  /** Explains the cells in each of their shorter forms. */
+  readonly legends?: Readonly<Record<CellForm, string | undefined>>;
 }
+
+/** The shorter forms of a cell, from the longest to the shortest. `narrow` is `tight` if a cell has that, else `short`. */
+export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
 export interface BoardRow {
   readonly label: string;
@@ -19,6 +22,8 @@ export interface BoardRow {
   /** One a column; none where the label says all, such as who reaches whom. */
   readonly cells: readonly BoardCell[];
   readonly count?: string;
+  /** Replaces `count` if the cells are shortened. */
+  readonly shortCount?: string;
   /** Shown only where the cells above are written short, and no longer say it. */
   readonly onlyShort?: boolean;
   /** Whether the count is enough. */
@@ -50,8 +55,8 @@ export interface ElectedBy {
   readonly waitMs: number;
 }
 
-/** What a cell shows, for pictures. */
-export type CellShape = "leads" | "follows" | "vote" | "down" | "off";
+/** What a cell shows, for pictures. `elected` is a leader that does not serve yet. */
+export type CellShape = "leads" | "elected" | "follows" | "vote" | "down" | "off";
 
 export interface BoardCell {
   readonly text: string;

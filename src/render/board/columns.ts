@@ -1,4 +1,4 @@
-import type { Board, BoardCell, BoardRow } from "./board.ts";
+import type { Board, BoardCell, BoardRow, CellForm } from "./board.ts";
 
 /** Some columns side by side, and how the label of what they share is written. */
 export type HeaderJoiner = (heads: readonly string[]) => string;
@@ -73,11 +73,21 @@ export function dropShortOnlyRows(board: Board): Board {
   return { ...board, rows: board.rows.filter(({ onlyShort }) => !onlyShort) };
 }
 
-/** Every cell written so, or else as it is. */
-export function shortenCells(board: Board, how: "tight" | "short" | "shortest"): Board {
-  const textOf = (cell: BoardCell) => (how === "shortest" ? (cell.shortest ?? cell.short) : cell[how]) ?? cell.text;
-  const short = (cell: BoardCell) => ({ ...cell, text: textOf(cell) });
-  return { ...board, rows: board.rows.map((row) => ({ ...row, cells: row.cells.map(short) })) };
+const cellForms: Readonly<Record<CellForm, (cell: BoardCell) => string | undefined>> = {
+  tight: ({ tight }) => tight,
+  narrow: ({ tight, short }) => tight ?? short,
+  short: ({ short }) => short,
+  shortest: ({ shortest, short }) => shortest ?? short,
+};
+
+/** Returns the board with each cell in a shorter form, if it has one, and with the short form of each count. */
+export function shortenCells(board: Board, form: CellForm): Board {
+  const rows = board.rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell) => ({ ...cell, text: cellForms[form](cell) ?? cell.text })),
+    ...(row.shortCount !== undefined && { count: row.shortCount }),
+  }));
+  return { ...board, rows };
 }
 
 /** The columns from one up to another, which is left out. */

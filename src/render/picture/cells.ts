@@ -85,6 +85,8 @@ function look({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: nu
   switch (shape) {
     case "leads":
       return { rx: 3, ...paintAttributes(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };
+    case "elected":
+      return { rx: 3, ...paintAttributes("background", "leader"), "stroke-width": 3, "stroke-dasharray": "8 5" };
     case "follows":
       return { rx: high / 2, ...paintAttributes("follows", "followsLine"), "stroke-width": 1.5 };
     case "down":

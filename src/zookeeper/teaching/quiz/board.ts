@@ -4,8 +4,9 @@ import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/view/trace-view.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import { splitFirstRounds } from "../../views/board/collapse.ts";
 import { buildChapters, type Frame, votesIn } from "../../views/board/frames.ts";
-import { describeExampleVote } from "../../views/board/header.ts";
+import { describeExampleVote, describeSpecialCells } from "../../views/board/header.ts";
 import { createHeaderJoiner, selectStep } from "../../views/board/index.ts";
 import { buildBoard } from "../../views/board/rows.ts";
 import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/notation.ts";
@@ -42,10 +43,14 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
   const all = chapters.map((chapter) => ({ ...chapter, frames: chapter.frames.filter(isShown) }));
   const rows = all.reduce((sum, { frames }) => sum + frames.length, 0);
   const shown = rows <= mostRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
-  const frames = shown.flatMap((chapter) => chapter.frames);
+  const frames = splitFirstRounds(shown, mostRows);
   if (frames.length === 0) return [];
   const { words } = context;
-  const legend = words.sentences(describeExampleVote(firstVoteIn(frames), context));
+  const legend = words.sentences(
+    [...describeExampleVote(firstVoteIn(frames), context), describeSpecialCells(view, frames, words)].filter(
+      (text) => text !== "",
+    ),
+  );
   const board: Block = { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) };
   return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
 }

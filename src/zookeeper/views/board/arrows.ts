@@ -1,10 +1,8 @@
 /** What a picture draws between two rows of the board: whose vote was taken over, and whose votes elected. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/board/board.ts";
-import { isQuorum } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
-import { isSameCellState } from "./cell-state.ts";
 import type { Frame, VoteChange } from "./frames.ts";
 import { decidingRuleOf } from "./reasons.ts";
 
@@ -62,18 +60,15 @@ function comparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotati
 
 function electedBy(
   { cause, election }: Frame,
-  { holdings, counts }: Frame,
+  { counts }: Frame,
   columns: ReadonlyMap<number, number>,
   words: BoardMessages,
 ): ElectedBy | undefined {
   if (cause.kind !== "elected") return undefined;
-  const own = holdings.get(cause.leader);
-  const support = counts.find(isQuorum);
+  const support = counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === cause.leader);
   const leader = columns.get(cause.leader);
-  if (own?.kind !== "vote" || !support || leader === undefined) return undefined;
-  const voters = [...holdings].flatMap(([sid, holding]) =>
-    isSameCellState(own, holding) ? [columns.get(sid) ?? leader] : [],
-  );
+  if (!support || leader === undefined) return undefined;
+  const voters = support.sids.map((sid) => columns.get(sid) ?? leader);
   const decided = election?.decisions.find(({ sid }) => sid === cause.leader);
   const counted = election?.quorumAt.get(cause.leader);
   const waitMs = decided && counted !== undefined ? decided.t - counted : 0;

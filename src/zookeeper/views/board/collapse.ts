@@ -1,9 +1,10 @@
 import { foldChapters } from "../../../render/board/fold.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { findElectedLeader } from "./elections.ts";
-import type { Chapter, Frame } from "./frames.ts";
+import { type Chapter, type Frame, splitFirstRound } from "./frames.ts";
 
 /** Maximum number of rows that fit a screen, with the text above and below them. */
-export const maxScreenRows = 24;
+export const maxScreenRows = 20;
 
 /** Collapses steps to fit the row limit, keeping the last election in full. */
 export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
@@ -15,6 +16,18 @@ export function collapseChapters(chapters: readonly Chapter[], most: number): re
   });
 }
 
+/**
+ * Returns the rows of the chapters. Round 1 gets a row of its own in every election if the row limit allows that, and
+ * otherwise only in the last election, or in none.
+ */
+export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
+  const spare = maxRows - rowsIn(chapters);
+  const split = new Set(firstRounds.length <= spare ? firstRounds : spare > 0 ? firstRounds.slice(-1) : []);
+  return frames.flatMap((frame) => (split.has(frame) ? splitFirstRound(frame) : frame));
+}
+
 function countRows({ frames }: Chapter): number {
   return frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
 }
@@ -24,23 +37,23 @@ function rowsIn(chapters: readonly Chapter[]): number {
 }
 
 function inOneRow(chapter: Chapter): Chapter {
-  const { elections } = chapter;
-  // Whose votes count tells all rows below.
+  // A reconfiguration stays, because it decides whose votes count in all later rows.
   const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
   const frames = chapter.frames.filter((frame) => !changes.includes(frame));
   const [first, end] = [frames[0], frames.at(-1)];
   const before = first?.cause.kind === "first" ? [first] : [];
   const cause = frames[before.length]?.cause;
   if (!end || !cause || !("joins" in cause)) return chapter;
-  const wins = elections.map(findElectedLeader).findLast((leader) => leader !== undefined);
-  const { lastWrites: _, ...bare } = end;
+  if (frames.length === before.length + 1) return chapter;
+  const causes = frames.map((frame) => frame.cause);
+  const wins = causes.findLast((one) => one.kind === "elected")?.leader;
+  const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
+  const { moment, holdings, counts, election } = end;
   const row: Frame = {
-    ...bare,
-    counts: [],
-    changes: [],
-    cause: { ...cause, ...(wins !== undefined && { wins }) },
+    ...{ moment, holdings, counts, changes: [], ...(election && { election }) },
+    cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
-  return { ...chapter, frames: [...before, row, ...changes] };
+  return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
 }
 
 /** A story that is too long even so: the last election, what begins and ends the story, and gaps between them. */
@@ -74,5 +87,5 @@ function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[
 function gap(from: Chapter, to: Chapter): Chapter {
   const holdings = to.frames.at(-1)?.holdings ?? new Map();
   const cause = { kind: "left-out", from: from.segment.number, to: to.segment.number } as const;
-  return { ...from, frames: [{ cause, holdings, counts: [], changes: [] }] };
+  return { ...from, frames: [{ cause, moment: to.segment.to, holdings, counts: [], changes: [] }] };
 }

@@ -1,98 +1,95 @@
-import type { BoardMessages } from "../../../locales/en/board.ts";
+/** Finds the server that a reader would expect to lead, and the reason why it does not. */
+
+import type { BetterBy, PassedOverReason } from "../../../locales/en/board.ts";
 import { linkLatency } from "../../../trace/cluster/links.ts";
-import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
-import type { DecideEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
+import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
 
-/** A server that a reader would expect to lead. */
-interface Unexpected {
+export interface PassedOver {
   readonly sid: number;
-  readonly own: Vote;
-  /**
-   * Why it does not: it led before, and came back when another did; it was down, and came back too late; it started too
-   * late; it voted while the others still had a leader; it has no weight; how long its vote took, in ms; or, where it was
-   * cut off, what its side of the network has.
-   */
-  readonly why:
-    | "led"
-    | "back"
-    | "late"
-    | "early"
-    | "weightless"
-    | NonNullable<ReturnType<typeof linkLatency>>
-    | Support;
+  readonly leader: number;
+  /** The field in which its own vote beats the winning vote. Undefined for a former leader with a worse vote. */
+  readonly by: BetterBy | undefined;
+  readonly why: PassedOverReason;
+  /** The trace lines of its own vote and of the leader's decision. */
+  readonly events: readonly number[];
 }
 
-type Elected = DecideEvent & { readonly index: number };
+type Cast = Occurrence<VoteEvent>;
 
-/** The election that the last leader won. */
-export function findLastWonElection(view: ZooKeeperView): Elected | undefined {
-  const leader = view.trace.result?.leader;
-  const decisions = view.ofType("decide").map(({ event, index }) => ({ ...event, index }));
-  return decisions.findLast((one) => one.sid === leader && one.leader === leader && one.via === "quorum");
+/** Returns the decision with which the final leader won its election, if the trace has it. */
+export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
+  if (outcome.kind !== "leader") return undefined;
+  const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
+  return decision?.event.via === "quorum" ? decision : undefined;
 }
 
-/** Why the server does not lead that a reader would expect to: most often its vote was better. */
-export function describeUnexpectedWinner(
-  view: ZooKeeperView,
-  { words }: { readonly words: BoardMessages },
-): string | undefined {
-  const elected = findLastWonElection(view);
-  if (!elected) return undefined;
-  const [first, ...others] = [...joinedLate(view, elected), ...notHeard(view, elected)];
-  if (!first) return undefined;
-  const { sid, own, why } = others.reduce((most, one) => (isBetterVote(one.own, most.own) ? one : most), first);
-  const isNewer = own.peerEpoch > elected.vote.peerEpoch || own.zxid > elected.vote.zxid;
-  if (why === "led") return words.ledBefore(sid, elected.leader);
-  if (why === "back") return words.back(sid, elected.leader, isNewer);
-  if (why === "late") return words.late(sid, elected.leader, isNewer);
-  if (why === "early") return words.earlyVote(sid, elected.leader, isNewer);
-  if (why === "weightless") return words.weightless(sid, isNewer);
-  if ("need" in why) return words.cutOff(sid, isNewer, why);
-  return words.slowVote(sid, elected.leader, isNewer, why);
+/** Returns the server with the best vote that did not win the last election, or else a former leader that is back. */
+export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {
+  const won = findLastWonElection(timeline);
+  if (!won) return undefined;
+  const { view } = timeline;
+  const { leader, vote } = won.event;
+  const ownVotes = view.ofType("vote").filter(({ event }) => event.by === "initial" && event.vote.leader === event.sid);
+  const bySid = new Map(groupBy(ownVotes, ({ event }) => String(event.sid)).map((own) => [own[0].event.sid, own]));
+  const began = bySid.get(leader)?.findLast(({ index }) => index < won.index);
+  let best: { readonly own: Cast; readonly why: PassedOverReason } | undefined;
+  for (const server of view.clusterAt(won.index).servers) {
+    const { sid, role } = server;
+    const own = role === "participant" && sid !== leader && findOwnVote(bySid.get(sid) ?? [], won, timeline);
+    if (!own || (best && !isBetterVote(own.event.vote, best.own.event.vote))) continue;
+    const why = findReason(server, own, began, won, timeline);
+    if (why) best = { own, why };
+  }
+  if (!best) return undefined;
+  const { event, line } = best.own;
+  const field = firstDifference(event.vote, vote);
+  const by = field !== "equal" && isBetterVote(event.vote, vote) ? field : undefined;
+  return { sid: event.sid, leader, by, why: best.why, events: sortUnique([line, won.line]) };
 }
 
-/** Those who found that leader when it was decided. */
-function joinedLate(view: ZooKeeperView, elected: Elected): Unexpected[] {
-  const votes = firstVotes(view);
-  const firstVoteOf = (sid: number, until: number) => votes.findLast((event) => event.sid === sid && event.t <= until);
-  const began = firstVoteOf(elected.sid, elected.t)?.t ?? 0;
-  const decisions = view.ofType("decide").map(({ event }) => event);
-  return decisions.flatMap(({ sid, via, t }): Unexpected[] => {
-    const first = via === "joined" && t >= elected.t ? firstVoteOf(sid, t) : undefined;
-    if (!first) return [];
-    const own = first.vote;
-    const presence = view.servers.of(sid, elected.index)?.presence;
-    const isBack = presence === "failed" || presence === "stopped";
-    // Of whoever led before, a reader expects that it takes over again, whatever its vote.
-    if (isBack && view.leaderships.some((one) => one.sid === sid)) return [{ sid, own, why: "led" }];
-    if (!isBetterVote(own, elected.vote)) return [];
-    if (isBack) return [{ sid, own, why: "back" }];
-    if (presence === "off") return [{ sid, own, why: "late" }];
-    const latency = linkLatency(view.trace.header.cluster, sid, elected.leader);
-    if (latency) return [{ sid, own, why: latency }];
-    return first.t < began ? [{ sid, own, why: "early" }] : [];
-  });
+/** Returns the own vote that a server had when the leader won, or else its next one, if it has not synchronized by then. */
+function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
+  const sid = votes[0]?.event.sid;
+  if (sid === undefined) return undefined;
+  const { kind } = timeline.serverAt(sid, won.index);
+  if (kind === "vote" || kind === "elected") return votes.findLast(({ index }) => index < won.index);
+  const next = votes.find(({ index }) => index > won.index);
+  const phases = next ? timeline.view.ofType("phase", { from: won.index, to: next.index }) : [];
+  return phases.some(({ event }) => event.sid === sid) ? undefined : next;
 }
 
-/** Those with a better vote that did not count, or did not arrive. */
-function notHeard(view: ZooKeeperView, elected: Elected): Unexpected[] {
-  const votes = firstVotes(view);
-  const members = view.clusterAt(elected.index);
-  return members.servers.flatMap(({ sid, role, weight }): Unexpected[] => {
-    const own = votes.findLast((event) => event.sid === sid)?.vote;
-    if (role !== "participant" || !own || !isBetterVote(own, elected.vote)) return [];
-    if (weight === 0) return [{ sid, own, why: "weightless" }];
-    const { presence, reaches } = view.servers.of(sid, elected.index) ?? {};
-    const isCutOff = presence === "up" && reaches !== undefined && !reaches.includes(elected.sid);
-    return isCutOff ? [{ sid, own, why: supportOf(members, reaches) }] : [];
-  });
-}
-
-/** Each server's own vote, with which it begins an election. */
-function firstVotes(view: ZooKeeperView): VoteEvent[] {
-  return view.ofType("vote").flatMap(({ event: vote }) => {
-    return vote.by === "initial" ? [vote] : [];
-  });
+/** @param began the leader's own vote in the election that it won */
+function findReason(
+  { sid, weight }: TraceServer,
+  own: Cast,
+  began: Cast | undefined,
+  won: Occurrence<DecideEvent>,
+  timeline: Timeline,
+): PassedOverReason | undefined {
+  const { view, terms } = timeline;
+  const { leader, vote } = won.event;
+  const { kind } = timeline.serverAt(sid, won.index);
+  const isBack = kind === "down" || kind === "stopped";
+  // Readers expect a former leader to take over again, whatever its vote is.
+  if (isBack && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index)) return { kind: "led" };
+  if (!isBetterVote(own.event.vote, vote)) return undefined;
+  if (weight === 0) return { kind: "weightless" };
+  if (isBack) return { kind: "back" };
+  if (kind === "off") return { kind: "late" };
+  const reaches = view.servers.of(sid, won.index)?.reaches;
+  const side = reaches && !reaches.includes(leader) && supportOf(view.clusterAt(won.index), reaches);
+  if (side && !isQuorum(side)) return { kind: "cut-off", side };
+  // Without a configuration, logs do not show whether the leader counts this server's vote at all.
+  if (own.index > won.index || supportOf(view.clusterAt(won.index), []).guessed) return undefined;
+  if (kind === "elected") return { kind: "leading" };
+  const latency = linkLatency(view.trace.header.cluster, sid, leader);
+  if (latency) return { kind: "slow", latency };
+  const isEarly = began && own.event.t < began.event.t && timeline.serverAt(leader, own.index).kind === "follows";
+  return { kind: isEarly ? "early" : "uncounted" };
 }

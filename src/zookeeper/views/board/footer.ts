@@ -1,18 +1,23 @@
-/** What stands below the board: why votes changed, what became of the writes, and how long nobody served. */
+/** The text below the board: why votes changed, what happened to the writes, and how long clients could not write. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { maxRowsWithoutRepeat } from "../../../render/board-heading.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
-import { isJoinOnly } from "./elections.ts";
-import { describeUnexpectedWinner } from "./expected-winner.ts";
+import { findPassedOverServer } from "./expected-winner.ts";
 import type { Chapter } from "./frames.ts";
 import { describeOutcome } from "./header.ts";
 import { findVoteChangeReasons, type VoteChangeReason } from "./reasons.ts";
+import {
+  type FooterStatement,
+  findElectionStatements,
+  findIdleCluster,
+  findNewerElections,
+  findRepetitions,
+  findServiceStatements,
+} from "./statements.ts";
 import { describeWrites } from "./write-notes.ts";
 
 interface Context {
@@ -21,10 +26,10 @@ interface Context {
 }
 
 export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Context): Block[] {
-  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, held, always }, at): Block => {
-    const sign = votes && formatVoteComparison(rule, votes, notation);
-    const text = always ? words.always(rule, held) : words.reason(rule, sids, to, sign, held);
-    return { kind: "entry", label: at === 0 ? words.changed : "", text };
+  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, held, always }): Block => {
+    const numbers = votes && formatVoteComparison(rule, votes, notation);
+    const text = always ? words.always(rule, held) : words.reason(rule, sids, to, numbers);
+    return { kind: "entry", text: `* ${text}` };
   });
 }
 
@@ -35,17 +40,20 @@ export function formatVoteComparison(
 ): string | undefined {
   switch (rule) {
     case "peerEpoch":
-      return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
+      return `${better.peerEpoch} > ${worse.peerEpoch}`;
     case "zxid":
-      return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
+      return `${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
     case "sid":
-      return `sid ${better.leader} > ${worse.leader}`;
+      return `${better.leader} > ${worse.leader}`;
     case "restart":
       return undefined;
   }
 }
 
-/** @param before up to where the chapters begin, unless they begin the story: what held there is not told again */
+/** A board with more rows repeats its result at the end, because the headline may have scrolled out of view. */
+const maxRowsWithoutRepeat = 13;
+
+/** @param before the trace up to the shown step, if only one step is shown. What was true before it is left out. */
 export function renderFooter(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -53,61 +61,56 @@ export function renderFooter(
   before?: ZooKeeperView,
 ): Block[] {
   const { words } = context;
+  const isLog = view.trace.header.source === "log";
+  const describe = (statement: FooterStatement) => describeStatement(statement, words, before !== undefined);
+  const passedOver = before && findPassedOverServer(timelineOf(before));
+  const known = new Set([
+    ...(before ? describeWrites(before, context) : []),
+    ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
+  ]);
+  const statements = findElectionStatements(view, chapters);
+  const overlaps = statements.filter(({ kind }) => kind === "overlap").map(describe);
   const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
-  const known = new Set(before && [describeUnexpectedWinner(before, context), ...describeWrites(before, context)]);
   const texts = [
-    describeIdleCluster(view, words),
-    describeUnexpectedWinner(view, context),
-    ...describeNewerElections(chapters, words),
-    ...describeRepetitions(chapters, words),
+    ...(overlaps.length > 0 ? [words.sentences([...overlaps, words.overlapMeaning(isLog)])] : []),
+    ...statements.filter(({ kind }) => kind !== "overlap").map(describe),
     ...describeWrites(view, context),
-    // Of a long board the terminal shows only the end: there the result stands once more.
-    rows > maxRowsWithoutRepeat ? words.ends(describeOutcome(view, chapters, words)) : undefined,
-    serviceText(view, words, before),
+    ...(rows > maxRowsWithoutRepeat ? [words.ends(describeOutcome(view, chapters, words))] : []),
+    ...findServiceStatements(view, before).map(describe),
   ];
-  return texts.flatMap((text): Block[] => (text === undefined || known.has(text) ? [] : [{ kind: "line", text }]));
+  return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
 }
 
-/** There is a leader in a simulation, and nothing happens to it: what shows an election. */
-export function describeIdleCluster(
-  { trace: { events, header } }: ZooKeeperView,
-  words: BoardMessages,
-): string | undefined {
-  const { leader } = header.cluster;
-  if (header.source === "log" || events.length > 0 || leader == null) return undefined;
-  return words.nothingHappens(leader);
+export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): string | undefined {
+  return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
 }
 
-/** Steps that come to no end: what goes round in them. */
-export function describeRepetitions(chapters: readonly Chapter[], words: BoardMessages): string[] {
-  return chapters.flatMap(({ repetition }) => (repetition ? [words.repeats(repetition.ms, repetition.choices)] : []));
-}
-
-/** For how long nobody could write; whether they can again. */
-function serviceText(view: ZooKeeperView, words: BoardMessages, before: ZooKeeperView | undefined): string | undefined {
-  const { outages, isLost } = timelineOf(view).service;
-  if (isLost) return before ? words.noServiceNow : words.noServiceAnyMore;
-  const own = outages.slice(before && timelineOf(before).service.outages.length);
-  return own.length === 0 ? undefined : words.noService(own);
-}
-
-/** Servers that began again because another was in a newer election: what a reader takes for a vote that wins by it. */
 export function describeNewerElections(chapters: readonly Chapter[], words: BoardMessages): string[] {
-  return chapters.flatMap(({ elections }) =>
-    elections.flatMap((election) => {
-      if (isJoinOnly(election)) return [];
-      const began = election.votes.flatMap(({ event }) => (isBegunAgain(event) ? [event] : []));
-      const epoch = began[0]?.electionEpoch;
-      const sids = sidsOf(began);
-      const begunIn = [...election.looking].find(([, { event }]) => event.electionEpoch === epoch);
-      // Or one that has been looking since before, where only one has.
-      const still = [...election.stillLooking].filter((sid) => !sids.includes(sid));
-      const there = begunIn?.[0] ?? (still.length === 1 ? still[0] : undefined);
-      return epoch === undefined ? [] : [words.newerElection(sids, epoch, there)];
-    }),
-  );
+  return findNewerElections(chapters).map((statement) => describeStatement(statement, words));
 }
 
-function isBegunAgain({ by }: VoteEvent): boolean {
-  return by === "electionEpoch";
+export function describeRepetitions(chapters: readonly Chapter[], words: BoardMessages): string[] {
+  return findRepetitions(chapters).map((statement) => describeStatement(statement, words));
+}
+
+/** @param isOneStep whether the board shows one step of a longer scenario */
+function describeStatement(statement: FooterStatement, words: BoardMessages, isOneStep = false): string {
+  switch (statement.kind) {
+    case "idle":
+      return words.nothingHappens(statement.leader);
+    case "overlap":
+      return words.overlap(statement.sids, statement.ms, statement.isOver);
+    case "late-votes":
+      return words.lateVotes(statement.sids, statement.leader);
+    case "passed-over":
+      return words.passedOver(statement.sid, statement.leader, statement.by, statement.why);
+    case "newer-election":
+      return words.newerElection(statement.sids, statement.epoch, statement.there);
+    case "repeats":
+      return words.repeats(statement.ms, statement.choices);
+    case "outages":
+      return words.noService(statement.outages);
+    case "no-service":
+      return isOneStep ? words.noServiceNow : words.noServiceAnyMore;
+  }
 }

@@ -1,4 +1,4 @@
-/** What stands above the board: what happened and who leads, what a vote is, and the rule. */
+/** The text above the board: what happened, which server leads, and how to read the cells. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
@@ -6,11 +6,12 @@ import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import { hexZxid, isEpochStart } from "../../../zxid.ts";
-import { isElectionUnfinished } from "../../timeline/unfinished-election.ts";
+import { hexZxid } from "../../../zxid.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import type { Chapter, Frame } from "./frames.ts";
+import { findOutcomeStatement } from "./statements.ts";
 import { findTrigger, type Trigger } from "./trigger.ts";
 
 interface Context {
@@ -18,24 +19,11 @@ interface Context {
   readonly notation: BoardNotation;
 }
 
-/** How it ended, as a clause without a capital or a full stop. */
+/** Describes how the shown chapters end, as a clause without a capital or a full stop. */
 export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string {
-  const { header, result } = view.trace;
-  const leader = result ? result.leader : (view.leadersAt(view.trace.events.length)[0]?.sid ?? null);
-  if (leader === null) return isElectionUnfinished(view) ? words.endsOpen : words.nobodyLeads;
-  const elections = chapters.map((chapter) =>
-    chapter.elections.flatMap((election) => findElectedLeader(election) ?? []),
-  );
-  const elected = elections.flat();
-  if (elected.length === 0) return words.stays(leader);
-  if (elected.length > 1) return words.leadsAtTheEnd(leader);
-  const won = chapters.flatMap((chapter) => chapter.elections).find((one) => findElectedLeader(one) === leader);
-  const trigger = won && findTrigger(won, view);
-  if (trigger && "leader" in trigger && trigger.leader === leader) return words.becomesAgain(leader);
-  const wasThere = header.cluster.leader != null;
-  return wasThere || elections.at(-1)?.length || chapters.length < 2
-    ? words.becomes(leader)
-    : words.becomesAndStays(leader);
+  const outcome = findOutcomeStatement(view, chapters);
+  if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
+  return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
 }
 
 /** What the story is about where it has no title: its step, if it has only one. */
@@ -47,7 +35,9 @@ export function describeSubject(
   // In logs: what brought about the one election that somebody won, or the last one that nobody has won.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
-  const told = view.trace.result?.leader === null ? elections.at(-1) : others.length === 0 ? won : undefined;
+  const { outcome } = timelineOf(view);
+  const hasLeader = outcome.kind === "leader" && outcome.quorum !== "missing";
+  const told = !hasLeader ? elections.at(-1) : others.length === 0 ? won : undefined;
   const trigger = told && findTrigger(told, view);
   if (trigger) return describeTrigger(trigger, words);
   const steps = chapters.filter(({ segment }) => segment.step);
@@ -104,6 +94,15 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
   ]);
 }
 
+/** Explains the cells that are neither a vote nor a state of ZooKeeper. Returns "" if the rows have none of them. */
+export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
+  const kinds = new Set(frames.flatMap(({ holdings }) => [...holdings.values()].map(({ kind }) => kind)));
+  return words.sentences([
+    ...(kinds.has("elected") ? [words.notServing(view.trace.header.source === "log")] : []),
+    ...(kinds.has("unknown") ? [words.unknownState] : []),
+  ]);
+}
+
 function highestZxid(frames: readonly Frame[]): bigint {
   const zxids = frames.flatMap(({ holdings }) =>
     [...holdings.values()].map((holding) => (holding.kind === "vote" ? holding.vote.zxid : 0n)),
@@ -138,9 +137,8 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
     words.vote(
       formatBoardVote(vote, notation),
       leader,
-      zxid === 0n ? undefined : isFamiliar ? written : `${written} (${hexZxid(zxid)})`,
+      isFamiliar ? written : `${written} (${hexZxid(zxid)})`,
       notation.withEpoch ? peerEpoch : undefined,
-      !isEpochStart(zxid),
     ),
     ...(isSplit ? [words.split(epoch, counter)] : []),
   ];

@@ -8,10 +8,10 @@ import { excerptStep } from "../../../trace/view/excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
-import { collapseChapters, maxScreenRows } from "./collapse.ts";
+import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse.ts";
 import { renderFooter, renderVoteReasons } from "./footer.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./frames.ts";
-import { describeOutcome, describeSubject, renderLegend } from "./header.ts";
+import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
 import { buildBoard } from "./rows.ts";
 
 export interface BoardOptions {
@@ -38,8 +38,10 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const told = buildChapters(view);
   const story = isSlide && step === undefined ? withoutWrites(told) : withLastWrites(told, view);
   const all = step === undefined ? story : selectStep(step, story);
-  const chapters = full || step !== undefined ? all : collapseChapters(all, isSlide ? maxSlideRows : maxScreenRows);
-  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const limit = isSlide ? maxSlideRows : maxScreenRows;
+  const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
+  const chapters = collapseChapters(all, maxRows);
+  const frames = splitFirstRounds(chapters, maxRows);
   // A slide leaves rows out, and still writes votes as the whole board does.
   const notation = chooseBoardNotation(
     view,
@@ -50,12 +52,14 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
-  const legend = [renderLegend(view, frames, context), words.rule(notation.withEpoch)];
+  const legend = [renderLegend(view, frames, context), words.rule, describeSpecialCells(view, frames, words)].filter(
+    (text) => text !== "",
+  );
   return [
     ...buildBoardHeading({ subject, outcome, legend }, view.trace.header, words),
     { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) },
     ...renderVoteReasons(chapters, context),
-    ...renderFooter(view, all, context, before),
+    ...renderFooter(view, chapters, context, before),
     ...buildFailedExpectationBlocks(whole.trace, words.expected),
   ];
 }
@@ -67,7 +71,8 @@ export function selectStep(step: number, chapters: readonly Chapter[]): readonly
   const before = chapters[at - 1]?.frames.at(-1);
   if (!chapter) return [];
   if (!before) return [chapter];
-  const first: Frame = { cause: { kind: "first" }, holdings: before.holdings, counts: [], changes: [] };
+  const { moment, holdings } = before;
+  const first: Frame = { cause: { kind: "first" }, moment, holdings, counts: [], changes: [] };
   return [{ ...chapter, frames: [first, ...chapter.frames] }];
 }
 

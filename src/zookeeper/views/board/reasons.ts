@@ -24,6 +24,8 @@ export interface VoteChangeReason {
   readonly held: ZxidKind;
   /** It is the only one, in several elections. */
   readonly always?: true;
+  /** The trace lines of the new votes. */
+  readonly events: readonly number[];
 }
 
 /** More reasons than this are summed up by their rule. */
@@ -37,10 +39,25 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
   if (rules.length === 1 && new Set(frames.map(({ election }) => election)).size > 1) {
     return rules.map((same) => ({ ...reasonOf(same), always: true }));
   }
-  const each = groupBy(changes, (change) => `${decidingRuleOf(change)} ${change.vote.leader} ${numberOf(change)}`).map(
-    reasonOf,
-  );
-  return each.length <= most ? each : rules.map(reasonOf);
+  const each = groupInOrder(changes).map(reasonOf);
+  return each.length <= most ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
+}
+
+/** Groups equal changes, but never lists a server's later change before its earlier one. */
+function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
+  const groups: [VoteChange, ...VoteChange[]][] = [];
+  const placeByKey = new Map<string, number>();
+  const placeBySid = new Map<number, number>();
+  for (const change of changes) {
+    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${numberOf(change)}`;
+    const known = placeByKey.get(key);
+    const place = known !== undefined && known >= (placeBySid.get(change.sid) ?? 0) ? known : groups.length;
+    if (place === groups.length) groups.push([change]);
+    else groups[place]?.push(change);
+    placeByKey.set(key, place);
+    placeBySid.set(change.sid, place);
+  }
+  return groups;
 }
 
 /** Which field decided between the votes; `restart`: none did, a newer election began. */
@@ -68,5 +85,6 @@ function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeRe
     to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
     votes: isOne ? [first.vote, first.was] : undefined,
     held: classifyZxids(changes.map(({ vote }) => vote.zxid)),
+    events: changes.map(({ line }) => line),
   };
 }

@@ -2,7 +2,6 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Board, BoardCell, BoardRow, CellShape } from "../../../render/board/board.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
-import { isQuorum } from "../../../trace/cluster/quorum.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
 import { buildArrows } from "./arrows.ts";
@@ -20,13 +19,13 @@ export interface RowContext {
 /** The frames as rows of a board, a column a server. */
 export function buildBoard(frames: readonly Frame[], general: RowContext): Board {
   const { words } = general;
-  const days = new Set(frames.flatMap(({ cause }) => (cause.kind === "looking" ? (dayOf(cause.at) ?? []) : [])));
+  const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
   const context = { ...general, days: days.size > 1 };
   const sids = [...(frames[0]?.holdings.keys() ?? [])];
   return {
     columns: sids.map(words.server),
-    ...legendsOf(frames, words),
-    ...(frames.some(({ counts }) => counts.length > 0) && { counts: words.mostVotes }),
+    ...legendsOf(frames, context),
+    ...(frames.some(({ counts }) => counts.length > 0) && { counts: words.votesHeading }),
     rows: frames.flatMap((frame, at) => [
       sidesRow(frame, context) ?? rowOf(frame, frames[at - 1], context),
       ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : votedWrites(frame, context)),
@@ -34,37 +33,53 @@ export function buildBoard(frames: readonly Frame[], general: RowContext): Board
   };
 }
 
-/** What cells with nothing but a server mean. */
-function legendsOf(frames: readonly Frame[], words: BoardMessages): Pick<Board, "legends"> {
-  const votes = frames.flatMap(({ holdings }) => [...holdings.values()].filter(({ kind }) => kind === "vote"));
-  const last = votes.at(-1);
-  const leader = last?.kind === "vote" ? last.vote.leader : null;
-  return leader === null ? {} : { legends: { short: words.shortVote(leader), shortest: words.shortestVote(leader) } };
+/** Explains the short forms of cells, with the last candidate and the last leader on the board as examples. */
+function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<Board, "legends"> {
+  const cells = frames.flatMap(({ holdings }) => [...holdings.values()]);
+  const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
+  const leader = cells.flatMap((cell) => (cell.kind === "follows" ? (cell.leader ?? []) : [])).at(-1);
+  const vote = candidate == null ? [] : [words.shortVote(candidate)];
+  const follower = leader === undefined ? [] : [words.shortFollower(signs.arrow, leader)];
+  const isAmbiguous = frames.some(({ holdings }) => countLeaders(holdings) > 1);
+  const sentence = (parts: readonly string[]) => (parts.length === 0 ? undefined : words.shortCells(parts));
+  return {
+    legends: {
+      tight: sentence(isAmbiguous ? follower : []),
+      narrow: sentence(follower),
+      short: sentence([...vote, ...follower]),
+      shortest: sentence([...vote, ...follower, words.shortStates]),
+    },
+  };
 }
 
 function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): BoardRow {
   const { words, signs } = context;
   const { cause, holdings, counts, changes } = frame;
   const changed = new Set(changes.map(({ sid }) => sid));
+  const label = formatRowLabel(cause, words, context.days);
+  const leaders = countLeaders(holdings);
   const cells = [...holdings].map(([sid, holding]): BoardCell => {
     const isChanged = changed.has(sid);
     const same = !isChanged && isSameCellState(before?.holdings.get(sid), holding);
-    return buildCell(sid, holding, { ...context, leaders: countLeaders(holdings), isChanged, same });
+    return buildCell(sid, holding, { ...context, leaders, isChanged, same });
   });
   return {
-    label: formatRowLabel(cause, words, context.days),
+    label: frame.isFirstRound ? words.withFirstRound(label) : label,
     ...(isWithin(cause) && { within: true }),
     cells,
-    ...(counts.length > 0 && { count: words.count(counts, signs.check), decides: counts.some(isQuorum) }),
+    ...(counts.length > 0 && {
+      count: words.count(counts, 2, signs.check),
+      shortCount: words.count(counts, 1, signs.check),
+      decides: counts.some(({ isEnough }) => isEnough),
+    }),
     ...buildArrows(frame, before, context),
   };
 }
 
-/** What a step brings about stands below it; in logs, which have no steps, elections stand for themselves. */
+/** Returns whether a row is indented below its step. Logs have no steps, so there a row with a time is not indented. */
 function isWithin(cause: FrameCause): boolean {
-  if (cause.kind === "looking") return cause.at === undefined;
-  if (cause.kind === "repeats") return true;
-  return cause.kind === "round" || cause.kind === "elected" || cause.kind === "joined" || cause.kind === "nobody";
+  if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
+  return !["first", "step", "left-out", "members"].includes(cause.kind);
 }
 
 /** @param days whether times need their day */
@@ -76,22 +91,23 @@ export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = f
       return words.moreSteps(cause.from, cause.to);
     case "step":
     case "looking": {
-      const text =
-        cause.kind === "step"
-          ? words.step(cause.action, cause.leader)
-          : cause.ahead.length > 0 && cause.at === undefined
-            ? words.ahead(cause.ahead)
-            : words.looking(cause.afterMs, days ? dayAndTime(cause.at) : timeOfDay(cause.at));
+      const text = cause.kind === "step" ? words.step(cause.action, cause.leader) : lookingLabel(cause, words, days);
       if (cause.wins !== undefined) return words.wins(text, cause.wins);
       if (cause.joins.length === 0) return text;
       return words.joins(text, cause.joins, cause.kind === "step" && isAbout(cause.action, cause.joins));
     }
+    case "states":
+      return cause.down.length === 0
+        ? timeLabel(cause, words, days)
+        : words.goDown(timeLabel(cause, words, days), cause.down);
+    case "first-votes":
+      return words.firstVotes(cause.sids);
     case "round":
       return words.round(cause.round, cause.anewIn);
     case "elected":
       return words.elected(cause.leader);
     case "joined":
-      return words.joined(cause.sids, cause.leader);
+      return words.joined(cause.sids, cause.leader, cause.isJoin);
     case "nobody":
       return cause.isOpen ? words.logsEnd : words.nobody;
     case "members":
@@ -99,6 +115,21 @@ export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = f
     case "repeats":
       return words.again(cause.ms);
   }
+}
+
+function lookingLabel(cause: Extract<FrameCause, { kind: "looking" }>, words: BoardMessages, days: boolean): string {
+  const time = timeLabel(cause, words, days);
+  if (cause.at !== undefined) return time;
+  if (cause.ahead.length > 0) return words.ahead(cause.ahead);
+  return cause.givingUp.length > 0 ? words.giveUp(time, cause.givingUp) : time;
+}
+
+function timeLabel(
+  { afterMs, at }: Extract<FrameCause, { afterMs: number }>,
+  words: BoardMessages,
+  days: boolean,
+): string {
+  return words.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
 }
 
 /** Of a log's timestamp the time of day, without fractions of a second: the day stands in the list of elections. */
@@ -135,12 +166,12 @@ export function buildCell(sid: number, holding: CellState, context: CellContext)
 }
 
 const shapes: Record<CellState["kind"], CellShape> = {
-  ...{ vote: "vote", looking: "vote", leads: "leads", elected: "leads", follows: "follows", observes: "follows" },
-  ...{ off: "off", down: "down", stopped: "down", paused: "down", silent: "down" },
+  ...{ vote: "vote", looking: "vote", leads: "leads", elected: "elected", follows: "follows", observes: "follows" },
+  ...{ off: "off", unknown: "off", down: "down", stopped: "down", paused: "down", silent: "down" },
 };
 
 function wordedCell(sid: number, holding: CellState, context: CellContext): BoardCell {
-  const { words, notation, leaders, isChanged, same } = context;
+  const { words, signs, notation, leaders, isChanged, same } = context;
   if (holding.kind === "vote") {
     const text = formatBoardVote(holding.vote, notation);
     const { leader } = holding.vote;
@@ -152,13 +183,32 @@ function wordedCell(sid: number, holding: CellState, context: CellContext): Boar
       ...(isChanged ? { changed: true } : same && { tone: "same" }),
     };
   }
-  const { kind } = holding;
-  const whom = kind === "follows" && leaders > 1 && holding.leader !== null ? holding.leader : undefined;
-  const text = whom === undefined ? words.holding[kind] : words.followsWhom(whom);
-  if (kind === "leads" || kind === "elected") return { text, tone: "leads" };
-  const shortest = kind === "follows" && holding.leader !== null && { shortest: words.server(holding.leader) };
-  if (same) return { text, ...shortest, tone: "same" };
-  return { text, ...shortest, ...(isUnresponsive(holding) && kind !== "off" && { tone: "gone" }) };
+  const quiet = same && ({ tone: "same" } as const);
+  switch (holding.kind) {
+    // ZooKeeper's state names are the same in every language.
+    case "looking":
+      return { text: "LOOKING", shortest: "LOOK", ...quiet };
+    case "leads":
+      return { text: "LEADING", shortest: "LEAD", tone: "leads" };
+    case "elected":
+      return { text: "(LEADING)", shortest: "(LEAD)" };
+    case "observes":
+      return { text: "OBSERVING", shortest: "OBS", ...quiet };
+    case "follows": {
+      if (holding.leader === null) return { text: "FOLLOWING", ...quiet };
+      const leader = words.server(holding.leader);
+      const short = `${signs.arrow}${leader}`;
+      return {
+        ...(leaders > 1 ? { text: `FOLLOWING ${leader}`, tight: short } : { text: "FOLLOWING" }),
+        short,
+        ...quiet,
+      };
+    }
+    default: {
+      const isGone = isUnresponsive(holding) && holding.kind !== "off";
+      return { text: words.holding[holding.kind], ...(isGone && { tone: "gone" }), ...quiet };
+    }
+  }
 }
 
 /** How many servers are followed or lead: with more than one, a cell says whom its server follows. */
@@ -189,7 +239,7 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
 
 /** What the first votes of an election say of epochs and last writes, where cells have no room for it. */
 function votedWrites({ cause, holdings, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
-  if (counts.length === 0 || cause.kind === "round") return [];
+  if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): BoardRow[] => {
     const texts = [...holdings.values()].map((holding) => (holding.kind === "vote" ? textOf(holding.vote) : "-"));
     if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];

@@ -7,6 +7,7 @@ import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
 import type { Fate } from "../../facts/zab-facts.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
 import { findLastWonElection } from "./expected-winner.ts";
 
@@ -107,7 +108,8 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
 
 /** Who would lead if anybody had written: a snapshot's zxid, which is that of no write, has decided the last election. */
 function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
-  const elected = findLastWonElection(view);
+  const won = findLastWonElection(timelineOf(view));
+  const elected = won && { ...won.event, index: won.index };
   if (!elected || view.trace.header.source === "log" || !isEpochStart(elected.vote.zxid)) return [];
   const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
     const { presence, reaches } = view.servers.of(sid, elected.index) ?? {};

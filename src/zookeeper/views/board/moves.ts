@@ -1,0 +1,140 @@
+/**
+ * Cuts the events of a step into moves: runs of events of the same kind, in the order of the trace. The board draws one
+ * row per move. Moves never overlap and are never reordered, so a row is a true snapshot under any latency.
+ */
+import { sameVote } from "../../../trace/cluster/vote-order.ts";
+import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { ZooKeeperSegment } from "../../../trace/view/zookeeper-view.ts";
+import { votersOf } from "../../timeline/server-histories.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import type { Election } from "./elections.ts";
+
+export interface Move {
+  /**
+   * `begin`: servers become LOOKING and cast their first votes. `change`: servers change their votes. `decide`: servers
+   * take a role. `down`: servers stop. `members`: a reconfiguration.
+   */
+  readonly kind: "begin" | "change" | "decide" | "down" | "members";
+  /** The index of its first event. */
+  readonly from: number;
+  /** The index of the first event of the next move, or the end of the step. */
+  to: number;
+  readonly first: TraceEvent;
+  /** The time of its last event, in ms. */
+  lastMs: number;
+  readonly election: Election | undefined;
+  readonly sids: Set<number>;
+  readonly states: StateEvent[];
+  readonly decisions: DecideEvent[];
+  /** The newer election epoch that servers entered in this move or just before it, if any. */
+  newEpoch?: number;
+}
+
+/** Events that are further apart than this, in ms, belong to different moves. */
+export const maxGapMs = 1000;
+
+export function findMoves(segment: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline): Move[] {
+  const cutter = new MoveCutter(segment, elections, timeline);
+  segment.events.forEach((event, at) => {
+    cutter.add(event, segment.from + at);
+  });
+  return cutter.moves;
+}
+
+class MoveCutter {
+  readonly moves: Move[] = [];
+  readonly #end: number;
+  readonly #elections: readonly Election[];
+  readonly #timeline: Timeline;
+  /** The current vote of each LOOKING server. */
+  readonly #votes = new Map<number, Vote>();
+  /** By candidate: the servers whose votes made some server decide on that candidate. */
+  readonly #decisive = new Map<number | null, Set<number>>();
+  #voters: ReadonlySet<number>;
+  #electionAt = -1;
+  #newEpoch: number | undefined;
+
+  constructor({ from, to }: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline) {
+    this.#end = to;
+    this.#elections = elections;
+    this.#timeline = timeline;
+    this.#voters = votersOf(timeline.view.clusterAt(from));
+    for (const sid of this.#voters) {
+      const cast = timeline.voteAt(sid, from);
+      if (cast) this.#votes.set(sid, cast.event.vote);
+    }
+    for (const { sid, leader, via, supporters } of elections.flatMap(({ decisions }) => decisions)) {
+      const known = this.#decisive.get(leader);
+      if (via === "quorum" && (!known || sid === leader))
+        this.#decisive.set(leader, new Set([...(known ?? []), ...supporters]));
+    }
+  }
+
+  add(event: TraceEvent, index: number): void {
+    if (event.type === "vote") this.#addVote(event, index);
+    else if (event.type === "state") this.#addState(event, index);
+    else if (event.type === "decide") {
+      const move = this.#extend("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
+      move.decisions.push(event);
+      move.sids.add(event.sid);
+    } else if (event.type === "members") {
+      this.#voters = votersOf(this.#timeline.view.clusterAt(index + 1));
+      this.#extend("members", event, index, true);
+    }
+  }
+
+  #addVote(event: VoteEvent, index: number): void {
+    const { sid, vote, round } = event;
+    if (!this.#voters.has(sid)) return;
+    const was = this.#votes.get(sid);
+    this.#votes.set(sid, vote);
+    if (!was) {
+      this.#extend("begin", event, index).sids.add(sid);
+      return;
+    }
+    if (event.by === "electionEpoch") this.#newEpoch = event.electionEpoch;
+    if (sameVote(was, vote)) return;
+    const last = this.moves.at(-1);
+    const isNextRound = last?.first.type === "vote" && round > last.first.round;
+    // A vote that elects a server must be visible, even if its owner replaces it in the same round.
+    const hidesDecisive = this.#decisive.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
+    const move = this.#extend("change", event, index, isNextRound || hidesDecisive);
+    move.sids.add(sid);
+    if (this.#newEpoch !== undefined) move.newEpoch = this.#newEpoch;
+    this.#newEpoch = undefined;
+  }
+
+  #addState(event: StateEvent, index: number): void {
+    const { sid, from, to } = event;
+    const last = this.moves.at(-1);
+    this.#votes.delete(sid);
+    if (to === "LOOKING") this.#newEpoch = undefined;
+    const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
+    // A role that a log reveals, or that a reconfiguration brings, needs no row of its own.
+    const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
+    if (last && kind === "decide" && isSideEffect) return;
+    const move = this.#extend(kind, event, index, to === "LEADING" && this.#hasNewLeader());
+    move.states.push(event);
+    move.sids.add(sid);
+  }
+
+  #hasNewLeader(): boolean {
+    return this.moves.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
+  }
+
+  /** Returns the last move if the event continues it, and otherwise a new move. */
+  #extend(kind: Move["kind"], event: TraceEvent, index: number, mustBeNew = false): Move {
+    while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
+    const election = this.#elections[this.#electionAt];
+    const last = this.moves.at(-1);
+    if (!mustBeNew && last?.kind === kind && last.election === election && event.t - last.lastMs <= maxGapMs) {
+      last.lastMs = event.t;
+      return last;
+    }
+    if (last) last.to = index;
+    const place = { from: index, to: this.#end, first: event, lastMs: event.t };
+    const move: Move = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
+    this.moves.push(move);
+    return move;
+  }
+}
