@@ -110,15 +110,15 @@ function columnWidths(candidate: Candidate): number[] {
   );
 }
 
-function countWidth({ counts, rows }: Board): number {
+function countWidth({ counts, rows }: Board, gap = margin): number {
   if (counts === undefined) return 0;
-  return margin + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
+  return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
 }
 
 /** Columns that are taken by everything but the labels. */
 function bodyWidth(candidate: Candidate): number {
   const { board, gap } = candidate;
-  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board);
+  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board, gap);
 }
 
 function leastWidth(candidate: Candidate): number {
@@ -151,7 +151,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
   const heads = headLines(candidate);
   const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
     const columns = heads.map((texts, column) => blanks + pad(texts[line] ?? "", widths[column] ?? 0));
-    const counts = board.counts === undefined || line > 0 ? "" : " ".repeat(margin) + board.counts;
+    const counts = board.counts === undefined || line > 0 ? "" : blanks + board.counts;
     return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
   });
   const body = board.rows.flatMap((row) => {
@@ -167,8 +167,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
       const space = " ".repeat(gap - 1);
       return `${space}${mark}${toned(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
     });
-    const count =
-      row.count === undefined ? "" : " ".repeat(margin) + (row.decides ? chalk.green(row.count) : row.count);
+    const count = row.count === undefined ? "" : blanks + (row.decides ? chalk.green(row.count) : row.count);
     const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
     return [...above.map((text) => indent + text), line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
   });

@@ -1,0 +1,335 @@
+/**
+ * Checks a board against the raw events of its trace. It reads the cells, counts and labels as English text, and shares no
+ * code with the views or the timeline: it imports only types.
+ */
+import type { BoardRow } from "../../../src/render/board/board.ts";
+import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
+import type { VoteChangeReason } from "../../../src/zookeeper/views/board/reasons.ts";
+import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/board/statements.ts";
+
+export interface RawTrace {
+  readonly header: Header;
+  /** Event n is on line n + 2. */
+  readonly events: readonly TraceEvent[];
+  readonly result: ResultEvent;
+}
+
+/** Everything that an unfolded board claims. */
+export interface BoardClaims {
+  readonly rows: readonly BoardRow[];
+  readonly outcome: OutcomeStatement;
+  readonly statements: readonly FooterStatement[];
+  readonly reasons: readonly VoteChangeReason[];
+}
+
+interface Server {
+  state: ServerState;
+  paused: boolean;
+  hasRun: boolean;
+  serves: boolean;
+  leader: number | null;
+  vote: Vote | undefined;
+}
+
+/** Returns one line for each false claim. */
+export function findFalseBoardClaims(trace: RawTrace, claims: BoardClaims): string[] {
+  // Rows with only zxids or only a label make no claim about states.
+  const rows = claims.rows.filter(({ cells }) => cells[0]?.line !== undefined);
+  const proofs = [claims.outcome, ...claims.statements, ...claims.reasons];
+  const isLine = (line: number) => line >= 1 && line <= trace.events.length + 2;
+  return [
+    ...rows.flatMap((row, at) => checkRow(trace, row, rows[at - 1]).map((fault) => `row "${row.label}": ${fault}`)),
+    ...checkCompleteness(trace, rows),
+    ...checkOutcome(trace, claims.outcome),
+    ...checkOverlaps(trace, claims.statements),
+    ...claims.statements.flatMap((statement) => checkStatement(trace, statement)),
+    ...checkReasons(trace, claims.reasons),
+    ...(proofs.every(({ events }) => events.length > 0 && events.every(isLine)) ? [] : ["a statement has no proof"]),
+  ];
+}
+
+/** Replays the events up to and including a line. */
+function serversAfter({ header, events }: RawTrace, line: number): Map<number, Server> {
+  const { leader = null } = header.cluster;
+  const servers = new Map<number, Server>();
+  for (const { sid, role, state: logged } of header.cluster.servers) {
+    const first = events.find((event) => event.type === "state" && event.sid === sid);
+    const follower = role === "observer" ? "OBSERVING" : "FOLLOWING";
+    const listed = logged ?? (leader === null ? "DOWN" : sid === leader ? "LEADING" : follower);
+    const state = first?.type === "state" && first.from === "DOWN" ? "DOWN" : listed;
+    const hasRun = state !== "DOWN";
+    servers.set(sid, { state, paused: false, hasRun, serves: sid === leader, leader, vote: undefined });
+  }
+  for (const event of events.slice(0, line - 1)) {
+    if (event.type === "step") {
+      const { pause = [], resume = [] } = event.action as { pause?: number[]; resume?: number[] };
+      for (const sid of [...pause, ...resume]) Object.assign(servers.get(sid) ?? {}, { paused: pause.includes(sid) });
+    }
+    const server = "sid" in event ? servers.get(event.sid) : undefined;
+    if (!server) continue;
+    if (event.type === "vote") server.vote = event.vote;
+    else if (event.type === "decide") server.leader = event.leader;
+    else if (event.type === "phase") {
+      server.leader = event.detail.leader;
+      server.serves ||= event.phase === "broadcast";
+    } else if (event.type === "state") {
+      Object.assign(server, { state: event.to, hasRun: true, paused: server.paused && event.to !== "DOWN" });
+      if (event.to === "LOOKING") Object.assign(server, { vote: undefined, leader: null, serves: false });
+      else if (event.reason === "heard") server.serves = event.to === "LEADING";
+    }
+  }
+  return servers;
+}
+
+const endOf = (trace: RawTrace) => serversAfter(trace, trace.events.length + 1);
+const eventOn = (trace: RawTrace, line: number) => trace.events[line - 2];
+const isLog = ({ header }: RawTrace) => header.source === "log";
+const sidsIn = (text: string) =>
+  [...text.matchAll(/S(\d+)(?:-S(\d+))?/g)].flatMap(([, from, to = from]) =>
+    Array.from({ length: Number(to) - Number(from) + 1 }, (_, at) => Number(from) + at),
+  );
+
+function isTrueCell(trace: RawTrace, sid: number, server: Server, text: string, line: number): boolean {
+  const { state, vote } = server;
+  const next = trace.events.slice(line - 1).find((event) => event.type === "state" && event.sid === sid);
+  const nextState = next?.type === "state" ? next : undefined;
+  const startsNext = nextState?.reason === "start" || nextState?.reason === "restart";
+  const isUnseen = trace.header.cluster.servers.some((one) => one.sid === sid && one.inferred?.includes("state"));
+  // Logs do not show a state before a running server's first line, or if its next change begins in another state.
+  const isUnknown = isLog(trace) && !server.hasRun && (nextState ? nextState.from === "DOWN" && !startsNext : isUnseen);
+  if (text === "unknown") return isUnknown || (isLog(trace) && nextState !== undefined && nextState.from !== state);
+  if (isUnknown) return false;
+  if (server.paused) return text === "paused";
+  if (text === "off") return !server.hasRun;
+  if (text === "silent") return isLog(trace) && state !== "DOWN";
+  // A crash leaves no line in a log, so there it is enough that the server shows no state until it starts again.
+  if (text === "down" || text === "stopped")
+    return state === "DOWN" ? server.hasRun : isLog(trace) && (!nextState || nextState.to === "DOWN" || startsNext);
+  if (state === "LEADING") return text === (server.serves ? "LEADING" : "(LEADING)");
+  if (text === state || (state === "FOLLOWING" && text === `FOLLOWING S${server.leader}`)) return true;
+  const [, leader, epoch, counter, peerEpoch] = /^\((\d+), (?:(\d+):)?(\d+)(?:, e(\d+))?\)$/.exec(text) ?? [];
+  return (
+    state === "LOOKING" &&
+    vote?.leader === Number(leader) &&
+    String(vote.zxid & 0xffff_ffffn) === counter &&
+    (epoch === undefined || String(vote.zxid >> 32n) === epoch) &&
+    (peerEpoch === undefined || String(vote.peerEpoch) === peerEpoch)
+  );
+}
+
+function checkRow(trace: RawTrace, row: BoardRow, above: BoardRow | undefined): string[] {
+  const line = row.cells[0]?.line ?? 0;
+  const servers = [...serversAfter(trace, line)].sort(([a], [b]) => a - b);
+  const faults: string[] = [];
+  if (line < (above?.cells[0]?.line ?? 0)) faults.push("it is earlier than the row above");
+  servers.forEach(([sid, server], column) => {
+    const { text = "", changed = false, line: own } = row.cells[column] ?? {};
+    if (own !== line) faults.push(`S${sid} is shown at another moment`);
+    if (!isTrueCell(trace, sid, server, text, line)) faults.push(`S${sid} is ${server.state}, not ${text}`);
+    const before = above?.cells[column]?.text ?? "";
+    const differs = /^\(\d/.test(before) && /^\(\d/.test(text) && before !== text;
+    if (/^round (?!1$)/.test(row.label) ? changed !== differs : changed) faults.push(`S${sid} has the wrong mark`);
+  });
+  const byLabel = new Map(servers);
+  const [, elected] = /^S(\d+) is elected/.exec(row.label) ?? [];
+  if (elected && byLabel.get(Number(elected))?.state !== "LEADING") faults.push("that server is not LEADING");
+  const [, who = "", leader] = /^(.*) (?:joins?|chooses?) S(\d+)$/.exec(row.label) ?? [];
+  for (const sid of sidsIn(who)) if (byLabel.get(sid)?.leader !== Number(leader)) faults.push(`S${sid} chose another`);
+  return [...faults, ...checkCount(trace, row)];
+}
+
+/** Counts the row's own cells, as a reader would. Quorums by weight or after a reconfiguration are not checked. */
+function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): string[] {
+  const voters = header.cluster.servers.filter(({ role }) => role === "participant");
+  const isPlain = voters.every(({ group, weight = 1 }) => group === undefined && weight === 1);
+  if (count === undefined || !isPlain || events.some(({ type }) => type === "members")) return [];
+  const votes = cells.map(({ text }) => text).filter((text) => /^\(\d/.test(text));
+  const tallies = [...new Set(votes)].map((vote) => ({ vote, n: votes.filter((other) => other === vote).length }));
+  if (count === "1 each") return tallies.every(({ n }) => n === 1) ? [] : ["some candidate has more than one vote"];
+  const shown = [...count.matchAll(/S(\d+): (\d+)( ✔)?/g)];
+  const isSplit = JSON.stringify(header.cluster).match(/"partition"|"cut"|"loss":1\b/) !== null;
+  const isGuessed = voters.some(({ inferred = [] }) => inferred.includes("role") || inferred.includes("weight"));
+  const isTrue = shown.every(([, sid, n, check]) => {
+    const isMajority = Number(n) * 2 > voters.length;
+    const isMarkRight = check ? isMajority && !isGuessed : !isMajority || isSplit || isGuessed;
+    return isMarkRight && tallies.some((one) => one.vote.startsWith(`(${sid},`) && one.n === Number(n));
+  });
+  const isComplete = count.endsWith("…") || shown.length === tallies.length;
+  const isHighestFirst = Number(shown[0]?.[2]) === Math.max(...tallies.map(({ n }) => n));
+  return isTrue && isComplete && isHighestFirst ? [] : [`the count ${count} does not fit ${votes.join(" ")}`];
+}
+
+/** Checks that every leadership has a row, and that the last row shows the end. */
+function checkCompleteness(trace: RawTrace, rows: readonly BoardRow[]): string[] {
+  // The board leaves out the repetitions of a step that never settles.
+  if (trace.events.some((event) => event.type === "settled" && event.repeats !== undefined)) return [];
+  const lines = rows.map(({ cells }) => cells[0]?.line ?? 0);
+  const faults = trace.events.flatMap((event, index) => {
+    if (event.type !== "state" || event.to !== "LEADING") return [];
+    const line = lines.find((one) => one >= index + 2);
+    const isShown = line !== undefined && serversAfter(trace, line).get(event.sid)?.state === "LEADING";
+    return isShown ? [] : [`no row shows S${event.sid} LEADING after line ${index + 2}`];
+  });
+  const states = (servers: Map<number, Server>) => [...servers.values()].map(({ state }) => state).join();
+  const isEndShown = states(serversAfter(trace, lines.at(-1) ?? 1)) === states(endOf(trace));
+  return isEndShown ? faults : [...faults, "the last row is not the end"];
+}
+
+function checkOutcome(trace: RawTrace, outcome: OutcomeStatement): string[] {
+  const end = endOf(trace);
+  const leading = [...end].flatMap(([sid, { state, paused }]) => (state === "LEADING" && !paused ? [sid] : []));
+  const { leader } = trace.result;
+  const became = trace.events.flatMap((event) => (event.type === "state" && event.to === "LEADING" ? [event.sid] : []));
+  const isTrue = (): boolean => {
+    switch (outcome.kind) {
+      case "several-leaders":
+        return outcome.sids.length > 1 && outcome.sids.every((sid) => leading.includes(sid));
+      case "leader": {
+        // Logs may show a leader without its quorum, or a quorum without its leader.
+        const isFollowed = [...end.values()].some((one) => one.state === "FOLLOWING" && one.leader === outcome.leader);
+        const isShown = isLog(trace) && leader === null && (leading.includes(outcome.leader) || isFollowed);
+        if (outcome.leader !== leader && !isShown) return false;
+        if (outcome.how === "stays") return !became.includes(outcome.leader);
+        if (outcome.how === "last") return became.length > 1;
+        if (outcome.how === "without-majority") return leader === null;
+        return outcome.how === "is" ? isLog(trace) : became.join() === String(outcome.leader);
+      }
+      case "deserted":
+        return leader === null && leading.length > 0;
+      case "none":
+        return leader === null && (leading.length === 0 || isLog(trace)) && !hasUnknownMajority(trace, end);
+      default:
+        return leader === null && isLog(trace);
+    }
+  };
+  return isTrue() ? [] : [`the headline says ${JSON.stringify(outcome)}, but the result names ${leader}`];
+}
+
+/** Returns whether the servers that no log shows are enough to have a leader. */
+function hasUnknownMajority({ header }: RawTrace, end: ReadonlyMap<number, Server>): boolean {
+  const voters = header.cluster.servers.filter(({ role }) => role === "participant");
+  const unseen = voters.filter(({ sid, inferred }) => inferred?.includes("state") && !end.get(sid)?.hasRun);
+  return unseen.length * 2 > voters.length;
+}
+
+/** Checks that the board reports exactly the sets of servers that were LEADING together, with the right duration. */
+function checkOverlaps(trace: RawTrace, statements: readonly FooterStatement[]): string[] {
+  const actual = new Map<string, { ms: number; isCertain: boolean }>();
+  const lines = trace.events.flatMap(({ type }, index) => (type === "state" || type === "step" ? [index + 2] : []));
+  [1, ...lines].forEach((line, at) => {
+    const servers = [...serversAfter(trace, line)];
+    const sids = servers.flatMap(([sid, { state, paused }]) => (state === "LEADING" && !paused ? [sid] : []));
+    const until = lines[at];
+    const ms =
+      (until === undefined ? trace.result.t : (eventOn(trace, until)?.t ?? 0)) - (eventOn(trace, line)?.t ?? 0);
+    if (sids.length < 2 || (ms === 0 && until !== undefined)) return;
+    // In logs, a leader may have crashed unnoticed, unless it logs that it stops leading.
+    const logsItsEnd = (sid: number) => {
+      const next = trace.events.slice(line - 1).find((event) => event.type === "state" && event.sid === sid);
+      return next?.type === "state" && next.from === "LEADING" && next.to === "LOOKING";
+    };
+    const key = sids.sort((a, b) => a - b).join();
+    const known = actual.get(key) ?? { ms: 0, isCertain: false };
+    actual.set(key, { ms: known.ms + ms, isCertain: known.isCertain || !isLog(trace) || sids.every(logsItsEnd) });
+  });
+  const faults: string[] = [];
+  for (const statement of statements) {
+    if (statement.kind !== "overlap") continue;
+    const { ms = -1 } = actual.get(statement.sids.join()) ?? {};
+    if (isLog(trace) ? statement.ms > ms : statement.ms !== ms) faults.push(`overlap of ${statement.sids}: ${ms} ms`);
+    actual.delete(statement.sids.join());
+  }
+  const missing = [...actual].filter(([, { isCertain }]) => isCertain);
+  return [...faults, ...missing.map(([sids]) => `the overlap of ${sids} is not reported`)];
+}
+
+/** Returns the field in which vote `a` beats vote `b`, if it does. */
+function winningField(a: Vote, b: Vote): string | undefined {
+  if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch ? "peerEpoch" : undefined;
+  if (a.zxid !== b.zxid) return a.zxid > b.zxid ? "zxid" : undefined;
+  return (a.leader ?? -1) > (b.leader ?? -1) ? "sid" : undefined;
+}
+
+function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
+  const cited = statement.events.map((line) => ({ line, event: eventOn(trace, line) }));
+  const votes = cited.flatMap(({ line, event }) => (event?.type === "vote" ? [{ ...event, line }] : []));
+  const isTrue = (): boolean => {
+    switch (statement.kind) {
+      case "idle":
+        return trace.events.length === 0 && trace.header.cluster.leader === statement.leader;
+      case "late-votes":
+        return statement.sids.every((sid) =>
+          votes.some(({ sid: voter, vote, line }) => {
+            const decision = trace.events.slice(line - 1).find((one) => one.type === "decide" && one.sid === sid);
+            const isLed = serversAfter(trace, line).get(statement.leader)?.state === "LEADING";
+            const joins = decision?.type === "decide" && decision.leader === statement.leader;
+            return voter === sid && vote.leader === sid && isLed && joins;
+          }),
+        );
+      case "passed-over": {
+        const [own] = votes;
+        const won = cited.find(({ event }) => event?.type === "decide");
+        if (!own || won?.event?.type !== "decide" || won.event.sid !== statement.leader) return false;
+        if (own.vote.leader !== statement.sid || winningField(own.vote, won.event.vote) !== statement.by) return false;
+        const then = serversAfter(trace, won.line).get(statement.sid);
+        switch (statement.why.kind) {
+          case "late":
+            return then?.hasRun === false && own.line > won.line;
+          case "back":
+          case "led":
+            return (then?.state === "DOWN" || isLog(trace)) && own.line > won.line;
+          case "leading":
+            return then?.state === "LEADING" && !then.serves;
+          case "weightless":
+            return trace.header.cluster.servers.some(({ sid, weight }) => sid === statement.sid && weight === 0);
+          case "cut-off":
+            return statement.why.side.have < statement.why.side.need;
+          case "early":
+            return serversAfter(trace, own.line).get(statement.leader)?.state === "FOLLOWING" && own.line < won.line;
+          default:
+            return own.line < won.line && then?.state === "LOOKING";
+        }
+      }
+      case "newer-election": {
+        const { sids, epoch, there } = statement;
+        const isThere = (event: TraceEvent) =>
+          "sid" in event && event.sid === there && "electionEpoch" in event && event.electionEpoch === epoch;
+        const moved = votes.filter(({ by, electionEpoch }) => by === "electionEpoch" && electionEpoch === epoch);
+        const before = trace.events.slice(0, (votes[0]?.line ?? 2) - 2);
+        return (
+          sids.every((sid) => moved.some((one) => one.sid === sid)) && (there === undefined || before.some(isThere))
+        );
+      }
+      case "repeats":
+        return cited.some(({ event }) => event?.type === "settled" && event.repeats === statement.ms);
+      case "no-service":
+        return trace.result.leader === null;
+      case "outages":
+        return statement.outages.reduce((sum, { ms }) => sum + ms, 0) <= trace.result.t;
+      case "overlap":
+        return true;
+    }
+  };
+  return isTrue()
+    ? []
+    : [`false statement: ${JSON.stringify(statement, (_, v) => (typeof v === "bigint" ? `${v}` : v))}`];
+}
+
+/** Checks that each reason cites changes to the vote that it names, and that no server's changes are out of order. */
+function checkReasons(trace: RawTrace, reasons: readonly VoteChangeReason[]): string[] {
+  const lastLine = new Map<number, number>();
+  return reasons.flatMap(({ sids, to, events, always, rule, votes }) => {
+    const faults = events.flatMap((line) => {
+      const event = eventOn(trace, line);
+      if (event?.type !== "vote" || !sids.includes(event.sid)) return [`line ${line} is not a vote of ${sids}`];
+      // A summary names no candidate, so it claims no order.
+      if (to === undefined || always) return [];
+      const isInOrder = line > (lastLine.get(event.sid) ?? 0);
+      lastLine.set(event.sid, line);
+      if (event.vote.leader !== to) return [`line ${line} is not a vote for S${to}`];
+      return isInOrder ? [] : [`the changes of S${event.sid} are out of order`];
+    });
+    const isRuleTrue = !votes || (winningField(...votes) ?? "restart") === rule;
+    return isRuleTrue ? faults : [...faults, `${rule} did not decide`];
+  });
+}
