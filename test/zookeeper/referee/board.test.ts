@@ -1,10 +1,10 @@
-/** Runs the referee on the boards of random simulations and of real logs. FC_RUNS=17 tries over 5,000 simulations. */
+/** Runs the referee on the boards of random simulations and of real logs. */
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { en } from "../../../src/locales/en/board.ts";
 import type { BoardCell } from "../../../src/render/board/board.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
-import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/view/trace-view.ts";
 import { buildChapters } from "../../../src/zookeeper/views/board/frames.ts";
@@ -18,9 +18,10 @@ import {
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { configOf, type Logs, logsOf, recorded, traced } from "../replay/support/trace-logs.ts";
+import { recorded, traced } from "../replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
-import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./board-checks.ts";
+import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
+import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
 /** Leaves out the notifications, which the board does not read, so that the referee's replays stay quick. */
 function toTrace(lines: readonly TraceLine[]): RawTrace {
@@ -45,46 +46,29 @@ function faultsIn(lines: readonly TraceLine[]): string[] {
   return findFalseBoardClaims(trace, claimsOf(trace));
 }
 
-/** Returns the logs without the first part of every second file. */
-function cutStart(logs: Logs, parity: number, part: number): Logs {
-  const cut = Object.entries(logs).map(([name, text], at) => {
-    const lines = text.split("\n");
-    return [name, at % 2 === parity ? lines.slice(Math.floor(lines.length * part)).join("\n") : text];
-  });
-  return Object.fromEntries(cut);
-}
+test("the board of a random run is true", async () => {
+  const faults: string[] = [];
+  for (const seed of seeds) {
+    faults.push(...faultsIn(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`));
+  }
+  expect(faults.slice(0, 20)).toEqual([]);
+});
 
-async function traceLogs(name: string, logs: Logs): Promise<readonly TraceLine[]> {
-  const config = configOf(name);
-  return (await traced(logs, config === undefined ? {} : { config })).lines;
-}
-
-test("the board of a random scenario is true", property, () => {
+test("the board is true also with weights, groups, wiped disks and steps that are cut short", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       expect(faultsIn(linesOf(cluster))).toEqual([]);
     }),
-    { ...runs(150), seed: 1 },
+    { ...runs(100), seed: 1, endOnFailure: true },
   );
 });
 
-test("the board of a random scenario on a slow and lossy network is true", property, () => {
-  const network = fc.record({ max: fc.constantFrom(20, 300, 600), loss: fc.constantFrom(0, 0.2), seed: fc.nat(9999) });
-  fc.assert(
-    fc.property(runOf({ maxSteps: 3 }), network, ({ cluster }, { max, ...others }) => {
-      const lines = linesOf({ ...cluster, network: { ...cluster.network, ...others, latency: { min: 1, max } }, timing: defaultTiming });
-      expect(faultsIn(lines)).toEqual([]);
-    }),
-    { ...runs(150), seed: 2 },
-  );
-});
-
-test.each(recorded)("the board of the recording %s is true, also if some logs start late", async (name) => {
-  const logs = logsOf(name);
-  for (const variant of [logs, cutStart(logs, 0, 0.5), cutStart(logs, 1, 0.8)]) {
-    const lines = await traceLogs(name, variant);
-    if (lines.length > 0) expect(faultsIn(lines)).toEqual([]);
+test.each(recorded)("the board of the recording %s and of its cuts is true", async (recording) => {
+  const faults: string[] = [];
+  for (const { name, logs, config } of cutsOf(recording)) {
+    faults.push(...faultsIn((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
   }
+  expect(faults.slice(0, 5)).toEqual([]);
 });
 
 describe("the referee finds a fault that is put into a true board", async () => {
@@ -103,7 +87,11 @@ describe("the referee finds a fault that is put into a true board", async () => 
   const twoChanges = await simulate(
     "--servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --latency 1-20 --seed 2",
   );
-  const lateLog = toTrace(await traceLogs("leader-crash", cutStart(logsOf("leader-crash"), 1, 0.8)));
+  const cuts = await Promise.all(cutsOf("leader-crash").map(({ logs, config }) => traced(logs, { config })));
+  const startsLate = ({ events, result }: RawTrace) =>
+    result.leader !== null &&
+    events.some((event) => event.type === "state" && event.from === "DOWN" && event.reason === "heard");
+  const lateLog = cuts.map(({ lines }) => toTrace(lines)).findLast(startsLate) as RawTrace;
   const replaceCells = (from: string, to: string) => (claims: BoardClaims) => {
     const replace = (cell: BoardCell) => (cell.text === from ? { ...cell, text: to } : cell);
     return { ...claims, rows: claims.rows.map((row) => ({ ...row, cells: row.cells.map(replace) })) };

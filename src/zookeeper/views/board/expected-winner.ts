@@ -85,11 +85,12 @@ function findReason(
   const reaches = view.servers.of(sid, won.index)?.reaches;
   const side = reaches && !reaches.includes(leader) && supportOf(view.clusterAt(won.index), reaches);
   if (side && !isQuorum(side)) return { kind: "cut-off", side };
-  // Without a configuration, logs do not show whether the leader counts this server's vote at all.
-  if (own.index > won.index || supportOf(view.clusterAt(won.index), []).guessed) return undefined;
+  if (own.index > won.index) return undefined;
   if (kind === "elected") return { kind: "leading" };
   const latency = linkLatency(view.trace.header.cluster, sid, leader);
   if (latency) return { kind: "slow", latency };
   const isEarly = began && own.event.t < began.event.t && timeline.serverAt(leader, own.index).kind === "follows";
-  return { kind: isEarly ? "early" : "uncounted" };
+  if (isEarly) return { kind: "early" };
+  // A real leader may have ignored the vote for another reason, such as a different server list.
+  return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
 }

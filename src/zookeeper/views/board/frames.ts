@@ -136,7 +136,9 @@ class FrameBuilder {
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
     this.#view = timeline.view;
-    this.#sids = sidsOf(this.#view.trace.header.cluster.servers);
+    // A log may be of a server that the given configuration does not list. It gets a column after the members.
+    const logged = sidsOf(this.#view.ofType("state").map(({ event }) => event));
+    this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
   }
 
   chapters(): Chapter[] {

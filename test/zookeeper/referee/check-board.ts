@@ -48,11 +48,14 @@ export function findFalseBoardClaims(trace: RawTrace, claims: BoardClaims): stri
   ];
 }
 
-/** Replays the events up to and including a line. */
+/** Replays the events up to and including a line. The servers are in the order of the columns. */
 function serversAfter({ header, events }: RawTrace, line: number): Map<number, Server> {
   const { leader = null } = header.cluster;
   const servers = new Map<number, Server>();
-  for (const { sid, role, state: logged } of header.cluster.servers) {
+  const members = header.cluster.servers.toSorted((a, b) => a.sid - b.sid);
+  const unlisted = events.flatMap((event) => (event.type === "state" ? [event.sid] : [])).sort((a, b) => a - b);
+  for (const sid of new Set([...members.map((member) => member.sid), ...unlisted])) {
+    const { role, state: logged } = members.find((member) => member.sid === sid) ?? {};
     const first = events.find((event) => event.type === "state" && event.sid === sid);
     const follower = role === "observer" ? "OBSERVING" : "FOLLOWING";
     const listed = logged ?? (leader === null ? "DOWN" : sid === leader ? "LEADING" : follower);
@@ -119,7 +122,7 @@ function isTrueCell(trace: RawTrace, sid: number, server: Server, text: string, 
 
 function checkRow(trace: RawTrace, row: BoardRow, above: BoardRow | undefined): string[] {
   const line = row.cells[0]?.line ?? 0;
-  const servers = [...serversAfter(trace, line)].sort(([a], [b]) => a - b);
+  const servers = [...serversAfter(trace, line)];
   const faults: string[] = [];
   if (line < (above?.cells[0]?.line ?? 0)) faults.push("it is earlier than the row above");
   servers.forEach(([sid, server], column) => {
@@ -147,7 +150,7 @@ function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): s
   const tallies = [...new Set(votes)].map((vote) => ({ vote, n: votes.filter((other) => other === vote).length }));
   if (count === "1 each") return tallies.every(({ n }) => n === 1) ? [] : ["some candidate has more than one vote"];
   const shown = [...count.matchAll(/S(\d+): (\d+)( ✔)?/g)];
-  const isSplit = JSON.stringify(header.cluster).match(/"partition"|"cut"|"loss":1\b/) !== null;
+  const isSplit = JSON.stringify([header.cluster["steps"], header.cluster["network"]]).match(/"partition"|"cut"|"loss":1\b/) !== null;
   const isGuessed = voters.some(({ inferred = [] }) => inferred.includes("role") || inferred.includes("weight"));
   const isTrue = shown.every(([, sid, n, check]) => {
     const isMajority = Number(n) * 2 > voters.length;
